@@ -48,7 +48,7 @@ public final class ConfigurationFiles {
      * @param self whose line may hold the client port that zoo.cfg must not repeat
      */
     public ConfigurationFiles(FileSystem files, String configFile, ServerId self) {
-        this.files = files;
+        this.files = new NamedFailures(files);
         this.configFile = configFile;
         this.self = self;
         this.directory = configFile.substring(0, Math.max(1, configFile.lastIndexOf('/')));

@@ -56,7 +56,7 @@ public final class StorageLane {
      * @throws StorageException if the files are damaged or do not fit together; nothing was repaired then
      */
     public static StorageLane open(FileSystem files, StorageOptions options, RecoverySink sink) {
-        StorageLane lane = new StorageLane(files, options);
+        StorageLane lane = new StorageLane(new NamedFailures(files), options);
         lane.onDisk("reading " + options.dataDir(), () -> lane.recover(sink));
         return lane;
     }
@@ -233,11 +233,6 @@ public final class StorageLane {
         lastLogged = effect.zxid();
     }
 
-    @FunctionalInterface
-    private interface DiskWork {
-        void run() throws IOException;
-    }
-
     private void onDisk(String what, DiskWork work) {
         if (failure != null) {
             throw new StorageException("storage stopped earlier: " + failure);
@@ -245,8 +240,7 @@ public final class StorageLane {
         try {
             work.run();
         } catch (IOException e) {
-            String where = log.path().isEmpty() ? "" : " (log " + log.path() + ")";
-            failure = what + " failed" + where + ": " + e
+            failure = what + " failed: " + e
                     + "; check the disk (space, permissions, health), then start the server again";
             throw new StorageException(failure, e);
         } catch (StorageException e) {

@@ -43,7 +43,6 @@ final class TransactionLog {
     private @Nullable Zxid firstBuffered;
 
     private FileSystem.@Nullable WritableFile file;
-    private String path = "";
     private long position;
     private long knownSize;
     /** Up to here the file surely has its blocks. */
@@ -65,15 +64,9 @@ final class TransactionLog {
         this.maxFileBytes = options.maxLogFileBytes();
     }
 
-    /** The file written to, for messages; empty if the next append starts one. */
-    String path() {
-        return path;
-    }
-
     /** Goes on behind the last record of an existing file (DISK-R8); nothing but zeros may follow there. */
     void continueAt(NumberedFile existing, long offset) throws IOException {
-        path = existing.path();
-        FileSystem.WritableFile opened = files.openForWriting(path);
+        FileSystem.WritableFile opened = files.openForWriting(existing.path());
         file = opened;
         position = offset;
         knownSize = opened.size();
@@ -117,7 +110,6 @@ final class TransactionLog {
     void close() throws IOException {
         FileSystem.WritableFile closing = file;
         file = null;
-        path = "";
         buffer.reset();
         firstBuffered = null;
         unforcedBytes = 0;
@@ -158,8 +150,7 @@ final class TransactionLog {
                     + " exists already, though no record of it is known; move it away and start again");
         }
         creation.coming(first);
-        path = created.path();
-        FileSystem.WritableFile opened = files.openForWriting(path);
+        FileSystem.WritableFile opened = files.openForWriting(created.path());
         file = opened;
         JuteWriter header = new JuteWriter(LogFormat.HEADER_BYTES);
         LogFormat.encodeHeader(header);
