@@ -1,5 +1,5 @@
 /**
- * A map for what there may be a million of.
+ * Tables for what there may be a million of.
  *
  * <p>May use: nothing.
  */

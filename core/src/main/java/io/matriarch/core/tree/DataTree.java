@@ -374,7 +374,7 @@ public final class DataTree {
 
     /** Puts a finished znode into the tree; the parent's counters are the caller's. */
     void attach(Znode node, String path) {
-        index.add(node);
+        index.add(node, path);
         link(node, path);
     }
 
@@ -403,15 +403,16 @@ public final class DataTree {
         beforeChange(node, path);
         unregister(node);
         dataBytes -= path.length() + node.dataLength();
-        index.remove(node);
+        index.remove(node, path);
         acls.release(node.aclEntry());
         node.parent.own().childCount--;
-        node.hashNext = node;
         boolean isShown = false;
         for (int i = 0; i < frozen.size(); i++) {
             isShown |= frozen.get(i).keepsDeleted(node);
         }
-        if (!isShown) {
+        if (isShown) {
+            node.own().isDeleted = true;
+        } else {
             node.parent.unlinkChild(node);
         }
     }
@@ -468,7 +469,7 @@ public final class DataTree {
         }
         Znode parent = find(path, Math.max(path.lastIndexOf('/'), 0));
         byte[] content = Content.of(path, path.lastIndexOf('/') + 1, Bytes.EMPTY);
-        Znode node = new Znode(parent, PathIndex.hash(path, path.length()), content, acls.use(acl), 0, 0);
+        Znode node = new Znode(parent, content, acls.use(acl), 0, 0);
         if (aversion != 0) {
             node.own().aversion = aversion;
         }

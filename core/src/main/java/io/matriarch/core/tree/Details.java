@@ -10,6 +10,9 @@ final class Details {
     /** Whether it belongs to all untouched znodes with this access list; then nothing but {@link #acl} counts. */
     final boolean isShared;
 
+    /** See {@link Znode#isDeleted}. */
+    boolean isDeleted;
+
     AclTable.Entry acl;
 
     /** See {@link Znode}. */

@@ -118,14 +118,14 @@ public final class FrozenTree implements AutoCloseable {
     /** {@code node} is about to change or to be deleted. */
     void save(Znode node) {
         if (node.czxid <= newest && !saved.containsKey(node)) {
-            saved.put(node, new Saved(node));
+            remember(node, new Saved(node));
         }
     }
 
     /** {@code node} was created. */
     void born(Znode node) {
         if (node.czxid <= newest) {
-            saved.put(node, BORN_LATER);
+            remember(node, BORN_LATER);
         }
     }
 
@@ -142,6 +142,16 @@ public final class FrozenTree implements AutoCloseable {
     boolean showsDeleted(Znode node) {
         Saved state = saved.get(node);
         return state != null && state != BORN_LATER;
+    }
+
+    private void remember(Znode node, Saved state) {
+        node.own();
+        saved.put(node, state);
+    }
+
+    /** Most znodes are untouched and need no search, for which the JVM would first have to give each an identity hash. */
+    private @Nullable Saved savedOf(Znode node) {
+        return node.isUntouched() ? null : saved.get(node);
     }
 
     // --- the cursor ----------------------------------------------------------------------------------------------
@@ -189,12 +199,12 @@ public final class FrozenTree implements AutoCloseable {
             return false;
         }
         // A deleted znode that is not saved was deleted before this view, and is kept for an older one.
-        Saved state = saved.get(node);
+        Saved state = savedOf(node);
         return state == null ? !node.isDeleted() : state != BORN_LATER;
     }
 
     private NodeRecord record(Znode node) {
-        Saved state = saved.get(node);
+        Saved state = savedOf(node);
         return (state == null ? new Saved(node) : state).record(path.toString());
     }
 

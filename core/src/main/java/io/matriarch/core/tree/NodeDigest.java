@@ -3,8 +3,8 @@ package io.matriarch.core.tree;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.JuteWriter;
 import io.matriarch.wire.disk.NodeRecord;
-import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The digest of one znode (DISK-9), version 2: CRC-32 over path, data and 60 bytes:
@@ -18,9 +18,11 @@ import java.util.zip.CRC32;
  */
 public final class NodeDigest {
     private static final String RESERVED_PREFIX = DataTree.ZOOKEEPER + "/";
+    private static final int MAX_GATHERED_BYTES = 2048;
 
     private final CRC32 crc = new CRC32();
-    private final JuteWriter fields = new JuteWriter(60);
+    /** What the checksum has not seen yet: a call takes as long as some hundred bytes more in it. */
+    private final JuteWriter gathered = new JuteWriter();
 
     /** Computes digests, one at a time. */
     public NodeDigest() {}
@@ -30,12 +32,7 @@ public final class NodeDigest {
         if (node.path().startsWith(RESERVED_PREFIX)) {
             return 0;
         }
-        crc.reset();
-        crc.update(node.path().getBytes(StandardCharsets.UTF_8));
-        Bytes data = node.data();
-        if (data != null) {
-            crc.update(data.array(), data.offset(), data.length());
-        }
+        begin(node.path(), node.data());
         return withFields(
                 node.czxid(),
                 node.mzxid(),
@@ -53,11 +50,7 @@ public final class NodeDigest {
         if (path.startsWith(RESERVED_PREFIX)) {
             return 0;
         }
-        crc.reset();
-        if (node.parent != null) {
-            crc.update(path.getBytes(StandardCharsets.UTF_8));
-        }
-        crc.update(node.content, Content.dataStart(node.content), node.dataLength());
+        begin(node.parent == null ? "" : path, node.data());
         return withFields(
                 node.czxid,
                 node.mzxid(),
@@ -68,6 +61,19 @@ public final class NodeDigest {
                 node.createdChildren(),
                 node.aversion(),
                 node.owner());
+    }
+
+    private void begin(String path, @Nullable Bytes data) {
+        crc.reset();
+        gathered.reset();
+        gathered.writeRaw(Bytes.utf8(path));
+        if (data != null && data.length() > MAX_GATHERED_BYTES) {
+            crc.update(gathered.array(), 0, gathered.length());
+            crc.update(data.array(), data.offset(), data.length());
+            gathered.reset();
+        } else if (data != null) {
+            gathered.writeRaw(data);
+        }
     }
 
     /** Path and data were taken before. */
@@ -81,17 +87,16 @@ public final class NodeDigest {
             int cversion,
             int aversion,
             long owner) {
-        fields.reset();
-        fields.writeLong(czxid);
-        fields.writeLong(mzxid);
-        fields.writeLong(pzxid);
-        fields.writeLong(ctime);
-        fields.writeLong(mtime);
-        fields.writeInt(version);
-        fields.writeInt(cversion);
-        fields.writeInt(aversion);
-        fields.writeLong(owner);
-        crc.update(fields.array(), 0, fields.length());
+        gathered.writeLong(czxid);
+        gathered.writeLong(mzxid);
+        gathered.writeLong(pzxid);
+        gathered.writeLong(ctime);
+        gathered.writeLong(mtime);
+        gathered.writeInt(version);
+        gathered.writeInt(cversion);
+        gathered.writeInt(aversion);
+        gathered.writeLong(owner);
+        crc.update(gathered.array(), 0, gathered.length());
         return crc.getValue();
     }
 }

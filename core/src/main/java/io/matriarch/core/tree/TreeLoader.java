@@ -111,8 +111,8 @@ final class TreeLoader {
             throw new MalformedException("snapshot has znode " + path + " without its parent");
         }
         int unmixed = PathIndex.unmixed(at.parentHash, path, end, path.length());
-        Znode node = node(at.parent, PathIndex.mixed(unmixed), Content.of(path, end + 1, record.data()), record);
-        loaded.add(node);
+        Znode node = node(at.parent, Content.of(path, end + 1, record.data()), record);
+        loaded.add(node, PathIndex.mixed(unmixed));
         tree.link(node, path);
         at.last = node;
         at.lastPath = path;
@@ -152,13 +152,13 @@ final class TreeLoader {
             throw new MalformedException("snapshot has two roots");
         }
         hasRoot = true;
-        tree.putRoot(node(null, 0, Content.of("", 0, record.data()), record));
+        tree.putRoot(node(null, Content.of("", 0, record.data()), record));
         at.last = tree.find("");
     }
 
-    private Znode node(@Nullable Znode above, int hash, byte[] content, NodeRecord record) {
+    private Znode node(@Nullable Znode above, byte[] content, NodeRecord record) {
         newest = Math.max(newest, record.czxid());
-        Znode node = new Znode(above, hash, content, aclOf(record), record.czxid(), record.ctime());
+        Znode node = new Znode(above, content, aclOf(record), record.czxid(), record.ctime());
         if (!isUntouched(record)) {
             Details own = node.own();
             own.mzxid = record.mzxid();

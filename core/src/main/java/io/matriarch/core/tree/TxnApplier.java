@@ -113,8 +113,7 @@ final class TxnApplier {
         raise(parent, path.substring(0, parentEnd), creation.parentCVersion(), zxid);
         byte[] content = Content.of(path, parentEnd + 1, creation.data());
         AclTable.Entry acl = tree.acls.use(creation.acl());
-        int hash = PathIndex.hash(path, path.length());
-        Znode node = new Znode(parent, hash, content, acl, zxid, header.timeMillis());
+        Znode node = new Znode(parent, content, acl, zxid, header.timeMillis());
         if (creation.owner() != 0) {
             node.own().owner = creation.owner();
         }

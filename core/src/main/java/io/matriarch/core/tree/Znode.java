@@ -10,17 +10,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * One znode. Reading it is public, changing it is {@link DataTree}'s.
  *
- * <p>Compact: 56 bytes on a 64-bit JVM with compressed references, besides {@link Content}, and 72 more once something about
- * it is particular ({@link Details}). Children hang on a linked list through the znodes themselves, oldest first, and so do
- * the chains of the {@link PathIndex}: adding or removing a child takes constant time. The list's ends meet: the first
+ * <p>Compact: 48 bytes on a 64-bit JVM with compressed references, besides {@link Content}, and 72 more once something about
+ * it is particular ({@link Details}). Children hang on a linked list through the znodes themselves, oldest first:
+ * adding or removing a child takes constant time. The list's ends meet: the first
  * child's {@code prev} is the last child, and the last child's {@code next} is null.
  */
 public final class Znode {
     /** Null for the root only. */
     final @Nullable Znode parent;
-
-    /** Hash of the full path, see {@link PathIndex}. */
-    final int pathHash;
 
     /** See {@link Content}; the root's name is empty. */
     byte[] content;
@@ -33,17 +30,12 @@ public final class Znode {
     @Nullable
     Znode prev;
 
-    /** Next in the index's chain; this znode itself once it is deleted. */
-    @Nullable
-    Znode hashNext;
-
     long czxid;
     long ctime;
 
     /** An untouched znode without owner. */
-    Znode(@Nullable Znode parent, int pathHash, byte[] content, AclTable.Entry acl, long czxid, long ctime) {
+    Znode(@Nullable Znode parent, byte[] content, AclTable.Entry acl, long czxid, long ctime) {
         this.parent = parent;
-        this.pathHash = pathHash;
         this.content = content;
         this.details = acl.untouched;
         this.czxid = czxid;
@@ -52,7 +44,7 @@ public final class Znode {
 
     /** A root without children, data or history. */
     static Znode root() {
-        return new Znode(null, 0, Content.of("", 0, Bytes.EMPTY), AclTable.OPEN, 0, 0);
+        return new Znode(null, Content.of("", 0, Bytes.EMPTY), AclTable.OPEN, 0, 0);
     }
 
     /** Its details, to be changed. */
@@ -61,6 +53,11 @@ public final class Znode {
             details = new Details(details.acl, czxid, ctime);
         }
         return details;
+    }
+
+    /** Whether {@link #own} was never asked for. */
+    boolean isUntouched() {
+        return details.isShared;
     }
 
     /** Takes over everything from another root; neither has children. */
@@ -212,7 +209,7 @@ public final class Znode {
 
     /** Deleted, but still in its parent's list because an open {@link FrozenTree} shows it. */
     boolean isDeleted() {
-        return hashNext == this;
+        return details.isDeleted;
     }
 
     void linkChild(Znode child) {
