@@ -1,16 +1,17 @@
 package io.matriarch.core.watch;
 
 import io.matriarch.core.port.LinkId;
+import io.matriarch.core.table.HashSlots;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.TreeListener;
 import io.matriarch.core.tree.Znode;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.client.Request;
 import io.matriarch.wire.client.WatchEvent;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,11 +31,21 @@ public final class WatchTable implements TreeListener {
 
     private static final class Watcher {
         final LinkId link;
-        final Map<String, Watch> watches = new HashMap<>(4);
+        final HashSlots<Watch> watches = new HashSlots<>(2);
         long toldInStep;
 
         Watcher(LinkId link) {
             this.link = link;
+        }
+
+        @Nullable
+        Watch find(Place place) {
+            for (int slot = watches.first(place.hash); slot >= 0; slot = watches.next(slot)) {
+                if (watches.at(slot).place == place) {
+                    return watches.at(slot);
+                }
+            }
+            return null;
         }
     }
 
@@ -42,6 +53,13 @@ public final class WatchTable implements TreeListener {
         final Watcher watcher;
         final Place place;
         byte kinds;
+
+        /** The neighbours among the watches of its place. */
+        @Nullable
+        Watch older;
+
+        @Nullable
+        Watch newer;
 
         Watch(Watcher watcher, Place place) {
             this.watcher = watcher;
@@ -52,33 +70,49 @@ public final class WatchTable implements TreeListener {
     /** One path and its watches, oldest first. */
     private static final class Place {
         final String path;
-        Watch[] watches = new Watch[1];
-        int size;
+        /** Not of the path, so that no client can choose paths whose hashes are the same. */
+        final int hash;
 
-        Place(String path) {
+        @Nullable
+        Watch oldest;
+
+        @Nullable
+        Watch newest;
+
+        Place(String path, int hash) {
             this.path = path;
+            this.hash = hash;
         }
 
         void add(Watch watch) {
-            if (size == watches.length) {
-                watches = Arrays.copyOf(watches, 2 * size);
+            if (newest == null) {
+                oldest = watch;
+            } else {
+                newest.newer = watch;
             }
-            watches[size++] = watch;
+            watch.older = newest;
+            newest = watch;
         }
 
+        /** The watch still knows the next one, for a caller that goes through them. */
         void remove(Watch watch) {
-            int at = 0;
-            while (watches[at] != watch) {
-                at++;
+            if (watch.older == null) {
+                oldest = watch.newer;
+            } else {
+                watch.older.newer = watch.newer;
             }
-            System.arraycopy(watches, at + 1, watches, at, size - at - 1);
-            watches[--size] = null;
+            if (watch.newer == null) {
+                newest = watch.older;
+            } else {
+                watch.newer.older = watch.older;
+            }
         }
     }
 
     private final WatchSink sink;
     private final Map<LinkId, Watcher> watchers = new HashMap<>();
     private final Map<String, Place> places = new HashMap<>();
+    private final Random hashes = new Random(0);
     private int count;
     private int recursiveCount;
     private long step;
@@ -97,16 +131,16 @@ public final class WatchTable implements TreeListener {
             watcher = new Watcher(link);
             watchers.put(link, watcher);
         }
-        Watch watch = watcher.watches.get(path);
+        Place place = places.get(path);
+        if (place == null) {
+            place = new Place(path, hashes.nextInt());
+            places.put(path, place);
+        }
+        Watch watch = watcher.find(place);
         if (watch == null) {
-            Place place = places.get(path);
-            if (place == null) {
-                place = new Place(path);
-                places.put(path, place);
-            }
             watch = new Watch(watcher, place);
             place.add(watch);
-            watcher.watches.put(place.path, watch);
+            watcher.watches.add(place.hash, watch);
         }
         setKinds(watch, watch.kinds | kind.bit());
     }
@@ -125,7 +159,6 @@ public final class WatchTable implements TreeListener {
         }
         setKinds(watch, watch.kinds & ~bits(kind));
         if (watch.kinds == 0) {
-            watch.place.remove(watch);
             forget(watch);
         }
         return true;
@@ -137,13 +170,10 @@ public final class WatchTable implements TreeListener {
         if (watcher == null) {
             return;
         }
-        for (Watch watch : watcher.watches.values()) {
+        watcher.watches.forEach(watch -> {
             setKinds(watch, 0);
-            watch.place.remove(watch);
-            if (watch.place.size == 0) {
-                places.remove(watch.place.path);
-            }
-        }
+            leavePlace(watch);
+        });
     }
 
     /**
@@ -218,15 +248,15 @@ public final class WatchTable implements TreeListener {
     public void visit(LinkId link, Visitor visitor) {
         Watcher watcher = watchers.get(link);
         if (watcher != null) {
-            watcher.watches.values().forEach(watch -> show(watch, visitor));
+            watcher.watches.forEach(watch -> show(watch, visitor));
         }
     }
 
     /** Shows the same of all links, path by path: wchp. */
     public void visitByPath(Visitor visitor) {
         for (Place place : places.values()) {
-            for (int i = 0; i < place.size; i++) {
-                show(place.watches[i], visitor);
+            for (Watch watch = place.oldest; watch != null; watch = watch.newer) {
+                show(watch, visitor);
             }
         }
     }
@@ -293,9 +323,7 @@ public final class WatchTable implements TreeListener {
         if (place == null) {
             return;
         }
-        int kept = 0;
-        for (int i = 0; i < place.size; i++) {
-            Watch watch = place.watches[i];
+        for (Watch watch = place.oldest; watch != null; watch = watch.newer) {
             if ((watch.kinds & kinds) != 0) {
                 if (watch.watcher.toldInStep != step) {
                     watch.watcher.toldInStep = step;
@@ -303,16 +331,9 @@ public final class WatchTable implements TreeListener {
                 }
                 setKinds(watch, watch.kinds & ~(kinds & ONE_SHOT));
             }
-            if (watch.kinds != 0) {
-                place.watches[kept++] = watch;
-            } else {
-                forgetWatcher(watch);
+            if (watch.kinds == 0) {
+                forget(watch);
             }
-        }
-        Arrays.fill(place.watches, kept, place.size, null);
-        place.size = kept;
-        if (kept == 0) {
-            places.remove(path);
         }
     }
 
@@ -324,7 +345,8 @@ public final class WatchTable implements TreeListener {
 
     private @Nullable Watch find(LinkId link, String path) {
         Watcher watcher = watchers.get(link);
-        return watcher == null ? null : watcher.watches.get(path);
+        Place place = places.get(path);
+        return watcher == null || place == null ? null : watcher.find(place);
     }
 
     private void setKinds(Watch watch, int kinds) {
@@ -333,17 +355,18 @@ public final class WatchTable implements TreeListener {
         watch.kinds = (byte) kinds;
     }
 
-    private void forget(Watch watch) {
-        if (watch.place.size == 0) {
+    private void leavePlace(Watch watch) {
+        watch.place.remove(watch);
+        if (watch.place.oldest == null) {
             places.remove(watch.place.path);
         }
-        forgetWatcher(watch);
     }
 
-    private void forgetWatcher(Watch watch) {
+    private void forget(Watch watch) {
+        leavePlace(watch);
         Watcher watcher = watch.watcher;
-        watcher.watches.remove(watch.place.path);
-        if (watcher.watches.isEmpty()) {
+        watcher.watches.remove(watch.place.hash, watch);
+        if (watcher.watches.size() == 0) {
             watchers.remove(watcher.link);
         }
     }

@@ -1,7 +1,7 @@
 /**
  * Who waits for what: the watches of the clients of one server.
  *
- * <p>Source: CLIENT-13. May use: wire, {@code core.port}, {@code core.tree}.
+ * <p>Source: CLIENT-13. May use: wire, {@code core.port}, {@code core.table}, {@code core.tree}.
  */
 @NullMarked
 package io.matriarch.core.watch;

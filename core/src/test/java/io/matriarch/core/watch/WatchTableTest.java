@@ -199,6 +199,21 @@ class WatchTableTest {
     }
 
     @Test
+    void watchesFireOldestFirst_whicheverWereRemovedAmongThem() {
+        create("/a");
+        for (int link = 1; link <= 6; link++) {
+            table.add(new LinkId(link), "/a", WatchKind.DATA);
+        }
+        for (int link : new int[] {3, 4, 1, 6}) {
+            table.removeLink(new LinkId(link));
+        }
+        table.add(A, "/a", WatchKind.DATA);
+        set("/a");
+        assertThat(fired()).containsExactly("2 DataChanged /a @2", "5 DataChanged /a @2", "1 DataChanged /a @2");
+        assertThat(table.pathCount()).isZero();
+    }
+
+    @Test
     void grandchildrenAndChildrensDataDoNotFireAChildWatch() {
         create("/a");
         create("/a/b");
