@@ -24,6 +24,7 @@ final class LogReader implements Closeable {
     private static final int INITIAL_WINDOW_BYTES = 64 << 10;
     private static final int LENGTH_AT = 8;
     private static final int ZXID_AT = 12;
+    private static final byte[] ZEROS = new byte[4096];
 
     private final FileSystem.ReadableFile file;
     private final long fileSize;
@@ -264,9 +265,11 @@ final class LogReader implements Closeable {
     /** Offset of the first byte from {@code from} on that is not zero, or the file's size. */
     private long nextNonZero(long from) throws IOException {
         for (long at = from; at < fileSize; at = windowStart + windowLength) {
-            for (int i = load(at, 1); i < windowLength; i++) {
-                if (window[i] != 0) {
-                    return windowStart + i;
+            for (int i = load(at, 1); i < windowLength; i += ZEROS.length) {
+                int count = Math.min(ZEROS.length, windowLength - i);
+                int zeros = Arrays.mismatch(window, i, i + count, ZEROS, 0, count);
+                if (zeros >= 0) {
+                    return windowStart + i + zeros;
                 }
             }
         }

@@ -24,6 +24,12 @@ final class TransactionLog {
     private static final int GROWTH_DISTANCE_BYTES = 4096;
 
     /**
+     * Deviation: from this length on a file doubles until its steps are those of {@code preAllocSize}. A start reads all zeros behind the
+     * last record, to see that no record stands among them, and 64 MiB of them are a sixth of its time.
+     */
+    private static final int FIRST_GROWTH_BYTES = 1 << 20;
+
+    /**
      * The length of the file is one thing, its blocks are another: a force that has to record new ones takes a third longer. So a
      * small group takes them for those behind it too, by writing the zeros that are there already.
      */
@@ -171,7 +177,8 @@ final class TransactionLog {
             return;
         }
         long needed = position + length + GROWTH_DISTANCE_BYTES - knownSize;
-        knownSize += (needed / preAllocBytes + 1) * preAllocBytes;
+        long step = Math.min(preAllocBytes, Math.max(FIRST_GROWTH_BYTES, knownSize));
+        knownSize += (needed / step + 1) * step;
         target.write(knownSize - 1, ByteBuffer.allocate(1));
     }
 

@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,14 +45,19 @@ class RealFileSystemTest {
     }
 
     @Test
-    void filesGrowByThePreallocation() throws IOException {
-        StorageOptions options = StorageOptions.in(directory.toString());
+    void filesDoubleUntilTheyGrowByThePreallocation() throws IOException {
+        StorageOptions options = StorageOptions.in(directory.toString()).withPreAllocBytes(4 << 20);
         StorageLane lane = StorageLane.open(new RealFileSystem(), options, new RecoveredHistory());
-        Histories.appendRange(lane, 1, 1);
+        Set<Long> sizes = new TreeSet<>();
+        for (int i = 1; i <= 26; i++) {
+            lane.perform(Histories.append(i, Histories.entry(new Zxid(i), 1, 500_000)));
+            lane.force();
+            sizes.add(Files.size(directory.resolve("version-2/log.1")));
+        }
         lane.close();
-        assertThat(Files.size(directory.resolve("version-2/log.1"))).isEqualTo(64 << 20);
+        assertThat(sizes).containsExactly(1L << 20, 2L << 20, 4L << 20, 8L << 20, 12L << 20, 16L << 20);
         RecoveredHistory found = new RecoveredHistory();
         StorageLane.open(new RealFileSystem(), options, found).close();
-        assertThat(found.zxids()).containsExactly(new Zxid(1));
+        assertThat(found.zxids()).hasSize(26);
     }
 }

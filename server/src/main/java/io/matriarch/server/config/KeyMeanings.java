@@ -115,7 +115,7 @@ final class KeyMeanings {
             long most = c.storage().maxLogFileBytes();
             return most <= 0 ? "a new log file with each snapshot" : "a new log file from " + bytes(most) + " on";
         });
-        put("preAllocSize", c -> "a log file grows by " + bytes(c.preAllocBytes()));
+        put("preAllocSize", c -> "a log file grows by " + bytes(c.preAllocBytes()) + " at most");
         put(
                 "forceSync",
                 c -> c.forcesLog()

@@ -136,7 +136,7 @@ public final class ServerConfig {
         return values.snapCount;
     }
 
-    /** By how many bytes a log file grows at a time. */
+    /** By how many bytes a log file grows at a time, once it is that long. */
     public long preAllocBytes() {
         return values.preAllocBytes;
     }
@@ -351,7 +351,7 @@ public final class ServerConfig {
             return this;
         }
 
-        /** By how many bytes a log file grows at a time. */
+        /** By how many bytes a log file grows at a time, once it is that long. */
         public Builder preAllocBytes(long bytes) {
             values.preAllocBytes = bytes;
             return this;
