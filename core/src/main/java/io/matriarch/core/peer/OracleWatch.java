@@ -31,8 +31,11 @@ final class OracleWatch {
     }
 
     /** At the end of each step. */
-    void stepped(Now now, boolean isAlone) {
-        oracle.setNeeded(isAlone);
+    void stepped(Now now, Role role) {
+        if (!hasOracle) {
+            return;
+        }
+        oracle.setNeeded(role.isAlone());
         if (isWanted() && !isAsked && (oracle.isSilent() || now.isAtOrAfter(nextNanos))) {
             isAsked = true;
             out.emit(new Effect.AskOracle());

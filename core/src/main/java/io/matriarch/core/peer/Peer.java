@@ -126,7 +126,7 @@ public final class Peer {
                 stop();
             }
         }
-        oracle.stepped(zab.now(), roles.role().isAlone());
+        oracle.stepped(zab.now(), roles.role());
         if (roles.role().zabRole().isServing()) {
             if (!restoration.isInstalling()) {
                 snapshots.beginIfDue();

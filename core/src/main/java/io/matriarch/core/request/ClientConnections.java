@@ -47,6 +47,10 @@ final class ClientConnections {
         return links.get(id.value());
     }
 
+    boolean isEmpty() {
+        return links.size() == 0;
+    }
+
     /** All of them; a view. */
     Collection<ClientConnection> all() {
         return Collections.unmodifiableCollection(links.values());

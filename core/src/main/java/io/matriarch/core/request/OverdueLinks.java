@@ -34,7 +34,7 @@ final class OverdueLinks {
 
     /** When it is time to look again; Long.MAX_VALUE if there are no connections. */
     long deadlineNanos() {
-        return connections.all().isEmpty() ? Long.MAX_VALUE : nextScanNanos;
+        return connections.isEmpty() ? Long.MAX_VALUE : nextScanNanos;
     }
 
     boolean isDue(Now now) {

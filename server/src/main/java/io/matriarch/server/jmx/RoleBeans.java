@@ -11,8 +11,8 @@ import io.matriarch.server.config.QuorumTls;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.HostPort;
+import java.time.Instant;
 import java.time.ZoneId;
-import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.function.Function;
@@ -25,7 +25,7 @@ final class RoleBeans {
     private final AskedServer server;
     private final ServerConfig config;
     private final Sight sight;
-    private final ZonedDateTime started = ZonedDateTime.now(ZoneId.systemDefault());
+    private final Instant started = Instant.now();
 
     RoleBeans(AskedServer server) {
         this.server = server;
@@ -35,7 +35,8 @@ final class RoleBeans {
 
     /** Compat: as Java's old dates print themselves. */
     private String started() {
-        return started.format(DateTimeFormatter.ofPattern("EEE MMM dd HH:mm:ss zzz yyyy", Locale.US));
+        return started.atZone(ZoneId.systemDefault())
+                .format(DateTimeFormatter.ofPattern("EEE MMM dd HH:mm:ss zzz yyyy", Locale.US));
     }
 
     // --- the ensemble ------------------------------------------------------------------------------------------------

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import javax.management.InstanceNotFoundException;
 import javax.management.JMException;
 import javax.management.MBeanServerFactory;
@@ -44,8 +45,8 @@ public final class ServerBeans implements AutoCloseable {
     private final long restsUntilNanos = System.nanoTime() + REST_NANOS;
     private final CountDownLatch closing = new CountDownLatch(1);
     private final Map<String, ObjectName> registered = new LinkedHashMap<>();
-    /** How often the server was looked at; for its event loop only. */
-    private long looks;
+    /** How often the server was looked at. */
+    private final AtomicLong looks = new AtomicLong();
 
     /** The look whose beans are registered. */
     private long shown;
@@ -66,7 +67,7 @@ public final class ServerBeans implements AutoCloseable {
             int port = now.clientAddress() == null ? -1 : now.clientAddress().port();
             if (status != null) {
                 // Registering may load classes, and the event loop has other things to do.
-                long look = ++looks;
+                long look = looks.incrementAndGet();
                 Thread thread = new Thread(() -> show(look, status, port), "matriarch-" + config.self() + "-jmx");
                 thread.setDaemon(true);
                 thread.start();
@@ -74,10 +75,11 @@ public final class ServerBeans implements AutoCloseable {
         });
     }
 
-    /** Waits until the server has been there for a while, or somebody in this JVM uses JMX, or the end. */
-    private void rest() {
+    /** Waits until the server has been there for a while, or somebody in this JVM uses JMX, or a later look, or the end. */
+    private void rest(long look) {
         try {
             while (System.nanoTime() - restsUntilNanos < 0
+                    && look == looks.get()
                     && MBeanServerFactory.findMBeanServer(null).isEmpty()
                     && !closing.await(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
                 // Not yet.
@@ -88,7 +90,10 @@ public final class ServerBeans implements AutoCloseable {
     }
 
     private void show(long look, PeerStatus status, int port) {
-        rest();
+        rest(look);
+        if (look < looks.get()) {
+            return;
+        }
         if (status.isStandalone()) {
             replace(
                     look,

@@ -22,7 +22,6 @@ import io.matriarch.wire.client.Request;
 import io.matriarch.wire.client.SessionPassword;
 import io.matriarch.wire.election.PeerState;
 import java.util.ArrayDeque;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -42,13 +41,20 @@ final class RehearsedEnsemble {
     private record Due(long sid, Event event) {}
 
     /** The other end of a link between two servers. */
-    private record End(long sid, LinkId link) {}
+    private record End(long sid, LinkId link) implements Comparable<End> {
+        @Override
+        public int compareTo(End other) {
+            return sid == other.sid ? Long.compare(link.value(), other.link.value()) : Long.compare(sid, other.sid);
+        }
+    }
 
     private final Map<Long, Peer> peers = new TreeMap<>();
     /** The last client of each server. */
     private final Map<Long, LinkId> clients = new TreeMap<>();
 
-    private final Map<End, End> otherEnds = new HashMap<>();
+    /** Not by hash: the JVM makes a record's hashCode and equals at their first use, in a third of the time of all else here. */
+    private final Map<End, End> otherEnds = new TreeMap<>();
+
     private final ArrayDeque<Due> queue = new ArrayDeque<>();
     private long nanos;
     private long links;
