@@ -4,6 +4,7 @@ import io.matriarch.bench.ensemble.EnsembleProcess;
 import io.matriarch.bench.ensemble.ServerProcess;
 import io.matriarch.bench.load.OutageProbe;
 import io.matriarch.bench.load.Question;
+import io.matriarch.bench.load.RealShape;
 import io.matriarch.bench.load.Swarm;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,6 +40,9 @@ final class TreeExperiments {
      */
     record Shown(Figure restart, Figure memory, boolean isPauseShown, double at) {}
 
+    /** What each writer asks: {@code top} once, and then {@code znodes}, which creates {@code each} of them at a time. */
+    private record Filling(Question top, Question znodes, int each) {}
+
     static List<Experiment> all() {
         return List.of(
                 Experiment.headline(
@@ -46,24 +50,36 @@ final class TreeExperiments {
                         site -> tree(site, 200_000, new Shown(Figure.RESTART_200K, Figure.ZNODE_BYTES, false, 0))),
                 Experiment.full(
                         "tree-1m",
-                        site -> tree(site, 1_000_000, new Shown(Figure.RESTART_1M, Figure.ZNODE_BYTES, true, 0))));
+                        site -> tree(site, 1_000_000, new Shown(Figure.RESTART_1M, Figure.ZNODE_BYTES_1M, true, 0))),
+                Experiment.full("tree-real", TreeExperiments::realShape));
+    }
+
+    /** A few parents with znodes of 100 bytes. */
+    static void tree(Site site, int znodes, Shown shown) throws IOException {
+        int each = Math.min(MULTI, Math.max(1, site.size(znodes) / PARENTS));
+        Question children = Question.createChildren("/tree", each, ZNODE_BYTES);
+        measure(site, znodes, new Filling(Question.createEach("/tree"), children, each), shown);
+    }
+
+    private static void realShape(Site site) throws IOException {
+        Filling filling = new Filling(RealShape.top(), new RealShape(PARENTS), RealShape.EACH);
+        measure(site, 1_000_000, filling, new Shown(Figure.RESTART_REAL, Figure.ZNODE_BYTES_REAL, false, 0));
     }
 
     /** Fills a server, and starts it again twice: the first time it writes a snapshot, the second time it reads that one. */
-    static void tree(Site site, int znodes, Shown shown) throws IOException {
-        int rounds = Math.max(1, site.size(znodes) / (PARENTS * MULTI));
-        int each = Math.min(MULTI, Math.max(1, site.size(znodes) / PARENTS));
+    private static void measure(Site site, int znodes, Filling filling, Shown shown) throws IOException {
+        int rounds = Math.max(1, site.size(znodes) / (PARENTS * filling.each()));
         int heapMegabytes = Math.max(LoadExperiments.HEAP_MEGABYTES, (int) (znodes / 1_000_000.0 * 1024));
         try (EnsembleProcess ensemble = site.start(site.options(1, heapMegabytes))) {
             ServerProcess server = ensemble.server(1);
             LiveMemory before = LiveMemory.of(server);
             try (Swarm writers =
                     new Swarm(Site.addresses(ensemble.servers()), PARENTS, LoadExperiments.BIG_BUFFER_BYTES)) {
-                writers.serve(Question.createEach("/tree"), 1, Site.BOUND);
-                writers.serve(Question.createChildren("/tree", each, ZNODE_BYTES), rounds, Site.BOUND);
+                writers.serve(filling.top(), 1, Site.BOUND);
+                writers.serve(filling.znodes(), rounds, Site.BOUND);
             }
             LiveMemory after = LiveMemory.of(server);
-            double created = (double) PARENTS * each * rounds;
+            double created = (double) PARENTS * filling.each() * rounds;
             site.add(shown.memory(), shown.at(), (after.heapBytes() - before.heapBytes()) / created, 0);
 
             server.kill();
