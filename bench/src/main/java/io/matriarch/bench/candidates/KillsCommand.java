@@ -127,7 +127,7 @@ public final class KillsCommand implements Callable<Integer> {
         if (runs(List.of("python3", "-c", "import kazoo"))) {
             slow.add(new Succession("kazoo Election", List.of("python3", "-c", KAZOO, servers, "/kazoo")));
         }
-        try (EtcdEnsemble own = EtcdEnsemble.isInstalled(etcd)
+        try (EtcdEnsemble own = EtcdEnsemble.isInstalledWithClient(etcd)
                 ? EtcdEnsemble.start(etcd, ChildProcesses.temporaryDirectory("matriarch-bench-etcd-"), 1)
                 : null) {
             if (own != null) {

@@ -28,8 +28,17 @@ public final class EtcdEnsemble implements AutoCloseable {
      * @param programs directory with etcd and etcdctl; null: on the PATH
      */
     public static boolean isInstalled(@Nullable Path programs) {
+        return succeeds(program(programs, "etcd"), "--version");
+    }
+
+    /** Whether etcdctl is there too, which Debian packs apart. */
+    public static boolean isInstalledWithClient(@Nullable Path programs) {
+        return isInstalled(programs) && succeeds(program(programs, "etcdctl"), "--help");
+    }
+
+    private static boolean succeeds(String... command) {
         try {
-            Process process = new ProcessBuilder(program(programs, "etcd"), "--version")
+            Process process = new ProcessBuilder(command)
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start();

@@ -18,7 +18,7 @@ class EtcdLoadTest {
     /** A key's version tells how often it was written. */
     @Test
     void etcdCountsAsManyWritesAsTheLoad() throws IOException {
-        assumeTrue(EtcdEnsemble.isInstalled(null), "etcd is not on the PATH");
+        assumeTrue(EtcdEnsemble.isInstalledWithClient(null), "etcd or etcdctl is not on the PATH");
         try (EtcdEnsemble etcd = EtcdEnsemble.start(null, directory, 1)) {
             EtcdLoad load = new EtcdLoad(etcd.addresses(), 1024);
             load.awaitServing(Duration.ofSeconds(30));
