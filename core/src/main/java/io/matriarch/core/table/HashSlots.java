@@ -143,7 +143,7 @@ public final class HashSlots<T> {
 
     /** Where the search begins: the hash as a fraction of the table, so that a table can have any length. */
     private int home(int kept) {
-        return (int) ((kept & 0xffff_ffffL) * hashes.length >>> Integer.SIZE);
+        return (int) ((Integer.toUnsignedLong(kept) * hashes.length) >>> Integer.SIZE);
     }
 
     private int after(int slot) {
