@@ -272,6 +272,33 @@
         <plugins>
           <plugin><groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId></plugin>
           <plugin>
+            <!-- The compiler passes over classes that are up to date, so those of the launcher's build or an IDE's would never be checked. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>drop-unchecked-classes</id>
+                <phase>initialize</phase>
+                <goals><goal>run</goal></goals>
+                <configuration>
+                  <target>
+                    <delete>
+                      <fileset dir="${project.build.directory}" includes="classes/**/*.class,test-classes/**/*.class" erroronmissingdir="false">
+                        <depend targetdir="${project.build.directory}"><mergemapper to="classes-checked"/></depend>
+                      </fileset>
+                    </delete>
+                  </target>
+                </configuration>
+              </execution>
+              <execution>
+                <id>mark-classes-checked</id>
+                <phase>process-test-classes</phase>
+                <goals><goal>run</goal></goals>
+                <configuration><target><touch file="${project.build.directory}/classes-checked" verbose="false" mkdirs="true"/></target></configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
