@@ -33,6 +33,7 @@
     <module>candidate</module>
     <module>testkit</module>
     <module>spring-boot</module>
+    <module>lambdas</module>
     <module>cli</module>
     <module>compat</module>
     <module>bench</module>
@@ -71,6 +72,7 @@
     <kerby.version>2.1.0</kerby.version>
     <curator.version>5.9.0</curator.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <asm.version>9.9.1</asm.version>
     <jmh.version>1.37</jmh.version>
     <junit.version>5.13.4</junit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -93,6 +95,7 @@
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-testkit-classes</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-testkit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-bench</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-lambdas</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-cli</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>1.0.0</version></dependency>

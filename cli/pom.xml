@@ -22,6 +22,8 @@
     <dependency><groupId>org.jline</groupId><artifactId>jline-reader</artifactId></dependency>
     <dependency><groupId>org.jline</groupId><artifactId>jline-terminal-jni</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
+    <!-- Only for the build, which runs it on the one jar. -->
+    <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-lambdas</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
   </dependencies>
 
@@ -66,12 +68,17 @@
             <configuration>
               <target>
                 <mkdir dir="${project.build.directory}/launcher"/>
-                <!-- Servers may be running from the last one, which must stay whole until they end. -->
-                <jar destfile="${project.build.directory}/launcher/new.jar" compress="false" duplicate="preserve">
+                <jar destfile="${project.build.directory}/launcher/merged.jar" compress="false" duplicate="preserve">
                   <fileset dir="src/main/launcher"/>
                   <zipfileset src="${project.build.directory}/${project.build.finalName}.jar"/>
                   <zipgroupfileset dir="${project.build.directory}/lib" includes="*.jar" excludes="netty-tcnative-boringssl-static-*"/>
                 </jar>
+                <!-- Servers may be running from the last one, which must stay whole until they end. -->
+                <java classname="io.matriarch.lambdas.LambdaJar" classpathref="maven.compile.classpath" failonerror="true">
+                  <arg file="${project.build.directory}/launcher/merged.jar"/>
+                  <arg file="${project.build.directory}/launcher/new.jar"/>
+                </java>
+                <delete file="${project.build.directory}/launcher/merged.jar"/>
                 <move file="${project.build.directory}/launcher/new.jar" tofile="${project.build.directory}/launcher/matriarch.jar"/>
                 <touch file="${project.build.directory}/launcher/stamp"/>
               </target>

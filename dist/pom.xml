@@ -26,6 +26,8 @@
     <dependency><groupId>commons-cli</groupId><artifactId>commons-cli</artifactId><version>1.9.0</version><scope>runtime</scope></dependency>
     <dependency><groupId>io.dropwizard.metrics</groupId><artifactId>metrics-core</artifactId><version>4.1.12.1</version><scope>runtime</scope></dependency>
     <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.10.5</version><scope>runtime</scope></dependency>
+    <!-- Only for the build, which runs it on the one jar. -->
+    <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-lambdas</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
 
@@ -85,7 +87,7 @@
             <goals><goal>run</goal></goals>
             <configuration>
               <target>
-                <ant antfile="src/assembly/one-jar.xml">
+                <ant antfile="src/assembly/one-jar.xml" inheritRefs="true">
                   <property name="build" value="${project.build.directory}"/>
                   <property name="first" value="${project.build.finalName}.jar"/>
                 </ant>
@@ -101,7 +103,7 @@
               <skip>${skipTests}</skip>
               <target>
                 <touch><fileset dir="${project.build.directory}/libraries"/><fileset dir="${project.build.directory}/licenses"/></touch>
-                <ant antfile="src/assembly/one-jar.xml">
+                <ant antfile="src/assembly/one-jar.xml" inheritRefs="true">
                   <property name="build" value="${project.build.directory}"/>
                   <property name="first" value="${project.build.finalName}.jar"/>
                 </ant>

@@ -1,6 +1,7 @@
 package io.matriarch.house;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import java.util.ArrayList;
@@ -84,6 +85,18 @@ class ModuleArrowsTest {
                 "io.netty..",
                 "org.junit.jupiter.api..",
                 "org.slf4j..");
+    }
+
+    @Test
+    void lambdas_usesAsm_andIsNotThereAtRunTime() {
+        mayUse("lambdas", "org.objectweb.asm..");
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("io.matriarch.lambdas..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("io.matriarch.lambdas..", "org.objectweb.asm..")
+                .check(House.CLASSES);
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -59,6 +60,28 @@ class TarballIT {
             assertThat(families).hasSizeGreaterThan(10).allMatch(named::contains);
         }
         assertThat(installation.file("licenses/EPL-1.0.txt")).exists();
+    }
+
+    @Test
+    void lambdas_areClasses_thatTheJvmVerifies() throws Exception {
+        Path packed = installation.file("lib/matriarch.jar");
+        try (JarFile jar = new JarFile(packed.toFile());
+                URLClassLoader loader =
+                        new URLClassLoader(new URL[] {packed.toUri().toURL()}, ClassLoader.getPlatformClassLoader())) {
+            List<String> lambdas = jar.stream()
+                    .map(JarEntry::getName)
+                    .filter(name -> name.matches("io/matriarch/.*\\$Lambda\\d+\\.class"))
+                    // These are for those who have Micrometer or JUnit, which the jar has not.
+                    .filter(name -> !name.contains("/CandidacyMetrics$") && !name.contains("/junit/"))
+                    .map(name -> name.replace(".class", "").replace('/', '.'))
+                    .toList();
+            assertThat(lambdas).hasSizeGreaterThan(1000);
+            for (String name : lambdas) {
+                Class<?> lambda = Class.forName(name, true, loader);
+                // A class whose host does not know it is its own host.
+                assertThat(lambda.getNestHost()).isNotEqualTo(lambda);
+            }
+        }
     }
 
     @ParameterizedTest
