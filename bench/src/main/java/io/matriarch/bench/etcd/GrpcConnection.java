@@ -36,6 +36,7 @@ final class GrpcConnection implements AutoCloseable {
     private final Socket socket = new Socket();
     private final DataOutputStream out;
     private final DataInputStream in;
+    private final Set<Integer> unanswered = new HashSet<>();
     private final Set<Integer> withMessage = new HashSet<>();
     private int nextStream = 1;
     private long sendWindowBytes = INITIAL_WINDOW_BYTES;
@@ -84,6 +85,7 @@ final class GrpcConnection implements AutoCloseable {
     int call(byte[] headers, byte[] message) throws IOException {
         int stream = nextStream;
         nextStream += 2;
+        unanswered.add(stream);
         frame(HEADERS, END_HEADERS, stream, headers);
         int length = MESSAGE_PREFIX_BYTES + message.length;
         frameHeader(length, DATA, END_STREAM, stream);
@@ -141,10 +143,21 @@ final class GrpcConnection implements AutoCloseable {
             }
             case WINDOW_UPDATE ->
                 sendWindowBytes += stream == 0 ? ByteBuffer.wrap(content).getInt() : 0;
-            case RST_STREAM, GOAWAY -> throw new IOException("etcd ended a call or the connection");
+            case RST_STREAM -> {
+                // One may follow a whole answer, which stands (RFC 9113, 8.1).
+                if (unanswered.contains(stream)) {
+                    int code = ByteBuffer.wrap(content).getInt();
+                    throw new IOException("etcd reset a call, with error " + code + " of HTTP/2");
+                }
+            }
+            case GOAWAY -> {
+                int code = ByteBuffer.wrap(content).getInt(Integer.BYTES);
+                throw new IOException("etcd ended the connection, with error " + code + " of HTTP/2");
+            }
             default -> {}
         }
         if ((type == HEADERS || type == DATA) && (flags & END_STREAM) != 0) {
+            unanswered.remove(stream);
             if (!withMessage.remove(stream)) {
                 throw new IOException("etcd refused a call");
             }
