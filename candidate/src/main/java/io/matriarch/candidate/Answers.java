@@ -4,6 +4,9 @@ import org.apache.zookeeper.KeeperException.Code;
 
 /** What the codes of the servers' answers mean for those who wait for something better. */
 final class Answers {
+    /** Stands for a list of children that exceeds {@code jute.maxbuffer}; see {@link ChildLists}. No server sends this code. */
+    static final Code LIST_TOO_LARGE = Code.DATAINCONSISTENCY;
+
     private Answers() {}
 
     /** The code with that number; a number that this client does not know is an error all the same. */
@@ -19,10 +22,10 @@ final class Answers {
 
     /** Whether asking again helps only after somebody has changed something at the servers. */
     static boolean isRefusal(Code code) {
-        return switch (code) {
-            case NOCHILDRENFOREPHEMERALS, BADARGUMENTS -> true;
-            default -> isDenial(code);
-        };
+        return code == Code.NOCHILDRENFOREPHEMERALS
+                || code == Code.BADARGUMENTS
+                || code == LIST_TOO_LARGE
+                || isDenial(code);
     }
 
     /** Whether the servers refuse because of who this client is, or is not. */
@@ -40,6 +43,10 @@ final class Answers {
 
     /** For the reader of a message: what is wrong, with the code to search for. */
     static String text(Code code) {
+        if (code == LIST_TOO_LARGE) {
+            return "the list of children is larger than this client's jute.maxbuffer. Delete children, spread them over several parents,"
+                    + " or start this JVM with a larger -Djute.maxbuffer";
+        }
         return switch (code) {
             case NOAUTH -> "no permission (NOAUTH)";
             case INVALIDACL ->

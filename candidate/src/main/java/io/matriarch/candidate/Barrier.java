@@ -2,6 +2,7 @@ package io.matriarch.candidate;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -46,6 +47,7 @@ public final class Barrier implements AutoCloseable {
      * @throws IllegalStateException if this party is in already, the servers refuse, or the session is closed, with the reason
      */
     public boolean enter(Duration patience) throws InterruptedException {
+        Objects.requireNonNull(patience, "patience");
         if (membership != null) {
             throw new IllegalStateException(
                     "this party is in the barrier " + path + " already; each needs a Barrier of its own");
@@ -65,6 +67,7 @@ public final class Barrier implements AutoCloseable {
 
     /** Goes, and waits until all have gone; says false if that took longer than {@code patience}. */
     public boolean leave(Duration patience) throws InterruptedException {
+        Objects.requireNonNull(patience, "patience");
         close();
         long last = lastOfRound;
         // Quick ones may be back for the next round.
@@ -113,6 +116,8 @@ public final class Barrier implements AutoCloseable {
         } catch (ExecutionException e) {
             throw new IllegalStateException(
                     e.getCause() == null ? "" : e.getCause().getMessage(), e);
+        } finally {
+            condition.reached.cancel(false); // ends the retries of change()
         }
     }
 

@@ -1,7 +1,9 @@
 package io.matriarch.candidate;
 
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -46,6 +48,12 @@ public final class Candidacy implements AutoCloseable {
     private final ClientPort port;
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private final CompletableFuture<String> refused = new CompletableFuture<>();
+    /** Completes when the candidate first finds another one ahead of it. */
+    private final CompletableFuture<Void> queued = new CompletableFuture<>();
+
+    /** Completes when the first leadership ends, which may be long before the znode can be deleted. */
+    private final CompletableFuture<Void> steppedDown = new CompletableFuture<>();
+
     private final SessionKeeper.Follower follower = new SessionEvents();
     private final CampaignEffect.Handler effects = new Effects();
 
@@ -58,6 +66,8 @@ public final class Candidacy implements AutoCloseable {
     /** With its session, perhaps before it has entered the election. */
     private boolean hasEnded;
 
+    private boolean isHealthy = true;
+
     private volatile @Nullable Lease held;
     private @Nullable ScheduledFuture<?> timer;
 
@@ -65,7 +75,7 @@ public final class Candidacy implements AutoCloseable {
         this.session = session;
         this.isSessionOwn = isSessionOwn;
         path = builder.path();
-        listener = new ListenerCalls(this, session, builder);
+        listener = new ListenerCalls(this, session, builder, isSessionOwn);
         publication = new Publication(session, builder.content());
         waiting = new NextLeadership(session.userThreads());
         campaign = new Campaign(builder.settings(session, isSessionOwn), UUID::randomUUID, SleepCountingClock::now);
@@ -141,17 +151,21 @@ public final class Candidacy implements AutoCloseable {
         return NextLeadership.await(nextLeadership(), patience);
     }
 
-    /** As {@link #awaitLeadership}, but waits no longer once the servers refuse; throws IllegalStateException with the reason. */
-    Optional<Leadership> awaitOrRefusal(Duration patience) throws InterruptedException {
-        CompletableFuture<Leadership> next = nextLeadership();
-        CompletableFuture<Void> unused =
-                refused.thenAccept(why -> next.completeExceptionally(new IllegalStateException(why)));
-        return NextLeadership.await(next, patience);
+    CompletableFuture<Void> whenSteppedDown() {
+        return steppedDown;
+    }
+
+    boolean isInsideUserCode() {
+        return listener.isCurrent();
+    }
+
+    CompletableFuture<Void> whenQueued() {
+        return queued;
     }
 
     /** Changes what the candidate's znode holds: now, if it is there, and when it is made anew. */
     public void publish(byte[] content) {
-        byte[] own = CandidacyBuilder.checked(content, path);
+        byte[] own = Limits.content(content, Limits.bytes(path));
         session.execute(() -> publication.change(own));
     }
 
@@ -172,7 +186,26 @@ public final class Candidacy implements AutoCloseable {
 
     /** As {@link #resign()}, but stands again only after {@code rest}; for a leader that found that it cannot do its work. */
     public void resign(Duration rest) {
-        happen(new CampaignEvent.ResignRequested(Deadline.nanos(rest)));
+        long restNanos = Deadline.nanos(Objects.requireNonNull(rest, "rest"));
+        session.execute(() -> {
+            if (isHealthy) { // else it is out of the election already, and must stay out
+                happened(new CampaignEvent.ResignRequested(restNanos));
+            }
+        });
+    }
+
+    /** Leaves the election until further notice, or joins it again. Runs on the session's thread. */
+    void healthChanged(boolean isHealthyNow) {
+        if (isHealthy != isHealthyNow) {
+            isHealthy = isHealthyNow;
+            happened(new CampaignEvent.ResignRequested(
+                    isHealthyNow ? 0 : Deadline.nanos(ChronoUnit.FOREVER.getDuration())));
+        }
+    }
+
+    /** Reports a problem to the listener. Runs on the session's thread. */
+    void warn(String what) {
+        tell(new CandidacyEvent.Troubled(what));
     }
 
     /**
@@ -182,12 +215,12 @@ public final class Candidacy implements AutoCloseable {
      *     {@link CandidacyEvent.Troubled} and this candidate goes on leading
      */
     public void stepAsideFor(String candidate) {
-        happen(new CampaignEvent.StepAsideRequested(candidate));
+        happen(new CampaignEvent.StepAsideRequested(Objects.requireNonNull(candidate, "candidate")));
     }
 
     /**
      * Leaves the election: steps down, lets the listener finish, then takes the znode back. Waits for that at most the
-     * session timeout, and not at all inside the listener.
+     * session timeout, and not at all inside the listener or the task.
      */
     @Override
     public void close() {
@@ -258,6 +291,7 @@ public final class Candidacy implements AutoCloseable {
 
     private void end() {
         hasEnded = true;
+        port.close();
         session.keeper().leave(follower);
         session.keeper().leave(publication);
         waiting.fail(CLOSED);
@@ -274,10 +308,13 @@ public final class Candidacy implements AutoCloseable {
             waiting.grant(granted);
         } else if (event instanceof CandidacyEvent.SteppedDown down) {
             held = null;
+            steppedDown.complete(null);
             listener.tellEnd((Lease) down.leadership(), event);
             return;
         } else if (event instanceof CandidacyEvent.Entered entered) {
             publication.enteredAt(entered.path());
+        } else if (event instanceof CandidacyEvent.Waiting) {
+            queued.complete(null);
         }
         listener.tell(event);
     }

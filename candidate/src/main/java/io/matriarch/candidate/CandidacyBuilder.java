@@ -2,6 +2,7 @@ package io.matriarch.candidate;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
@@ -16,9 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Settings of a {@link Candidacy}. */
 public final class CandidacyBuilder {
-    /** Of a request that creates a znode: all but its path's parent and its content. */
-    private static final int BESIDE_CONTENT = 1024;
-
     private final ElectionSession.@Nullable Builder ownSession;
     private final @Nullable ElectionSession sharedSession;
     private final String path;
@@ -32,9 +30,11 @@ public final class CandidacyBuilder {
     private @Nullable Consumer<CandidacyEvent> listener;
     private Consumer<Leadership> overrun = leadership -> {};
     private @Nullable Executor executor;
-    private @Nullable LeadingTask task;
+    private @Nullable Task task;
     private @Nullable BooleanSupplier health;
     private Duration healthInterval = Duration.ZERO;
+    /** Null for the default. */
+    private @Nullable Duration healthTimeout;
 
     /** What a leader does, see {@link #whileLeading}. */
     @FunctionalInterface
@@ -114,18 +114,8 @@ public final class CandidacyBuilder {
      * @throws IllegalArgumentException if it does not fit into a request, by the {@code jute.maxbuffer} of this JVM (1 MB)
      */
     public CandidacyBuilder content(byte[] bytes) {
-        content = checked(bytes, path);
+        content = Limits.content(bytes, Limits.bytes(path));
         return this;
-    }
-
-    static byte[] checked(byte[] content, String path) {
-        int buffer = Integer.getInteger("jute.maxbuffer", ZKClientConfig.CLIENT_MAX_PACKET_LENGTH_DEFAULT);
-        int limit = Math.max(0, buffer - path.length() - BESIDE_CONTENT);
-        if (content.length > limit) {
-            throw new IllegalArgumentException("a content of " + content.length + " bytes is too large: " + limit
-                    + " fit into a request, with a jute.maxbuffer of " + buffer);
-        }
-        return content.clone();
     }
 
     /**
@@ -175,42 +165,58 @@ public final class CandidacyBuilder {
      * handler of uncaught exceptions and as {@link CandidacyEvent.Troubled}; one that throws when told that it leads resigns.
      */
     public CandidacyBuilder listener(Consumer<CandidacyEvent> listener) {
-        if (task != null) {
-            throw new IllegalStateException("set the listener before whileLeading");
-        }
+
         this.listener = Objects.requireNonNull(listener, "listener");
         return this;
     }
 
     /**
-     * Runs {@code work} on a thread of its own while this candidate leads. It is interrupted as soon as the leadership is uncertain, and
-     * nobody else leads before it has ended, or before the lease is over ({@link #overrun}). When it returns or throws by itself, others
-     * lead first.
+     * Runs {@code work} on its own thread while this candidate leads. It starts after the listener has returned from
+     * {@link CandidacyEvent.Leading}, and is interrupted as soon as the leadership ends, whatever the listener does. When it returns or
+     * throws by itself, the candidate resigns.
+     *
+     * <p>The candidate keeps its znode until {@code work} has returned. A task that ignores the interrupt therefore blocks the election
+     * for as long as the session lives. That is logged, and {@link #overrun} is called.
      */
     public CandidacyBuilder whileLeading(Task work) {
-        Consumer<CandidacyEvent> told = listener;
-        task = new LeadingTask(work, told == null ? event -> {} : told);
-        listener = task;
+        task = Objects.requireNonNull(work, "work");
         return this;
     }
 
     /**
-     * Stands only while {@code check} says true, asked every {@code interval}: one that is not well gives way, and stands again when it is.
-     * An exception says that it is not. The check may block.
+     * As {@link #healthy(BooleanSupplier, Duration, Duration)}. The timeout is the interval or the session timeout, whichever is longer.
      *
      * @throws IllegalArgumentException if the interval is not positive
      */
     public CandidacyBuilder healthy(BooleanSupplier check, Duration interval) {
-        if (interval.isNegative() || interval.isZero()) {
-            throw new IllegalArgumentException("the interval of a health check must be positive, not " + interval);
-        }
+        healthInterval = positive(interval, "interval");
         health = Objects.requireNonNull(check, "check");
-        healthInterval = interval;
+        healthTimeout = null;
         return this;
     }
 
     /**
-     * Called when the listener has not returned from {@link CandidacyEvent.SteppedDown} although another candidate may
+     * Takes part in the election only while {@code check} returns true. An unhealthy leader steps down. A check that throws has failed.
+     *
+     * @param interval the pause between two checks
+     * @param timeout a check that takes longer is interrupted and has failed; no other check starts until it returns
+     * @throws IllegalArgumentException if the interval or the timeout is not positive
+     */
+    public CandidacyBuilder healthy(BooleanSupplier check, Duration interval, Duration timeout) {
+        healthy(check, interval);
+        healthTimeout = positive(timeout, "timeout");
+        return this;
+    }
+
+    private static Duration positive(Duration time, String name) {
+        if (Objects.requireNonNull(time, name).isNegative() || time.isZero()) {
+            throw new IllegalArgumentException("the " + name + " of a health check must be positive, not " + time);
+        }
+        return time;
+    }
+
+    /**
+     * Called when the task, or the listener with {@link CandidacyEvent.SteppedDown}, has not returned although another candidate may
      * lead from now on: a quarter of the session timeout after the leadership ended. The last means, such as halting the
      * process. Runs on a thread of its own.
      */
@@ -233,6 +239,11 @@ public final class CandidacyBuilder {
         return listener;
     }
 
+    @Nullable
+    Task task() {
+        return task;
+    }
+
     Consumer<Leadership> overrun() {
         return overrun;
     }
@@ -253,7 +264,7 @@ public final class CandidacyBuilder {
     /** Where a campaign's questions go; what they find out is told to {@code events}. */
     ClientPort port(ElectionSession session, Publication publication, Consumer<CampaignEvent> events) {
         List<ACL> own = acl;
-        return new ClientPort(session.keeper(), path, publication, own == null ? session.acl() : own, events);
+        return new ClientPort(session, path, publication, own == null ? session.acl() : own, events);
     }
 
     Settings settings(ElectionSession session, boolean isSessionOwn) {
@@ -277,13 +288,13 @@ public final class CandidacyBuilder {
         }
         ElectionSession session = shared == null ? own("session").start() : shared;
         Candidacy candidacy = new Candidacy(this, session, isSessionOwn);
-        LeadingTask work = task;
-        if (work != null) {
-            work.standsAs(candidacy);
-        }
+
         BooleanSupplier check = health;
         if (check != null) {
-            new HealthWatch(session, candidacy, check, healthInterval).start();
+            Duration usual =
+                    Collections.max(List.of(healthInterval, Duration.ofMillis(session.requestedTimeoutMillis())));
+            new HealthWatch(session, candidacy, check, healthInterval, healthTimeout == null ? usual : healthTimeout)
+                    .start();
         }
         candidacy.start();
         Rehearsal.begin(session);

@@ -7,8 +7,6 @@ import java.util.function.Consumer;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
-import org.apache.zookeeper.WatchedEvent;
-import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
@@ -27,14 +25,29 @@ final class ClientPort {
     private final Publication content;
     private final List<ACL> acl;
     private final Consumer<CampaignEvent> events;
+    private final SessionServices services;
+    private final WatchScope watches;
+    private String watchedOwn = "";
+    private String watchedPredecessor = "";
 
     ClientPort(
-            SessionKeeper keeper, String parent, Publication content, List<ACL> acl, Consumer<CampaignEvent> events) {
-        this.keeper = keeper;
+            ElectionSession session,
+            String parent,
+            Publication content,
+            List<ACL> acl,
+            Consumer<CampaignEvent> events) {
+        this.keeper = session.keeper();
+        this.services = session.services();
         this.parent = parent;
         this.content = content;
         this.acl = acl;
         this.events = events;
+        this.watches = WatchScope.onSessionThread(session, path -> events.accept(new CampaignEvent.NodeChanged(path)));
+    }
+
+    /** Removes the watches that are still set. */
+    void close() {
+        watches.close();
     }
 
     void createParent(CampaignEffect.CreateParent effect) {
@@ -79,16 +92,16 @@ final class ClientPort {
     void list(CampaignEffect.ListCandidates effect) {
         ZooKeeper client = keeper.client();
         AtomicInteger synced = effect.isAfterSync() ? sync(client) : new AtomicInteger(OK);
-        client.getChildren(
-                parent,
-                false,
-                (code, path, context, names) -> tell(
+        services.childLists()
+                .listCandidates(
                         client,
-                        new CampaignEvent.Listed(
-                                effect.generation(),
-                                Answers.codeOf(code == OK ? synced.get() : code),
-                                names == null ? List.of() : names)),
-                null);
+                        parent,
+                        (code, names) -> tell(
+                                client,
+                                new CampaignEvent.Listed(
+                                        effect.generation(),
+                                        code == Code.OK ? Answers.codeOf(synced.get()) : code,
+                                        names)));
     }
 
     /** What is asked next on the same connection is answered behind this, and is worth nothing if this failed. */
@@ -99,6 +112,7 @@ final class ClientPort {
     }
 
     void readOwnNode(CampaignEffect.ReadOwnNode effect) {
+        watchedOwn = replaceWatch(watchedOwn, effect.path());
         read(
                 effect.path(),
                 (code, stat) -> new CampaignEvent.OwnNodeRead(
@@ -109,16 +123,24 @@ final class ClientPort {
     }
 
     void readPredecessor(CampaignEffect.ReadPredecessor effect) {
+        watchedPredecessor = replaceWatch(watchedPredecessor, effect.path());
         read(effect.path(), (code, stat) -> new CampaignEvent.PredecessorRead(effect.generation(), code));
+    }
+
+    private String replaceWatch(String previous, String next) {
+        if (!previous.equals(next)) {
+            watches.release(previous);
+        }
+        return next;
     }
 
     void confirm(CampaignEffect.Confirm effect) {
         ZooKeeper client = keeper.client();
-        client.multi(
-                List.of(Op.check(effect.path(), -1)),
-                (code, path, context, results) ->
-                        tell(client, new CampaignEvent.Confirmed(effect.generation(), Answers.codeOf(code))),
-                null);
+        services.renewals()
+                .confirm(
+                        client,
+                        effect.path(),
+                        code -> tell(client, new CampaignEvent.Confirmed(effect.generation(), code)));
     }
 
     void withdraw(CampaignEffect.Withdraw effect) {
@@ -150,38 +172,10 @@ final class ClientPort {
     /** getData, not exists: it leaves no watch behind where there is no znode (CLIENT-6.4). */
     private void read(String path, ReadAnswer answer) {
         ZooKeeper client = keeper.client();
-        client.getData(
-                path,
-                new NodeWatch(this, client, path),
-                (code, p, context, bytes, stat) -> tell(client, answer.of(Answers.codeOf(code), stat)),
-                null);
+        watches.getData(client, path, (code, bytes, stat) -> tell(client, answer.of(code, stat)));
     }
 
     private void tell(ZooKeeper asked, CampaignEvent event) {
         keeper.runFor(asked, () -> events.accept(event));
-    }
-
-    /** Equal for equal paths of one client, so that a client that is asked twice keeps one watch. */
-    private record NodeWatch(ClientPort port, ZooKeeper client, String path) implements Watcher {
-        @Override
-        public void process(WatchedEvent event) {
-            if (event.getType() != Event.EventType.None) {
-                port.tell(client, new CampaignEvent.NodeChanged(path));
-            }
-        }
-
-        // As a record has them, but not made at their first use: that takes 20 ms just when a candidate comes to lead.
-        @Override
-        public boolean equals(@Nullable Object other) {
-            return other instanceof NodeWatch watch
-                    && port.equals(watch.port)
-                    && client.equals(watch.client)
-                    && path.equals(watch.path);
-        }
-
-        @Override
-        public int hashCode() {
-            return path.hashCode();
-        }
     }
 }

@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.zookeeper.Watcher;
@@ -50,6 +51,7 @@ final class ClientTerms {
 
     /** Throws IllegalArgumentException if the client cannot work with it. */
     void timeout(Duration timeout) {
+        Objects.requireNonNull(timeout, "timeout");
         if (timeout.compareTo(SHORTEST) < 0 || timeout.compareTo(LONGEST) > 0) {
             throw new IllegalArgumentException("a session timeout is 100 ms to 6 days, not " + timeout);
         }
@@ -78,7 +80,7 @@ final class ClientTerms {
     }
 
     void add(String scheme, byte[] secret) {
-        byte[] own = secret.clone();
+        byte[] own = Objects.requireNonNull(secret, "credentials").clone();
         credentials.add(client -> client.addAuthInfo(scheme, own));
     }
 
@@ -115,7 +117,15 @@ final class ClientTerms {
     }
 
     ZooKeeper newClient(Watcher watcher) throws IOException {
-        ZooKeeper client = made(watcher);
+        return authenticated(made(watcher, seen -> seenHosts = seen));
+    }
+
+    /** A client for a short side task. The last will does not cover it. */
+    ZooKeeper newTemporaryClient(Watcher watcher) throws IOException {
+        return authenticated(made(watcher, seen -> {}));
+    }
+
+    private ZooKeeper authenticated(ZooKeeper client) throws IOException {
         if (!client.getState().isAlive()) {
             throw new IOException("the ClientFactory returned a client that is closed; each session needs a new one");
         }
@@ -123,7 +133,7 @@ final class ClientTerms {
         return client;
     }
 
-    private ZooKeeper made(Watcher watcher) throws IOException {
+    private ZooKeeper made(Watcher watcher, Consumer<SeenHosts> hostsInUse) throws IOException {
         ClientFactory own = factory;
         if (own != null) {
             return own.newClient(connectString, timeoutMillis, watcher);
@@ -140,7 +150,7 @@ final class ClientTerms {
             return new ZooKeeper(connectString, timeoutMillis, watcher, inForce);
         }
         SeenHosts seen = new SeenHosts(provider);
-        seenHosts = seen;
+        hostsInUse.accept(seen);
         return new ZooKeeper(connectString, timeoutMillis, watcher, false, seen, inForce);
     }
 

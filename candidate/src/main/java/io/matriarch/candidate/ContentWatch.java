@@ -4,8 +4,6 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.zookeeper.KeeperException.Code;
-import org.apache.zookeeper.WatchedEvent;
-import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
 
 /** Follows what one znode holds, through lost connections and sessions. Everything here happens on the session's thread. */
@@ -14,8 +12,8 @@ public final class ContentWatch implements AutoCloseable, SessionKeeper.Follower
 
     private final ElectionSession session;
     private final String path;
-    private final Consumer<Optional<byte[]>> listener;
-    private final SerialExecutor listening;
+    private final LatestValue<Optional<byte[]>> listener;
+    private final WatchScope watches;
 
     private int generation;
     private Optional<byte[]> told = Optional.empty();
@@ -25,8 +23,12 @@ public final class ContentWatch implements AutoCloseable, SessionKeeper.Follower
     private ContentWatch(ElectionSession session, String path, Consumer<Optional<byte[]>> listener) {
         this.session = session;
         this.path = path;
-        this.listener = listener;
-        this.listening = new SerialExecutor(session.userThreads());
+        this.listener = new LatestValue<>(session.userThreads(), content -> {
+            if (!isClosed) {
+                listener.accept(content);
+            }
+        });
+        this.watches = WatchScope.onSessionThread(session, changed -> read());
     }
 
     static ContentWatch start(ElectionSession session, String path, Consumer<Optional<byte[]>> listener) {
@@ -39,17 +41,8 @@ public final class ContentWatch implements AutoCloseable, SessionKeeper.Follower
     @Override
     public void close() {
         isClosed = true;
+        watches.close();
         session.execute(() -> session.keeper().leave(this));
-    }
-
-    /** One for each client, so that a client that is asked twice keeps one watch. */
-    private record Change(ContentWatch content, ZooKeeper client) implements Watcher {
-        @Override
-        public void process(WatchedEvent event) {
-            if (event.getType() != Event.EventType.None) {
-                content.session.keeper().runFor(client, content::read);
-            }
-        }
     }
 
     private void read() {
@@ -58,15 +51,11 @@ public final class ContentWatch implements AutoCloseable, SessionKeeper.Follower
         }
         int asked = ++generation;
         ZooKeeper client = session.keeper().client();
-        client.getData(
-                path,
-                new Change(this, client),
-                (code, p, context, bytes, stat) -> session.keeper().runFor(client, () -> {
-                    if (asked == generation) {
-                        answered(client, asked, Answers.codeOf(code), bytes == null ? new byte[0] : bytes);
-                    }
-                }),
-                null);
+        watches.getData(client, path, (code, bytes, stat) -> session.keeper().runFor(client, () -> {
+            if (asked == generation) {
+                answered(client, asked, code, bytes == null ? new byte[0] : bytes);
+            }
+        }));
     }
 
     private void answered(ZooKeeper client, int asked, Code code, byte[] bytes) {
@@ -78,20 +67,16 @@ public final class ContentWatch implements AutoCloseable, SessionKeeper.Follower
     }
 
     private void awaitCreation(ZooKeeper client, int asked) {
-        client.exists(
-                path,
-                new Change(this, client),
-                (code, p, context, stat) -> session.keeper().runFor(client, () -> {
-                    if (asked != generation) {
-                        return;
-                    }
-                    switch (Answers.codeOf(code)) {
-                        case OK -> read();
-                        case NONODE -> tell(Optional.empty());
-                        default -> retryLater(Answers.codeOf(code));
-                    }
-                }),
-                null);
+        watches.exists(client, path, code -> session.keeper().runFor(client, () -> {
+            if (asked != generation) {
+                return;
+            }
+            switch (code) {
+                case OK -> read();
+                case NONODE -> tell(Optional.empty());
+                default -> retryLater(code);
+            }
+        }));
     }
 
     /** What could not be asked says nothing: what was told stays so until an answer comes. */
@@ -114,11 +99,7 @@ public final class ContentWatch implements AutoCloseable, SessionKeeper.Follower
         }
         isAnythingTold = true;
         told = now;
-        listening.execute(() -> {
-            if (!isClosed) {
-                listener.accept(now);
-            }
-        });
+        listener.offer(now);
     }
 
     @Override

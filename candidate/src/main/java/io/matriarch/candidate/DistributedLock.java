@@ -3,6 +3,7 @@ package io.matriarch.candidate;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /**
@@ -42,28 +43,60 @@ public final class DistributedLock {
     }
 
     /**
-     * Waits until the lock is held; empty if that took longer than {@code patience}, which gives the place in the line up.
-     * Not reentrant: a thread that asks twice waits for itself.
+     * Waits until the lock is held, and returns empty after the timeout. A free lock is acquired even with a timeout of zero: the attempt
+     * gets up to 3 seconds while the servers are reachable. The lock is not reentrant: a thread that acquires it twice waits for itself.
      *
-     * @throws IllegalStateException if the servers refuse (no permission, no such chroot), or the session is closed, with the reason
+     * @throws IllegalStateException if the servers reject the request (no permission, no such chroot) or the session is closed
      */
-    public Optional<HeldLock> tryAcquire(Duration patience) throws InterruptedException {
-        return enter(session.candidacy(path).layout(layout).aim(Aim.LEAD_ONCE, blocks()), patience);
+    public Optional<HeldLock> tryAcquire(Duration timeout) throws InterruptedException {
+        return tryAcquire(new TimeLimit(session, timeout));
     }
 
-    /** Stands for one leadership, and waits for it. */
-    @SuppressWarnings("FutureReturnValueIgnored") // who did not get the lock need not wait until its place is given up
-    static Optional<HeldLock> enter(CandidacyBuilder place, Duration patience) throws InterruptedException {
-        Candidacy candidacy = place.start();
+    Optional<HeldLock> tryAcquire(TimeLimit limit) throws InterruptedException {
+        WriteLocks writeLocks = session.services().writeLocks();
+        Optional<HeldLock> held = layout == Layout.READ ? writeLocks.shareWithReader(path) : Optional.empty();
+        if (held.isEmpty()) {
+            held = enter(session.candidacy(path).layout(layout).aim(Aim.LEAD_ONCE, blocks()), session, limit);
+        }
+        if (layout == Layout.WRITE) {
+            held.ifPresent(lock -> writeLocks.add(path, lock));
+        }
+        return held;
+    }
+
+    /** Joins the queue under a path and waits for one leadership. Tries again if that is lost before it can be returned. */
+    static Optional<HeldLock> enter(CandidacyBuilder place, ElectionSession session, TimeLimit limit)
+            throws InterruptedException {
+        while (true) {
+            Optional<HeldLock> held = enterOnce(place.start(), session, limit);
+            if (held.isEmpty() || held.get().isHeld()) {
+                return held;
+            }
+            if (!limit.allowsReply()) {
+                return Optional.empty();
+            }
+        }
+    }
+
+    private static Optional<HeldLock> enterOnce(Candidacy candidacy, ElectionSession session, TimeLimit limit)
+            throws InterruptedException {
+        CompletableFuture<Leadership> granted = candidacy.nextLeadership();
+        CompletableFuture<Void> unused = candidacy
+                .whenRefused()
+                .thenAccept(why -> granted.completeExceptionally(new IllegalStateException(why)));
         boolean isHeld = false;
         try {
-            Optional<HeldLock> held =
-                    candidacy.awaitOrRefusal(patience).map(leadership -> new HeldLock(candidacy, leadership));
-            isHeld = held.isPresent();
-            return held;
+            if (limit.awaitReply(CompletableFuture.anyOf(granted, candidacy.whenQueued())) && limit.await(granted)) {
+                HeldLock held = new HeldLock(candidacy, TimeLimit.result(granted), session.userThreads());
+                isHeld = true;
+                return Optional.of(held);
+            }
+            // The caller's next attempt, or another client's, should not find this znode in its way.
+            new TimeLimit(session, Duration.ZERO).awaitReply(candidacy.closeAsync());
+            return Optional.empty();
         } finally {
             if (!isHeld) {
-                candidacy.closeAsync();
+                unused = candidacy.closeAsync();
             }
         }
     }

@@ -1,12 +1,18 @@
 package io.matriarch.candidate;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -26,7 +32,11 @@ final class Distribution {
             return next;
         }
         Map<String, Integer> counts = new HashMap<>();
-        parts.stream().map(before::get).filter(instances::contains).forEach(has -> counts.merge(has, 1, Integer::sum));
+        parts.stream()
+                .map(before::get)
+                .filter(Objects::nonNull)
+                .filter(instances::contains)
+                .forEach(has -> counts.merge(has, 1, Integer::sum));
         // Those that have most already are the ones that may have one more than others.
         List<String> byCount = instances.stream()
                 .distinct()
@@ -51,6 +61,67 @@ final class Distribution {
         for (String instance : byCount) {
             for (int i = room.get(instance); i > 0; i--) {
                 next.put(free.remove(), instance);
+            }
+        }
+        return next;
+    }
+
+    /**
+     * As {@link #of(List, Collection, Map)}, but moves parts away from instances on which they fail. An instance is suspect if a part fails
+     * only there. It keeps the parts that work and gets no others. A part that fails everywhere stays where it is.
+     *
+     * @param failures the failing parts by instance
+     */
+    static Map<String, String> of(
+            List<String> parts,
+            Collection<String> instances,
+            Map<String, String> before,
+            Map<String, Set<String>> failures) {
+        Map<String, Set<String>> failsOn = new HashMap<>();
+        for (String instance : instances) {
+            failures.getOrDefault(instance, Set.of())
+                    .forEach(part -> failsOn.computeIfAbsent(part, key -> new HashSet<>())
+                            .add(instance));
+        }
+        Set<String> suspects = failsOn.values().stream()
+                .filter(where -> where.size() == 1)
+                .flatMap(Set::stream)
+                .collect(Collectors.toSet());
+        if (suspects.containsAll(instances)) {
+            suspects.clear();
+        }
+        Map<String, String> next = new TreeMap<>();
+        List<String> rest = new ArrayList<>();
+        for (String part : parts) {
+            if (!failsOn.containsKey(part)) {
+                String owner = before.getOrDefault(part, "");
+                if (suspects.contains(owner)) {
+                    next.put(part, owner);
+                } else {
+                    rest.add(part);
+                }
+            }
+        }
+        next.putAll(of(
+                rest,
+                instances.stream()
+                        .filter(instance -> !suspects.contains(instance))
+                        .toList(),
+                before));
+        Map<String, Integer> load = new HashMap<>();
+        next.values().forEach(owner -> load.merge(owner, 1, Integer::sum));
+        for (String part : parts) {
+            Set<String> failed = failsOn.get(part);
+            if (failed != null) {
+                String owner = Collections.min(
+                        instances,
+                        Comparator.<String, Boolean>comparing(failed::contains)
+                                .thenComparing(instance -> !instance.equals(before.get(part)))
+                                .thenComparing(suspects::contains)
+                                .thenComparing(instance -> load.getOrDefault(instance, 0))
+                                .thenComparing(Comparator.naturalOrder()));
+                next.put(part, owner);
+                load.merge(owner, 1, Integer::sum);
             }
         }
         return next;

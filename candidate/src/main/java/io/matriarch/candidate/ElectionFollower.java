@@ -7,7 +7,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.apache.zookeeper.KeeperException.Code;
-import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +29,12 @@ public final class ElectionFollower implements AutoCloseable {
     private final SerialExecutor listening;
     private final SessionKeeper.Follower follower = new SessionEvents();
 
+    private final WatchScope watches;
+
     private int generation;
     private volatile boolean isClosed;
+    private boolean isSyncNeeded;
+    private String watched = "";
     private long highestToken;
     private @Nullable Member told;
     private boolean isAnythingTold;
@@ -42,6 +45,7 @@ public final class ElectionFollower implements AutoCloseable {
         this.isSessionOwn = builder.session == null;
         this.listener = builder.listener;
         this.listening = new SerialExecutor(session.userThreads());
+        this.watches = WatchScope.onSessionThread(session, changed -> list(false));
     }
 
     /** Begins to follow with a session of its own. */
@@ -53,6 +57,7 @@ public final class ElectionFollower implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
+        watches.close();
         session.execute(() -> session.keeper().leave(follower));
         if (isSessionOwn) {
             session.close();
@@ -63,28 +68,33 @@ public final class ElectionFollower implements AutoCloseable {
         if (isClosed) {
             return;
         }
+        // A watch can fire between a reconnect and the reply to its sync.
+        isSyncNeeded |= isAfterSync;
         int asked = ++generation;
         ZooKeeper client = session.keeper().client();
         AtomicInteger synced = new AtomicInteger(Code.OK.intValue());
-        if (isAfterSync) {
+        if (isSyncNeeded) {
             // Answered before the list on the same connection: without it a lagging server could say that nobody
             // stands.
             synced.set(Code.SYSTEMERROR.intValue());
             client.sync(path, (code, p, context) -> synced.set(code), null);
         }
-        client.getChildren(
-                path,
-                false,
-                (code, p, context, names) -> session.keeper().runFor(client, () -> {
+        session.services().childLists().listCandidates(client, path, (code, names) -> session.keeper()
+                .runFor(client, () -> {
                     if (asked == generation) {
-                        boolean isSynced = synced.get() == Code.OK.intValue();
-                        listed(
-                                client,
-                                Answers.codeOf(isSynced ? code : synced.get()),
-                                names == null ? List.of() : names);
+                        isSyncNeeded = synced.get() != Code.OK.intValue();
+                        listed(client, isSyncNeeded ? Answers.codeOf(synced.get()) : code, names);
                     }
-                }),
-                null);
+                }));
+    }
+
+    /** Keeps a single watch, so that a change further back in the queue does not wake this follower. */
+    private WatchScope watchOnly(String next) {
+        if (!next.equals(watched)) {
+            watches.release(watched);
+            watched = next;
+        }
+        return watches;
     }
 
     private void listed(ZooKeeper client, Code code, List<String> names) {
@@ -115,15 +125,12 @@ public final class ElectionFollower implements AutoCloseable {
 
     private void readFirst(ZooKeeper client, String first) {
         int asked = ++generation;
-        client.getData(
-                first,
-                again(client, asked),
-                (code, p, context, content, stat) -> session.keeper().runFor(client, () -> {
+        watchOnly(first).getData(client, first, (code, content, stat) -> session.keeper()
+                .runFor(client, () -> {
                     if (asked == generation) {
-                        firstRead(Answers.codeOf(code), first, content, stat);
+                        firstRead(code, first, content, stat);
                     }
-                }),
-                null);
+                }));
     }
 
     private void firstRead(Code code, String first, byte @Nullable [] content, @Nullable Stat stat) {
@@ -142,41 +149,33 @@ public final class ElectionFollower implements AutoCloseable {
     /** Nobody stands: the first child that comes is what to wait for. */
     private void watchEmpty(ZooKeeper client) {
         int asked = ++generation;
-        client.getChildren(
-                path,
-                again(client, asked),
-                (code, p, context, names) -> session.keeper().runFor(client, () -> {
+        session.services().childLists().list(client, path, watchOnly(path), (code, names) -> session.keeper()
+                .runFor(client, () -> {
                     if (asked != generation) {
                         return;
                     }
-                    if (Answers.codeOf(code) == Code.OK
-                            && Contenders.of(names == null ? List.of() : names).first() == null) {
+                    if (code == Code.OK && Contenders.of(names).first() == null) {
                         tell(Optional.empty());
                     } else {
-                        listed(client, Answers.codeOf(code), names == null ? List.of() : names);
+                        listed(client, code, names);
                     }
-                }),
-                null);
+                }));
     }
 
     private void watchMissing(ZooKeeper client) {
         int asked = ++generation;
-        client.exists(
-                path,
-                again(client, asked),
-                (code, p, context, stat) -> session.keeper().runFor(client, () -> {
-                    if (asked != generation) {
-                        return;
-                    }
-                    if (Answers.codeOf(code) == Code.NONODE) {
-                        lookForRoot(client, asked);
-                    } else if (Answers.codeOf(code) == Code.OK) {
-                        list(false);
-                    } else {
-                        retryLater(Answers.codeOf(code), "looking for " + path);
-                    }
-                }),
-                null);
+        watchOnly(path).exists(client, path, code -> session.keeper().runFor(client, () -> {
+            if (asked != generation) {
+                return;
+            }
+            if (code == Code.NONODE) {
+                lookForRoot(client, asked);
+            } else if (code == Code.OK) {
+                list(false);
+            } else {
+                retryLater(code, "looking for " + path);
+            }
+        }));
     }
 
     private void lookForRoot(ZooKeeper client, int asked) {
@@ -198,18 +197,6 @@ public final class ElectionFollower implements AutoCloseable {
                 retryLater(root, "looking for " + session.chroot());
             }
         });
-    }
-
-    private Watcher again(ZooKeeper client, int asked) {
-        return event -> {
-            if (event.getType() != Watcher.Event.EventType.None) {
-                session.keeper().runFor(client, () -> {
-                    if (asked == generation) {
-                        list(false);
-                    }
-                });
-            }
-        };
     }
 
     private void tell(Optional<Member> leader) {

@@ -6,7 +6,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledFuture;
@@ -17,7 +16,6 @@ import java.util.function.Supplier;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.client.HostProvider;
 import org.apache.zookeeper.client.ZKClientConfig;
-import org.apache.zookeeper.common.PathUtils;
 import org.apache.zookeeper.data.ACL;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +40,7 @@ public final class ElectionSession implements AutoCloseable {
     private final Complaints complaints;
     private final WillKeeper will;
     private final List<ACL> acl;
+    private final SessionServices services;
 
     private ElectionSession(Builder builder) {
         ClientTerms client = builder.client;
@@ -53,6 +52,7 @@ public final class ElectionSession implements AutoCloseable {
         Servers servers = client.servers();
         chroot = servers.chroot();
         keeper = new SessionKeeper(client::newClient, thread, userThreads, client.cause(servers));
+        services = SessionServices.of(keeper, thread, userThreads, client);
         will = builder.witness.keeper(this, made -> client.willOf(made, servers.addresses()));
     }
 
@@ -82,7 +82,7 @@ public final class ElectionSession implements AutoCloseable {
 
     /** Several locks, held together or not at all. */
     public MultiLock multiLock(List<String> paths) {
-        return new MultiLock(paths.stream().distinct().map(this::lock).toList());
+        return new MultiLock(this, paths.stream().distinct().map(this::lock).toList());
     }
 
     /** A number of permits, each held like a lock. */
@@ -131,12 +131,12 @@ public final class ElectionSession implements AutoCloseable {
      * @param listener runs on a thread of its own, one call at a time
      */
     public ContentWatch watchContent(String path, Consumer<Optional<byte[]>> listener) {
-        return ContentWatch.start(this, checked(path), listener);
+        return ContentWatch.start(this, checked(path), Objects.requireNonNull(listener, "listener"));
     }
 
     /** Tells what is in a whole subtree, now and after each change; {@code listener} as in {@link #watchContent}. */
     public TreeWatch watchTree(String path, Consumer<TreeEvent> listener) {
-        return TreeWatch.start(this, path, listener);
+        return TreeWatch.start(this, Limits.path(path), Objects.requireNonNull(listener, "listener"));
     }
 
     /**
@@ -144,12 +144,23 @@ public final class ElectionSession implements AutoCloseable {
      * instance at a time. All must name the same parts.
      */
     public Shares share(String path, Collection<String> parts, Shares.Work work) {
-        return new Shares(this, checked(path), List.copyOf(new TreeSet<>(parts)), work);
+        return share(path, parts).start(work);
+    }
+
+    /** As {@link #share(String, Collection, Shares.Work)}, with options. */
+    public Shares.Builder share(String path, Collection<String> parts) {
+        return new Shares.Builder(this, checked(path), parts);
     }
 
     /** Takes part in a job that one instance runs, once for each moment at which it is due. All must name the same schedule. */
     public ScheduledJob job(String path, Schedule schedule, ScheduledJob.Work work) {
-        return new ScheduledJob(this, checked(path), schedule, work);
+        Objects.requireNonNull(work, "work");
+        return job(path, schedule).start((due, leadership) -> work.run(due));
+    }
+
+    /** As {@link #job(String, Schedule, ScheduledJob.Work)}, with options and with the fencing token for each run. */
+    public ScheduledJob.Builder job(String path, Schedule schedule) {
+        return new ScheduledJob.Builder(this, checked(path), Objects.requireNonNull(schedule, "schedule"));
     }
 
     /** Follows the election under {@code path} without taking part. */
@@ -159,8 +170,7 @@ public final class ElectionSession implements AutoCloseable {
 
     /** @throws IllegalArgumentException if the path is none under which an election, a lock or a group can be */
     static String checked(String path) {
-        PathUtils.validatePath(path);
-        if (path.equals("/")) {
+        if (Limits.path(path).equals("/")) {
             throw new IllegalArgumentException("an election needs a path of its own, not /");
         }
         return path;
@@ -173,6 +183,17 @@ public final class ElectionSession implements AutoCloseable {
 
     SessionKeeper keeper() {
         return keeper;
+    }
+
+    SessionServices services() {
+        return services;
+    }
+
+    /** Throws IllegalStateException if the session is closed. */
+    void requireOpen() {
+        if (thread.isShutdown()) {
+            throw new IllegalStateException("the ElectionSession is closed");
+        }
     }
 
     /** Where users' code runs. */
@@ -217,7 +238,7 @@ public final class ElectionSession implements AutoCloseable {
     /** Follows the session; throws IllegalStateException if it is closed. */
     void follow(SessionKeeper.Follower follower) {
         if (!execute(() -> keeper.follow(follower))) {
-            throw new IllegalStateException("the ElectionSession is closed");
+            requireOpen();
         }
     }
 
@@ -235,6 +256,7 @@ public final class ElectionSession implements AutoCloseable {
     void shutdown() {
         will.close();
         thread.shutdown();
+        userThreads.release();
     }
 
     /**
@@ -305,7 +327,8 @@ public final class ElectionSession implements AutoCloseable {
 
         /**
          * Has the clients made by {@code factory}, which decides about their class, hosts and settings. It is asked once for each new
-         * session, on a thread of its own, and each client is closed with its session.
+         * session, on a thread of its own, and each client is closed with its session. That includes the temporary sessions on which
+         * a very long list of children is tried.
          */
         public Builder clientFactory(ClientFactory factory) {
             client.factory(Objects.requireNonNull(factory, "factory"));

@@ -1,7 +1,7 @@
 package io.matriarch.candidate;
 
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -42,20 +42,15 @@ public final class Group {
      * @throws IllegalStateException if the session is closed
      */
     public GroupWatch watch(Consumer<List<Member>> listener) {
-        SerialExecutor listening = new SerialExecutor(session.userThreads());
-        AtomicReference<Optional<List<Member>>> newest = new AtomicReference<>(Optional.empty());
+        Objects.requireNonNull(listener, "listener");
         AtomicReference<@Nullable GroupWatch> made = new AtomicReference<>();
-        GroupWatch watch = new GroupWatch(session, path, (members, others) -> {
-            if (newest.getAndSet(Optional.of(members)).isEmpty()) {
-                listening.execute(() -> {
-                    Optional<List<Member>> next = newest.getAndSet(Optional.empty());
-                    GroupWatch mine = made.get();
-                    if (mine != null && !mine.isClosed()) {
-                        next.ifPresent(listener);
-                    }
-                });
+        LatestValue<List<Member>> latest = new LatestValue<>(session.userThreads(), members -> {
+            GroupWatch mine = made.get();
+            if (mine != null && !mine.isClosed()) {
+                listener.accept(members);
             }
         });
+        GroupWatch watch = new GroupWatch(session, path, (members, others) -> latest.offer(members));
         made.set(watch);
         watch.start();
         return watch;

@@ -2,12 +2,13 @@ package io.matriarch.candidate;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.KeeperException.Code;
-import org.apache.zookeeper.WatchedEvent;
-import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
@@ -23,11 +24,20 @@ public final class GroupWatch implements AutoCloseable, SessionKeeper.Follower {
     /** What is known of those on the last list, by name; a content does not change but through its own watch. */
     private final Map<String, Member> known = new HashMap<>();
 
-    private List<String> names = List.of();
+    private final WatchScope watches;
+    private final ReadQueue reads = new ReadQueue(this::read);
+    /** The members that were listed, in order. */
+    private Set<String> names = new LinkedHashSet<>();
+    /** The members whose read is waiting or in flight. */
+    private final Set<String> reading = new HashSet<>();
+
     private List<String> others = List.of();
     private @Nullable List<Member> toldMembers;
     private List<String> toldOthers = List.of();
     private int generation;
+    /** Incremented to ignore the reads of members that are in flight. */
+    private int readGeneration;
+
     private volatile boolean isClosed;
 
     /** What is there, on the session's thread. */
@@ -43,6 +53,7 @@ public final class GroupWatch implements AutoCloseable, SessionKeeper.Follower {
         this.session = session;
         this.path = path;
         this.listener = listener;
+        this.watches = WatchScope.onSessionThread(session, this::changed);
     }
 
     void start() {
@@ -57,6 +68,7 @@ public final class GroupWatch implements AutoCloseable, SessionKeeper.Follower {
     @Override
     public void close() {
         isClosed = true;
+        watches.close();
         session.execute(() -> session.keeper().leave(this));
     }
 
@@ -68,12 +80,22 @@ public final class GroupWatch implements AutoCloseable, SessionKeeper.Follower {
     @Override
     public void disconnected() {
         generation++;
+        forgetReads();
     }
 
     @Override
     public void expired() {
         generation++;
+        forgetReads();
         known.clear();
+    }
+
+    /** The next list reads these members again. */
+    private void forgetReads() {
+        readGeneration++;
+        reads.reset();
+        known.keySet().removeAll(reading);
+        reading.clear();
     }
 
     @Override
@@ -92,22 +114,16 @@ public final class GroupWatch implements AutoCloseable, SessionKeeper.Follower {
         listener.refused(why);
     }
 
-    /** Equal for equal znodes of one client, so that a client that is asked twice keeps one watch. */
-    private record NodeWatch(GroupWatch group, ZooKeeper client, String name) implements Watcher {
-        @Override
-        public void process(WatchedEvent event) {
-            if (event.getType() != Event.EventType.None) {
-                group.session.keeper().runFor(client, () -> group.changed(client, name));
-            }
+    private void changed(String changed) {
+        if (isClosed) {
+            return;
         }
-    }
-
-    /** Something happened to that member, or to the path if there is no name. */
-    private void changed(ZooKeeper client, String name) {
-        if (!isClosed && name.isEmpty()) {
+        String name = changed.substring(changed.lastIndexOf('/') + 1);
+        if (changed.equals(path)) {
             list();
-        } else if (!isClosed && names.contains(name)) {
-            read(client, name);
+        } else if (names.contains(name)) {
+            reading.add(name);
+            reads.add(name);
         }
     }
 
@@ -117,20 +133,16 @@ public final class GroupWatch implements AutoCloseable, SessionKeeper.Follower {
         }
         int asked = ++generation;
         ZooKeeper client = session.keeper().client();
-        client.getChildren(
-                path,
-                new NodeWatch(this, client, ""),
-                (code, p, context, children) ->
-                        session.keeper().runFor(client, () -> listed(client, asked, Answers.codeOf(code), children)),
-                null);
+        session.services().childLists().list(client, path, watches, (code, children) -> session.keeper()
+                .runFor(client, () -> listed(client, asked, code, children)));
     }
 
-    private void listed(ZooKeeper client, int asked, Code code, @Nullable List<String> children) {
+    private void listed(ZooKeeper client, int asked, Code code, List<String> children) {
         if (asked != generation || isClosed) {
             return;
         }
         switch (code) {
-            case OK -> take(client, children == null ? List.of() : children);
+            case OK -> take(children);
             case NONODE -> awaitFirst(client, asked);
             default -> failed(code, "listing " + path);
         }
@@ -138,20 +150,16 @@ public final class GroupWatch implements AutoCloseable, SessionKeeper.Follower {
 
     /** Nobody has ever joined, or not for long: the path's creation is what to wait for. */
     private void awaitFirst(ZooKeeper client, int asked) {
-        client.exists(
-                path,
-                new NodeWatch(this, client, ""),
-                (code, p, context, stat) -> session.keeper().runFor(client, () -> {
-                    if (asked != generation || isClosed) {
-                        return;
-                    }
-                    switch (Answers.codeOf(code)) {
-                        case OK -> list();
-                        case NONODE -> lookForRoot(client, asked);
-                        default -> failed(Answers.codeOf(code), "looking for " + path);
-                    }
-                }),
-                null);
+        watches.exists(client, path, code -> session.keeper().runFor(client, () -> {
+            if (asked != generation || isClosed) {
+                return;
+            }
+            switch (code) {
+                case OK -> list();
+                case NONODE -> lookForRoot(client, asked);
+                default -> failed(code, "looking for " + path);
+            }
+        }));
     }
 
     private void lookForRoot(ZooKeeper client, int asked) {
@@ -160,7 +168,7 @@ public final class GroupWatch implements AutoCloseable, SessionKeeper.Follower {
                 return;
             }
             if (root == Code.OK) {
-                take(client, List.of());
+                take(List.of());
             } else if (root == Code.NONODE) {
                 String why = "looking for " + path + ": " + Answers.rootMissing(session.chroot());
                 session.tellTrouble(why + "; trying again");
@@ -193,37 +201,45 @@ public final class GroupWatch implements AutoCloseable, SessionKeeper.Follower {
         });
     }
 
-    private void take(ZooKeeper client, List<String> all) {
-        names = Contenders.of(all).names();
+    private void take(List<String> all) {
+        Set<String> before = names;
+        names = new LinkedHashSet<>(Contenders.of(all).names());
+        before.stream().filter(name -> !names.contains(name)).forEach(name -> watches.release(path + "/" + name));
         others = all.stream()
                 .filter(name -> SequenceNumber.of(name) == SequenceNumber.NONE)
                 .sorted()
                 .toList();
         known.keySet().retainAll(names);
         for (String name : names) {
-            if (!known.containsKey(name)) {
-                read(client, name);
+            if (!known.containsKey(name) && reading.add(name)) {
+                reads.add(name);
             }
         }
         tellIfWhole();
     }
 
-    private void read(ZooKeeper client, String name) {
-        client.getData(
-                path + "/" + name,
-                new NodeWatch(this, client, name),
-                (code, p, context, content, stat) ->
-                        session.keeper().runFor(client, () -> read(name, Answers.codeOf(code), content, stat)),
-                null);
+    private void read(String name) {
+        ZooKeeper client = session.keeper().present();
+        int asked = readGeneration;
+        if (client != null && !isClosed) {
+            watches.getData(client, path + "/" + name, (code, content, stat) -> session.keeper()
+                    .runFor(client, () -> {
+                        if (asked == readGeneration) {
+                            answered(name, code, content, stat);
+                        }
+                    }));
+        }
     }
 
-    private void read(String name, Code code, byte @Nullable [] content, @Nullable Stat stat) {
-        if (code == Code.OK && stat != null) {
-            known.put(name, memberOf(path + "/" + name, content, stat));
-        } else if (code == Code.NONODE) {
-            // The children's watch tells of it, too.
-            names = names.stream().filter(other -> !other.equals(name)).toList();
+    private void answered(String name, Code code, byte @Nullable [] content, @Nullable Stat stat) {
+        reading.remove(name);
+        reads.done();
+        if (!names.contains(name) || code == Code.NONODE) {
+            names.remove(name);
             known.remove(name);
+            watches.release(path + "/" + name);
+        } else if (code == Code.OK && stat != null) {
+            known.put(name, memberOf(path + "/" + name, content, stat));
         } else {
             known.remove(name);
             failed(code, "reading " + path + "/" + name);
@@ -242,6 +258,9 @@ public final class GroupWatch implements AutoCloseable, SessionKeeper.Follower {
     }
 
     private void tellIfWhole() {
+        if (known.size() < names.size()) {
+            return;
+        }
         List<Member> members = new ArrayList<>();
         for (String name : names) {
             Member member = known.get(name);

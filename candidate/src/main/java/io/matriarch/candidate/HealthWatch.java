@@ -1,57 +1,99 @@
 package io.matriarch.candidate;
 
 import java.time.Duration;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.ScheduledFuture;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
-/** Lets a candidate stand only while its user's check says that it is well. */
+/**
+ * Keeps a candidate out of the election unless its health check passes. A check that exceeds its timeout is interrupted and counts as
+ * failed. The next check starts only after it has returned, so a hanging check occupies one thread.
+ */
 final class HealthWatch {
-    /** A check that takes long must not let an unhealthy candidate stand again meanwhile. */
-    private static final int INTERVALS_OF_REST = 10;
-
     private final ElectionSession session;
     private final Candidacy candidacy;
     private final BooleanSupplier check;
     private final Duration interval;
+    private final Duration timeout;
 
-    /** Used by one check at a time. */
-    private boolean isWell;
+    private volatile boolean isClosed;
+    private volatile @Nullable Future<?> running;
 
-    HealthWatch(ElectionSession session, Candidacy candidacy, BooleanSupplier check, Duration interval) {
+    HealthWatch(
+            ElectionSession session, Candidacy candidacy, BooleanSupplier check, Duration interval, Duration timeout) {
         this.session = session;
         this.candidacy = candidacy;
         this.check = check;
         this.interval = interval;
+        this.timeout = timeout;
     }
 
-    /** Before the candidacy starts: it does not stand before it was found to be well. */
+    /** Call before the candidacy starts, which then waits for the first check. */
     void start() {
-        rest();
-        session.userThreads().execute(this::look);
+        session.execute(() -> candidacy.healthChanged(false));
+        CompletableFuture<Void> unused = candidacy.whenClosed().thenRun(this::close);
+        session.execute(this::runCheck);
     }
 
-    private void rest() {
-        candidacy.resign(interval.multipliedBy(INTERVALS_OF_REST));
+    private void close() {
+        isClosed = true;
+        Future<?> current = running;
+        if (current != null) {
+            current.cancel(true);
+        }
     }
 
-    private void look() {
-        if (candidacy.whenClosed().isDone()) {
+    private void runCheck() {
+        FutureTask<Boolean> result = new FutureTask<>(this::isHealthy);
+        running = result;
+        if (isClosed) {
             return;
         }
-        boolean now = isWellNow();
-        if (!now) {
-            rest();
-        } else if (!isWell) {
-            candidacy.resign(Duration.ZERO); // the rest is over
-        }
-        isWell = now;
-        session.later(interval.toNanos(), () -> session.userThreads().execute(this::look));
+        ScheduledFuture<?> timer = session.after(Deadline.nanos(timeout), () -> timedOut(result));
+        session.userThreads().execute(() -> {
+            result.run();
+            Thread.interrupted();
+            session.execute(() -> returned(result, timer));
+        });
     }
 
-    private boolean isWellNow() {
+    private boolean isHealthy() {
         try {
             return check.getAsBoolean();
-        } catch (Throwable e) { // whatever it is, it does not say that all is well
-            UserThreads.tell(e);
+        } catch (Throwable e) { // an Error in user code too
+            session.userThreads().execute(() -> UserThreads.tell(e));
+            return false;
+        }
+    }
+
+    private void timedOut(Future<Boolean> result) {
+        if (!result.isDone() && !isClosed) {
+            candidacy.healthChanged(false);
+            candidacy.warn("The health check for " + candidacy.path() + " did not return within " + timeout.toMillis()
+                    + " ms. The candidate stays out of the election until a check passes.");
+            session.userThreads().execute(() -> result.cancel(true));
+        }
+    }
+
+    private void returned(Future<Boolean> result, @Nullable ScheduledFuture<?> timer) {
+        if (isClosed) {
+            return;
+        }
+        if (timer != null && timer.cancel(false)) {
+            candidacy.healthChanged(hasPassed(result));
+        }
+        session.later(Deadline.nanos(interval), this::runCheck);
+    }
+
+    private static boolean hasPassed(Future<Boolean> done) {
+        try {
+            return done.get();
+        } catch (InterruptedException | ExecutionException | CancellationException e) {
             return false;
         }
     }

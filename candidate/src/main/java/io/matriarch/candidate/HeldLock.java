@@ -1,6 +1,9 @@
 package io.matriarch.candidate;
 
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.zookeeper.Op;
 
 /** A lock that is held, until it is closed or its lease ends. */
@@ -8,14 +11,43 @@ public final class HeldLock implements AutoCloseable {
     private final Candidacy candidacy;
     private final Leadership leadership;
 
-    HeldLock(Candidacy candidacy, Leadership leadership) {
+    private final Executor userThreads;
+    /** The number of open locks on this znode: a writer's read locks share it. Also guards {@link #isClosed}. */
+    private final AtomicInteger holders;
+
+    private final CompletableFuture<Void> released = new CompletableFuture<>();
+    private volatile boolean isClosed;
+
+    HeldLock(Candidacy candidacy, Leadership leadership, Executor userThreads) {
+        this(candidacy, leadership, userThreads, new AtomicInteger(1));
+    }
+
+    private HeldLock(Candidacy candidacy, Leadership leadership, Executor userThreads, AtomicInteger holders) {
         this.candidacy = candidacy;
         this.leadership = leadership;
+        this.userThreads = userThreads;
+        this.holders = holders;
+        CompletableFuture<Void> unused = candidacy.whenSteppedDown().thenRun(() -> {
+            if (!isClosed) {
+                released.complete(null);
+            }
+        });
+    }
+
+    /** Another lock on the same znode, which stays until both are closed. Empty unless this lock is held. */
+    Optional<HeldLock> share() {
+        synchronized (holders) {
+            if (!isHeld()) {
+                return Optional.empty();
+            }
+            holders.incrementAndGet();
+            return Optional.of(new HeldLock(candidacy, leadership, userThreads, holders));
+        }
     }
 
     /** Whether the lock is certainly held at this moment. Once false it stays false. */
     public boolean isHeld() {
-        return leadership.isCurrent();
+        return !isClosed && leadership.isCurrent();
     }
 
     /** Grows from holder to holder; see {@link Leadership#fencingToken()}. */
@@ -30,12 +62,21 @@ public final class HeldLock implements AutoCloseable {
 
     /** Complete once the lock is held no longer, because it was closed or lost. */
     public CompletableFuture<Void> whenReleased() {
-        return candidacy.whenClosed();
+        // Each caller's actions get their own thread, so that one that hangs delays no other.
+        return released.isDone() ? released.copy() : released.thenRunAsync(() -> {}, userThreads);
     }
 
     /** Gives the lock back; waits until the ensemble has it, at most a session timeout. */
     @Override
     public void close() {
-        candidacy.close();
+        boolean isLast;
+        synchronized (holders) {
+            isLast = (isClosed ? holders.get() : holders.decrementAndGet()) == 0;
+            isClosed = true;
+        }
+        if (isLast) {
+            candidacy.close();
+        }
+        released.complete(null);
     }
 }

@@ -22,14 +22,29 @@ public record JobRun(Instant due, Instant begun, Duration took, Outcome outcome,
         DONE,
         /** It threw something. */
         FAILED,
-        /** Its instance died or ceased to lead before it had ended. It is not run again. */
+        /** Abandoned: its instance died or lost the leadership. See {@link ScheduledJob.Builder#retryAbandoned}. */
         LEFT
     }
 
     private static final int FIELDS = 5;
+    /** Follows the instance's name, because version 1 of the layout rejects an unknown outcome. */
+    private static final String NOT_STARTED = " (not started)";
 
     JobRun ended(Outcome how, Duration after) {
         return new JobRun(due, begun, after, how, instance);
+    }
+
+    /** This run was recorded, but the instance lost the leadership before it could call the work. */
+    JobRun notStarted() {
+        return new JobRun(due, begun, Duration.ZERO, Outcome.LEFT, instance + NOT_STARTED);
+    }
+
+    boolean isNotStarted() {
+        return instance.endsWith(NOT_STARTED);
+    }
+
+    boolean isSameAttempt(JobRun other) {
+        return due.equals(other.due) && begun.equals(other.begun);
     }
 
     /** Lines of a znode's content: due, begun, milliseconds, outcome, instance. */

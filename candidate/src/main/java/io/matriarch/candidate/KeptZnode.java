@@ -1,10 +1,12 @@
 package io.matriarch.candidate;
 
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.WatchedEvent;
-import org.apache.zookeeper.Watcher;
+import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +25,9 @@ public final class KeptZnode implements AutoCloseable, SessionKeeper.Follower {
     /** What talks to the servers, one after the other; it may wait for them. */
     private final SerialExecutor work;
 
+    private final WatchScope watches;
+    private final AtomicBoolean isScheduled = new AtomicBoolean();
+
     private volatile byte[] content;
     private volatile boolean isClosed;
 
@@ -33,8 +38,9 @@ public final class KeptZnode implements AutoCloseable, SessionKeeper.Follower {
         this.session = session;
         this.calls = new Calls(session);
         this.path = path;
-        this.content = CandidacyBuilder.checked(content, path);
+        this.content = Limits.content(content, Limits.bytes(path));
         this.work = new SerialExecutor(session.userThreads());
+        this.watches = WatchScope.onSessionThread(session, changed -> keepSoon());
     }
 
     static KeptZnode start(ElectionSession session, String path, byte[] content) {
@@ -54,13 +60,13 @@ public final class KeptZnode implements AutoCloseable, SessionKeeper.Follower {
      * @throws IllegalArgumentException if it does not fit into a request
      */
     public void publish(byte[] next) {
-        content = CandidacyBuilder.checked(next, path);
-        work.execute(this::keep);
+        content = Limits.content(next, Limits.bytes(path));
+        keepSoon();
     }
 
     @Override
     public void connected(long sessionId, int timeoutMillis) {
-        work.execute(this::keep);
+        keepSoon();
     }
 
     @Override
@@ -69,87 +75,77 @@ public final class KeptZnode implements AutoCloseable, SessionKeeper.Follower {
     }
 
     private void keep() {
-        if (isClosed) {
-            return;
-        }
         try {
-            ZooKeeper client = calls.client();
-            Stat stat = client.exists(path, new Change(this, client));
-            if (stat == null) {
-                create(client);
-            } else if (stat.getEphemeralOwner() != client.getSessionId()) {
-                session.tellTrouble(path + " belongs to "
-                        + (stat.getEphemeralOwner() == 0
-                                ? "nobody's session: it has to be deleted"
-                                : "session 0x" + Long.toHexString(stat.getEphemeralOwner()) + "; waiting for its end"));
-            } else if (written != content) {
-                byte[] next = content;
-                written = null;
-                client.setData(path, next, -1);
-                written = next;
+            if (!isClosed) {
+                keep(calls.client());
             }
         } catch (KeeperException e) {
             written = null;
             if (!Answers.isLoss(e.code())) { // else connected() follows
-                session.complaints().failure(e.code(), "keeping " + path + ": " + Answers.text(e.code()));
-                session.later(RETRY_NANOS, () -> work.execute(this::keep));
+                retryLater(e.code(), Answers.text(e.code()));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (IllegalStateException e) {
-            // The session was closed meanwhile, and the znode went with it.
+            retryLater(Code.NONODE, String.valueOf(e.getMessage()));
         }
     }
 
-    private void create(ZooKeeper client) throws KeeperException, InterruptedException {
+    private void retryLater(Code code, String why) {
+        // Dropped if the session is closed, and the znode with it.
+        session.execute(() -> session.complaints().failure(code, "keeping " + path + ": " + why));
+        session.later(RETRY_NANOS, this::keepSoon);
+    }
+
+    private void keep(ZooKeeper client) throws KeeperException, InterruptedException {
+        Calls pinned = calls.on(client);
+        Stat stat = pinned.watch(path, watches) ? pinned.exists(path) : null;
         byte[] next = content;
-        written = null;
-        try {
-            client.create(path, next, session.acl(), CreateMode.EPHEMERAL);
-            written = next;
-        } catch (KeeperException.NodeExistsException e) {
-            work.execute(this::keep); // whose it is shows then
-        } catch (KeeperException.NoNodeException e) {
-            calls.makeAbove(path);
-            work.execute(this::keep);
+        if (isClosed) {
+            return;
+        }
+        if (stat == null) {
+            written = null;
+            // The watch fires either way, and the next round checks the owner.
+            written = pinned.create(path, next, CreateMode.EPHEMERAL) ? next : null;
+        } else if (stat.getEphemeralOwner() != client.getSessionId()) {
+            session.tellTrouble(path + " belongs to "
+                    + (stat.getEphemeralOwner() == 0
+                            ? "nobody's session: it has to be deleted"
+                            : "session 0x" + Long.toHexString(stat.getEphemeralOwner()) + "; waiting for its end"));
+        } else if (written != next) {
+            written = null;
+            written = pinned.multi(List.of(Op.setData(path, next, stat.getVersion())))
+                            .isOk(Code.NONODE, Code.BADVERSION)
+                    ? next
+                    : null;
         }
     }
 
-    /** One for each client, so that a client that is asked twice keeps one watch. */
-    private record Change(KeptZnode znode, ZooKeeper client) implements Watcher {
-        @Override
-        public void process(WatchedEvent event) {
-            if (event.getType() != Event.EventType.None) {
-                znode.work.execute(znode::keep);
-            }
+    /** Schedules one round, however many changes come while the servers are unreachable. */
+    private void keepSoon() {
+        if (isScheduled.compareAndSet(false, true)) {
+            work.execute(() -> {
+                isScheduled.set(false);
+                keep();
+            });
         }
     }
 
-    /** Deletes it, if the servers can be reached; else it goes with its session. Waits for neither. */
+    /** Deletes the znode in the background, as soon as the servers can be reached. Does not wait. */
     @Override
-    public void close() {
+    public synchronized void close() {
+        if (isClosed) {
+            return;
+        }
         isClosed = true;
-        session.execute(() -> {
-            session.keeper().leave(this);
-            if (session.keeper().hasClient()) {
-                ZooKeeper client = session.keeper().client();
-                work.execute(() -> delete(client));
+        watches.close();
+        session.execute(() -> session.keeper().leave(this));
+        work.execute(() -> {
+            ZooKeeper client = session.keeper().present();
+            if (client != null) {
+                session.services().cleanup().deleteIfOwned(client, path, any -> true);
             }
         });
-    }
-
-    private void delete(ZooKeeper client) {
-        try {
-            Stat stat = client.exists(path, false);
-            if (stat != null && stat.getEphemeralOwner() == client.getSessionId()) {
-                client.delete(path, stat.getVersion());
-            }
-        } catch (KeeperException e) {
-            if (Answers.isLoss(e.code()) && client.getState().isAlive()) {
-                session.later(RETRY_NANOS, () -> work.execute(() -> delete(client)));
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 }

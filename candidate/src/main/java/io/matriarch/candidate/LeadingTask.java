@@ -1,81 +1,77 @@
 package io.matriarch.candidate;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs a user's task on a thread of its own while a candidate leads. It is a listener that returns from the end of a leadership only once
- * the task has ended, so that the znode is not taken back before.
- */
-final class LeadingTask implements Consumer<CandidacyEvent> {
-    /** How long others lead first after a task that ended by itself, and after one that failed. */
+/** Runs a user's task on its own thread while a candidate leads. Thread-safe. */
+final class LeadingTask {
+    /** How long others lead first after a task that returned, and after one that threw. */
     private static final Duration REST = Duration.ofSeconds(1);
 
     private static final Duration REST_AFTER_FAILURE = Duration.ofSeconds(5);
 
     private final CandidacyBuilder.Task task;
-    private final Consumer<CandidacyEvent> others;
-    private final CompletableFuture<Candidacy> candidacy = new CompletableFuture<>();
-    private @Nullable Thread running;
+    private final Candidacy candidacy;
+    private @Nullable Run current;
 
-    /** @param others is told of each event first */
-    LeadingTask(CandidacyBuilder.Task task, Consumer<CandidacyEvent> others) {
+    /** @param returned completes when the task has returned or thrown */
+    private record Run(Leadership leadership, Thread thread, CompletableFuture<Void> returned) {}
+
+    LeadingTask(CandidacyBuilder.Task task, Candidacy candidacy) {
         this.task = task;
-        this.others = others;
+        this.candidacy = candidacy;
     }
 
-    /** Says whose events these are. */
-    void standsAs(Candidacy made) {
-        candidacy.complete(made);
-    }
-
-    @Override
-    public void accept(CandidacyEvent event) {
-        others.accept(event);
-        if (event instanceof CandidacyEvent.Leading leading) {
-            Thread thread = new Thread(() -> run(leading.leadership()), "leading");
+    /** Starts the task, unless the leadership has ended in the meantime. */
+    synchronized void start(Leadership leadership) {
+        if (leadership.isCurrent()) {
+            CompletableFuture<Void> returned = new CompletableFuture<>();
+            Thread thread = new Thread(() -> run(leadership, returned), "leading " + candidacy.path());
             thread.setDaemon(true);
-            running = thread;
             thread.start();
-        } else if (event instanceof CandidacyEvent.SteppedDown) {
-            end();
+            current = new Run(leadership, thread, returned);
         }
     }
 
-    private void run(Leadership leadership) {
-        Duration rest = REST;
+    private void run(Leadership leadership, CompletableFuture<Void> returned) {
+        Throwable failure = null;
         try {
             task.lead(leadership);
         } catch (InterruptedException e) {
-            // As it was told to end; or it interrupted itself, which is an end like any other.
-        } catch (Throwable e) { // an Error of the user's code, too
-            UserThreads.tell(e);
-            rest = REST_AFTER_FAILURE;
+            // The usual end.
+        } catch (Throwable e) { // an Error in user code too
+            failure = e;
         }
+        returned.complete(null);
         if (leadership.isCurrent()) {
-            candidacy.join().resign(rest);
+            candidacy.resign(failure == null ? REST : REST_AFTER_FAILURE);
+        }
+        if (failure != null) {
+            UserThreads.tell(failure); // last, because the handler is user code too
         }
     }
 
-    private void end() {
-        Thread ending = running;
-        running = null;
-        if (ending == null) {
-            return;
-        }
-        ending.interrupt();
-        boolean isInterrupted = false;
-        while (ending.isAlive()) {
-            try {
-                ending.join();
-            } catch (InterruptedException e) {
-                isInterrupted = true; // the znode must not be taken back before the task has ended
-            }
-        }
-        if (isInterrupted) {
-            Thread.currentThread().interrupt();
-        }
+    private synchronized Optional<Run> runOf(Leadership leadership) {
+        return Optional.ofNullable(current).filter(run -> run.leadership == leadership);
+    }
+
+    /** Interrupts the task of a leadership that has ended. May block while a channel of the task is being closed. */
+    void interrupt(Leadership ended) {
+        runOf(ended).ifPresent(run -> run.thread.interrupt());
+    }
+
+    /** Waits for the task and ignores interrupts, because the znode must not be deleted before the task has returned. */
+    void awaitEnd(Leadership ended) {
+        runOf(ended).ifPresent(run -> run.returned.join());
+    }
+
+    boolean isRunning(Leadership leadership) {
+        return runOf(leadership).filter(run -> !run.returned.isDone()).isPresent();
+    }
+
+    synchronized boolean isCurrentThread() {
+        return current != null && current.thread == Thread.currentThread();
     }
 }

@@ -5,7 +5,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Tells a user's listener what becomes of a candidacy, one event at a time, and what follows if it fails or takes too long. */
+/**
+ * Runs the user code of a candidacy: its listener, one event at a time, and its {@link LeadingTask}. The interrupt of the task and the
+ * overrun callback never wait for the listener.
+ */
 final class ListenerCalls {
     /** How long a leader whose listener failed lets others lead first. */
     private static final Duration REST_AFTER_FAILURE = Duration.ofSeconds(5);
@@ -13,71 +16,100 @@ final class ListenerCalls {
     private final Candidacy candidacy;
     private final ElectionSession session;
     private final @Nullable Consumer<CandidacyEvent> listener;
+    private final @Nullable LeadingTask task;
     private final Consumer<Leadership> overrun;
+    private final Consumer<String> warnings;
     private final SerialExecutor executor;
 
-    ListenerCalls(Candidacy candidacy, ElectionSession session, CandidacyBuilder builder) {
+    ListenerCalls(Candidacy candidacy, ElectionSession session, CandidacyBuilder builder, boolean isSessionOwn) {
+        CandidacyBuilder.Task work = builder.task();
         this.candidacy = candidacy;
         this.session = session;
         this.listener = builder.listener();
+        this.task = work == null ? null : new LeadingTask(work, candidacy);
         this.overrun = builder.overrun();
-        // Without a listener nothing runs there that could hold the session's thread up.
+        // A session of the candidacy's own leaves warnings to the listener, which is blocked during an overrun.
+        this.warnings =
+                isSessionOwn ? new Troubles(Troubles.LOGGED, session.userThreads())::tell : session::tellTrouble;
+        // Without user code nothing runs there that could block the session's thread.
         this.executor = new SerialExecutor(
-                listener == null ? session::execute : session.userThreads().by(builder.executor()));
+                listener == null && work == null
+                        ? session::execute
+                        : session.userThreads().by(builder.executor()));
     }
 
-    /** Whether the calling thread is the listener's, inside of it. */
+    /** Whether the calling thread is inside the listener or the task, and would wait for itself. */
     boolean isCurrent() {
-        return executor.isCurrent();
+        return executor.isCurrent() || (task != null && task.isCurrentThread());
     }
 
-    /** Runs the task where the listener runs, once that has returned from everything told so far. */
-    void afterwards(Runnable task) {
-        executor.execute(task);
+    /** Runs the action on the listener's executor, after all events so far. */
+    void afterwards(Runnable action) {
+        executor.execute(action);
     }
 
     /** The same on the session's thread, also if the listener's executor was shut down. */
-    void afterwardsOnSession(Runnable task) {
-        executor.execute(() -> session.execute(task));
-        session.later(Lease.graceNanos(session.requestedTimeoutMillis()), () -> executor.insist(session.userThreads()));
+    void afterwardsOnSession(Runnable action) {
+        executor.execute(() -> session.execute(action));
+        if (listener != null || task != null) {
+            session.later(
+                    Lease.graceNanos(session.requestedTimeoutMillis()), () -> executor.insist(session.userThreads()));
+        }
     }
 
     void tell(CandidacyEvent event) {
-        if (listener != null) {
-            executor.execute(() -> listen(event));
-        } else if (event instanceof CandidacyEvent.Troubled troubled) {
+        if (listener == null && event instanceof CandidacyEvent.Troubled troubled) {
             session.tellTrouble(troubled.what());
+        } else if (listener != null || (task != null && event instanceof CandidacyEvent.Leading)) {
+            executor.execute(() -> listen(event));
         }
     }
 
-    /** Tells the listener to step down, and the overrun, if another candidate may lead before the listener returned. */
+    /** Stops the work of a leadership, and calls the overrun callback if that takes until another candidate could lead. */
     void tellEnd(Lease lease, CandidacyEvent event) {
-        if (listener == null) {
+        LeadingTask work = task;
+        if (listener == null && work == null) {
             return;
         }
-        AtomicBoolean hasReturned = new AtomicBoolean();
+        if (work != null) {
+            session.userThreads().execute(() -> work.interrupt(lease));
+        }
+        AtomicBoolean hasStopped = new AtomicBoolean();
         session.later(lease.timeToStop().toNanos(), () -> {
-            if (!hasReturned.get()) {
-                new SerialExecutor(session.userThreads()).execute(() -> overrun.accept(lease));
-                executor.insist(session.userThreads());
+            if (!hasStopped.get()) {
+                overran(lease);
             }
         });
         executor.execute(() -> {
             listen(event);
-            hasReturned.set(true);
+            if (work != null) {
+                work.awaitEnd(lease);
+            }
+            hasStopped.set(true);
         });
     }
 
-    /** On the listener's thread. Whatever it throws is told, and a leadership whose work did not begin passes on. */
+    private void overran(Lease lease) {
+        new SerialExecutor(session.userThreads()).execute(() -> overrun.accept(lease));
+        executor.insist(session.userThreads());
+        String culprit = task != null && task.isRunning(lease)
+                ? "its task has ignored the interrupt"
+                : "its listener has not returned";
+        warnings.accept(
+                "The leadership of " + candidacy.path() + " has ended, but " + culprit
+                        + ". No other candidate can lead until it returns or this session ends. Use overrun(...) to stop the process in this case.");
+    }
+
+    /** Runs on the listener's executor. A leader whose work could not start resigns. */
     private void listen(CandidacyEvent event) {
-        Consumer<CandidacyEvent> told = listener;
-        if (told == null) {
-            return;
-        }
         try {
-            told.accept(event);
-        } catch (Throwable e) { // an Error of the user's code, too
-            UserThreads.tell(e);
+            if (listener != null) {
+                listener.accept(event);
+            }
+            if (task != null && event instanceof CandidacyEvent.Leading leading) {
+                task.start(leading.leadership());
+            }
+        } catch (Throwable e) { // an Error in user code too
             String what = "the listener threw " + e + " when it was told "
                     + event.getClass().getSimpleName();
             if (event instanceof CandidacyEvent.Leading leading
@@ -87,6 +119,7 @@ final class ListenerCalls {
             } else if (!(event instanceof CandidacyEvent.Troubled)) {
                 tellTrouble(what);
             }
+            UserThreads.tell(e);
         }
     }
 

@@ -11,30 +11,44 @@ import java.util.Optional;
  * each other.
  */
 public final class MultiLock {
+    private final ElectionSession session;
     private final List<DistributedLock> inOrder;
 
-    MultiLock(List<DistributedLock> locks) {
+    MultiLock(ElectionSession session, List<DistributedLock> locks) {
+        this.session = session;
         this.inOrder = locks.stream()
                 .sorted(Comparator.comparing(DistributedLock::path))
                 .toList();
     }
 
     /**
-     * Waits until all are held; empty if that took longer than {@code patience}, which gives back those that were.
+     * Waits until all locks are held, and returns empty after the timeout. If one is lost while another is awaited, all are released and
+     * acquired again. Free locks are acquired even with a timeout of zero.
      *
      * @throws IllegalStateException if the servers refuse, or the session is closed, with the reason
      */
-    public Optional<HeldLocks> tryAcquire(Duration patience) throws InterruptedException {
-        long end = System.nanoTime() + Deadline.nanos(patience);
+    public Optional<HeldLocks> tryAcquire(Duration timeout) throws InterruptedException {
+        TimeLimit limit = new TimeLimit(session, timeout);
+        Optional<HeldLocks> all;
+        do {
+            all = acquireInOrder(limit);
+        } while (all.isEmpty() && !limit.isOver());
+        return all;
+    }
+
+    private Optional<HeldLocks> acquireInOrder(TimeLimit limit) throws InterruptedException {
         List<HeldLock> held = new ArrayList<>();
         boolean isComplete = false;
         try {
             for (DistributedLock lock : inOrder) {
-                Optional<HeldLock> next = lock.tryAcquire(Duration.ofNanos(Math.max(0, end - System.nanoTime())));
+                Optional<HeldLock> next = lock.tryAcquire(Duration.ofNanos(limit.remainingNanos()));
                 if (next.isEmpty()) {
                     return Optional.empty();
                 }
                 held.add(next.get());
+                if (!held.stream().allMatch(HeldLock::isHeld)) {
+                    return Optional.empty();
+                }
             }
             isComplete = true;
             return Optional.of(new HeldLocks(held));

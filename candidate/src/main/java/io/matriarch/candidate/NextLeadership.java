@@ -23,6 +23,7 @@ final class NextLeadership {
     }
 
     void add(CompletableFuture<Leadership> next) {
+        waiting.removeIf(CompletableFuture::isDone); // timed out or cancelled
         waiting.add(next);
     }
 

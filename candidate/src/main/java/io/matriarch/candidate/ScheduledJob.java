@@ -1,191 +1,168 @@
 package io.matriarch.candidate;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.time.InstantSource;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.Op;
-import org.apache.zookeeper.data.Stat;
-import org.jspecify.annotations.Nullable;
 
 /**
- * A job that runs on one of several instances, once for each moment at which it is due, also when its instance dies: the next one goes on
- * with the moments after the last that was begun. Each beginning is a transaction that only the leader can make, so no moment is begun
- * twice; a run whose instance died is not repeated, and recorded as {@link JobRun.Outcome#LEFT}.
+ * A job that runs on one of several instances, once for each scheduled time. The instances elect a leader, which records each run before
+ * starting it. When the leader dies, the next one continues after the last recorded time. Runs never overlap. Thread-safe.
  *
  * <pre>{@code
  * ScheduledJob job = session.job("/jobs/billing", Schedule.cron("0 3 * * *", ZoneId.of("Europe/Berlin")), due -> bill(due));
  * }</pre>
  */
 public final class ScheduledJob implements AutoCloseable {
-    /** Moments that passed while nobody led are made up for if they are not older; of older ones only the last is. */
-    private static final Duration CATCH_UP = Duration.ofMinutes(1);
-
-    private static final int REMEMBERED = 50;
-
-    private final Calls calls;
-    private final String runsPath;
-    private final Schedule schedule;
-    private final Work work;
-    private final String instance;
+    private final ElectionSession session;
+    private final String path;
+    private final JobRunner runner;
     private final Candidacy candidacy;
 
-    /** What is to be done. */
+    /** The work of one run. */
     @FunctionalInterface
     public interface Work {
-        /** Runs for the moment {@code due}; interrupted when this instance ceases to lead. */
+        /** Runs for the time {@code due}. It is interrupted when this instance loses the leadership. */
         void run(Instant due) throws Exception;
     }
 
-    ScheduledJob(ElectionSession session, String path, Schedule schedule, Work work) {
-        this.calls = new Calls(session);
-        this.runsPath = path + "/runs";
-        this.schedule = schedule;
-        this.work = work;
-        this.instance = "process " + ProcessHandle.current().pid() + " on " + Servers.ownHost();
-        this.candidacy = session.candidacy(path + "/instances")
+    /** The work of one run, with access to the fencing token. */
+    @FunctionalInterface
+    public interface FencedWork {
+        /** Runs for the time {@code due}. It is interrupted when {@code leadership} ends. */
+        void run(Instant due, Leadership leadership) throws Exception;
+    }
+
+    /** Which of the times are run late that passed while no instance led, or during a slow run. */
+    public enum MissedRuns {
+        /**
+         * All times of the last minute, or the last missed time if it is older. Of the times that passed during a run of a second or
+         * more, only the last.
+         */
+        RECENT,
+        /** Only the last missed time. */
+        LAST,
+        /** Every missed time, in order and without a pause. */
+        ALL,
+        /** No missed time. */
+        NONE
+    }
+
+    private ScheduledJob(Builder builder, FencedWork work) {
+        session = builder.session;
+        path = builder.path;
+        String instance = "process " + ProcessHandle.current().pid() + " on " + Servers.ownHost();
+        runner = new JobRunner(
+                session,
+                path,
+                instance,
+                new JobPlanner(builder.schedule, builder.missedRuns, builder.retries),
+                work,
+                builder.clock);
+        candidacy = session.candidacy(path + "/instances")
                 .content(instance)
-                .whileLeading(this::lead)
+                .overrun(builder.overrun)
+                .whileLeading(runner)
                 .start();
     }
 
-    /** The last runs, on all instances, oldest first. Empty before the first. */
+    /**
+     * Returns the last 50 runs on all instances, oldest first. Waits while the servers are unreachable.
+     *
+     * @throws IllegalStateException if the servers reject the request or the session is closed
+     */
     public List<JobRun> runs() throws InterruptedException {
         try {
-            return JobRun.parse(
-                    new String(calls.insist(client -> client.getData(runsPath, false, null)), StandardCharsets.UTF_8));
-        } catch (KeeperException.NoNodeException e) {
-            return List.of();
+            return new JobHistory(session, path).read(null).runs();
         } catch (KeeperException e) {
-            throw new IllegalStateException("reading " + runsPath + ": " + Answers.text(e.code()), e);
+            throw new IllegalStateException("reading " + path + "/runs: " + Answers.text(e.code()), e);
         }
     }
 
-    /** This instance takes part no longer; waits until a run of its own has ended, at most a session timeout. */
+    /** As {@link #close(Duration)}, with the session timeout. */
     @Override
     public void close() {
+        close(Duration.ofMillis(session.requestedTimeoutMillis()));
+    }
+
+    /**
+     * Stops taking part. A run on this instance gets {@code timeout} to finish and is interrupted after that, or when the caller is. Inside
+     * a run this method returns at once, and the job is closed when the run has ended.
+     */
+    public void close(Duration timeout) {
+        long timeoutNanos = Deadline.nanos(Objects.requireNonNull(timeout, "timeout"));
+        CompletableFuture<Void> idle = runner.stop();
+        if (runner.isInsideRun()) {
+            CompletableFuture<Void> unused = idle.thenCompose(nothing -> candidacy.closeAsync());
+            return;
+        }
+        try {
+            TimeLimit.await(idle, timeoutNanos);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
         candidacy.close();
     }
 
-    private void lead(Leadership leadership) throws Exception {
-        calls.make(runsPath, new byte[0]);
-        Stat stat = new Stat();
-        byte[] content = calls.insist(client -> client.getData(runsPath, false, stat));
-        Book book = new Book(leadership, JobRun.parse(new String(content, StandardCharsets.UTF_8)), stat.getVersion());
-        book.noteLeft();
-        @Nullable Instant last = book.last();
-        Instant since = last == null ? Instant.now() : last;
-        while (leadership.isCurrent()) {
-            Instant due = nextDue(since);
-            TimeUnit.MILLISECONDS.sleep(
-                    Math.max(0, Duration.between(Instant.now(), due).toMillis() + 1));
-            if (!book.begin(due)) {
-                return;
+    /** The options of a {@link ScheduledJob}. Those of the current leader apply. */
+    public static final class Builder {
+        private final ElectionSession session;
+        private final String path;
+        private final Schedule schedule;
+        private MissedRuns missedRuns = MissedRuns.RECENT;
+        private int retries;
+        private Consumer<Leadership> overrun = leadership -> {};
+        private InstantSource clock = InstantSource.system();
+
+        Builder(ElectionSession session, String path, Schedule schedule) {
+            this.session = session;
+            this.path = path;
+            this.schedule = schedule;
+        }
+
+        /** Chooses which missed times are run late. The default is {@link MissedRuns#RECENT}. */
+        public Builder missedRuns(MissedRuns policy) {
+            missedRuns = Objects.requireNonNull(policy, "policy");
+            return this;
+        }
+
+        /**
+         * Repeats a run whose instance died or lost the leadership, up to {@code times} times. The work may have been done in part or in
+         * full, so it must be idempotent. A run that throws is not repeated. The default is 0.
+         *
+         * @throws IllegalArgumentException unless {@code times} is between 0 and 10
+         */
+        public Builder retryAbandoned(int times) {
+            if (times < 0 || times > 10) {
+                throw new IllegalArgumentException(
+                        "Invalid number of retries " + times + " for the job at " + path + ": expected 0 to 10.");
             }
-            run(due, book);
-            since = due;
-        }
-    }
-
-    private Instant nextDue(Instant since) {
-        Instant now = Instant.now();
-        Instant due = schedule.next(since);
-        if (due.isBefore(now.minus(CATCH_UP))) {
-            Instant recent = schedule.next(now.minus(CATCH_UP));
-            // Where none of the last minute was missed, the last one before is found by looking back further and
-            // further.
-            return recent.isAfter(now) ? lastBefore(now, due) : recent;
-        }
-        return due;
-    }
-
-    private Instant lastBefore(Instant now, Instant first) {
-        Instant last = first;
-        Duration back = CATCH_UP;
-        while (now.minus(back).isAfter(first)) {
-            Instant found = schedule.next(now.minus(back));
-            if (found.isBefore(now)) {
-                last = found;
-                break;
-            }
-            back = back.multipliedBy(2);
-        }
-        for (Instant next = schedule.next(last); next.isBefore(now); next = schedule.next(last)) {
-            last = next;
-        }
-        return last;
-    }
-
-    private void run(Instant due, Book book) throws InterruptedException, KeeperException {
-        long begunNanos = System.nanoTime();
-        JobRun.Outcome outcome = JobRun.Outcome.DONE;
-        try {
-            work.run(due);
-        } catch (InterruptedException e) {
-            throw e; // the next leader finds it left
-        } catch (Throwable e) { // an Error of the user's code, too
-            UserThreads.tell(e);
-            outcome = JobRun.Outcome.FAILED;
-        }
-        book.end(outcome, Duration.ofNanos(System.nanoTime() - begunNanos));
-    }
-
-    /** What is recorded, by one leader. */
-    private final class Book {
-        private final Leadership leadership;
-        private final List<JobRun> runs;
-        private int version;
-
-        Book(Leadership leadership, List<JobRun> runs, int version) {
-            this.leadership = leadership;
-            this.runs = new ArrayList<>(runs);
-            this.version = version;
+            retries = times;
+            return this;
         }
 
-        @Nullable
-        Instant last() {
-            return runs.isEmpty() ? null : runs.get(runs.size() - 1).due();
+        /** Sets the callback for a run that ignores its interrupt and blocks the job; see {@link CandidacyBuilder#overrun}. */
+        public Builder overrun(Consumer<Leadership> callback) {
+            overrun = Objects.requireNonNull(callback, "callback");
+            return this;
         }
 
-        /** A run that nobody ended belongs to a leader that is gone. */
-        void noteLeft() {
-            runs.replaceAll(run ->
-                    run.outcome() == JobRun.Outcome.RUNNING ? run.ended(JobRun.Outcome.LEFT, Duration.ZERO) : run);
+        Builder clock(InstantSource source) {
+            clock = source;
+            return this;
         }
 
-        /** Says false if this instance does not lead any more. */
-        boolean begin(Instant due) throws InterruptedException, KeeperException {
-            runs.add(new JobRun(due, Instant.now(), Duration.ZERO, JobRun.Outcome.RUNNING, instance));
-            if (runs.size() > REMEMBERED) {
-                runs.remove(0);
-            }
-            return write();
-        }
-
-        void end(JobRun.Outcome outcome, Duration took) throws InterruptedException, KeeperException {
-            runs.set(runs.size() - 1, runs.get(runs.size() - 1).ended(outcome, took));
-            write(); // if another leads by now, it has recorded that this run was left
-        }
-
-        private boolean write() throws InterruptedException, KeeperException {
-            byte[] content = JobRun.textOf(runs).getBytes(StandardCharsets.UTF_8);
-            try {
-                calls.insist(client -> {
-                    try {
-                        return client.multi(List.of(leadership.guard(), Op.setData(runsPath, content, version)));
-                    } catch (KeeperException.BadVersionException e) {
-                        // Only this leader writes: an answer was lost.
-                        return List.of();
-                    }
-                });
-                version++;
-                return true;
-            } catch (KeeperException.NoNodeException e) {
-                return false;
-            }
+        /**
+         * Starts to take part. The servers need not be reachable yet.
+         *
+         * @throws IllegalStateException if the session is closed
+         */
+        public ScheduledJob start(FencedWork work) {
+            return new ScheduledJob(this, Objects.requireNonNull(work, "work"));
         }
     }
 }

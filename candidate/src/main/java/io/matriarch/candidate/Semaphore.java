@@ -3,10 +3,7 @@ package io.matriarch.candidate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import org.apache.zookeeper.KeeperException;
 
 /**
  * A number of permits that processes share; each is held like a lock, with a lease and a token. Who waits stands in a line, and only the
@@ -29,66 +26,58 @@ public final class Semaphore {
     }
 
     /**
-     * Waits for a permit; empty if that took longer than {@code patience}, which gives the place in the line up.
+     * Waits for a permit, and returns empty after the timeout. A timeout of zero gets a free permit unless another caller is acquiring one
+     * at the same moment.
      *
      * @throws IllegalStateException if the servers refuse, or the session is closed, with the reason
      */
-    public Optional<HeldLock> tryAcquire(Duration patience) throws InterruptedException {
-        long end = System.nanoTime() + Deadline.nanos(patience);
+    public Optional<HeldLock> tryAcquire(Duration timeout) throws InterruptedException {
+        TimeLimit limit = new TimeLimit(session, timeout);
         while (true) {
-            Optional<HeldLock> first = line.tryAcquire(left(end));
+            Optional<HeldLock> first = line.tryAcquire(limit);
             if (first.isEmpty()) {
                 return Optional.empty();
             }
+            Optional<HeldLock> permit;
             try (HeldLock turn = first.get()) {
-                if (!awaitRoom(permits - 1, end)) {
-                    return Optional.empty();
+                permit = awaitRoom(limit) ? take(limit) : Optional.empty();
+                if (permit.isPresent() && !turn.isHeld()) {
+                    // Another caller may have had its turn in the meantime and taken the last permit.
+                    permit.get().close();
                 }
-                Optional<HeldLock> permit = take(left(end));
-                if (permit.isEmpty() || turn.isHeld()) {
-                    return permit;
-                }
-                // Somebody else may have had the turn meanwhile, and taken the last one.
-                permit.get().close();
+            }
+            if (permit.isEmpty() || permit.get().isHeld()) {
+                return permit;
             }
         }
     }
 
-    private static Duration left(long end) {
-        return Duration.ofNanos(Math.max(0, end - System.nanoTime()));
-    }
-
-    /** Nobody's permit keeps another waiting: there was room. */
-    private Optional<HeldLock> take(Duration patience) throws InterruptedException {
+    /** No other permit blocks this one, because there was room. */
+    private Optional<HeldLock> take(TimeLimit limit) throws InterruptedException {
         return DistributedLock.enter(
-                session.candidacy(path).layout(Layout.WRITE).aim(Aim.LEAD_ONCE, name -> false), patience);
+                session.candidacy(path).layout(Layout.WRITE).aim(Aim.LEAD_ONCE, name -> false), session, limit);
     }
 
-    /** Waits until at most so many permits are taken. */
-    private boolean awaitRoom(int most, long end) throws InterruptedException {
-        CompletableFuture<Void> hasRoom = new CompletableFuture<>();
-        GroupWatch.View view = new GroupWatch.View() {
-            @Override
-            public void changed(List<Member> members, List<String> others) {
-                if (members.size() <= most) {
-                    hasRoom.complete(null);
+    /** Waits until a permit is free. */
+    private boolean awaitRoom(TimeLimit limit) throws InterruptedException {
+        Calls calls = new Calls(session).within(limit);
+        try (ChangeSignal signal = new ChangeSignal(session)) {
+            // The first look sets no watch, because there usually is room.
+            WatchScope scope = null;
+            while (Contenders.of(calls.children(path, scope).orElse(List.of()))
+                            .names()
+                            .size()
+                    >= permits) {
+                if (limit.isOver() || (scope != null && !signal.await(limit.remainingNanos()))) {
+                    return false;
                 }
+                scope = signal.scope();
             }
-
-            @Override
-            public void refused(String why) {
-                hasRoom.completeExceptionally(new IllegalStateException(why));
-            }
-        };
-        try (GroupWatch watch = new GroupWatch(session, path, view)) {
-            watch.start();
-            hasRoom.get(left(end).toNanos(), TimeUnit.NANOSECONDS);
             return true;
-        } catch (TimeoutException e) {
+        } catch (KeeperException.RequestTimeoutException e) {
             return false;
-        } catch (ExecutionException e) {
-            throw new IllegalStateException(
-                    e.getCause() == null ? "" : e.getCause().getMessage(), e);
+        } catch (KeeperException e) {
+            throw new IllegalStateException("listing " + path + ": " + Answers.text(e.code()), e);
         }
     }
 }

@@ -1,8 +1,9 @@
 package io.matriarch.candidate;
 
 import java.io.IOException;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -57,9 +58,12 @@ final class SessionKeeper {
     private final SessionThread thread;
     private final UserThreads others;
     private final Outage outage;
-    private final List<Follower> followers = new ArrayList<>();
+    private final Set<Follower> followers = new LinkedHashSet<>();
 
-    private @Nullable Session session;
+    private volatile @Nullable Session session;
+    /** False from a failed or lost connection until the next one is established. */
+    private volatile boolean isReachable = true;
+
     private boolean isConnected;
     private boolean isClosed;
 
@@ -122,11 +126,19 @@ final class SessionKeeper {
     }
 
     private void tellTrouble(String what) {
+        isReachable &= isConnected;
         tell(follower -> follower.openFailed(what));
     }
 
     private void tell(Consumer<Follower> event) {
-        List.copyOf(followers).forEach(event);
+        for (Follower follower : List.copyOf(followers)) {
+            try {
+                event.accept(follower);
+            } catch (RuntimeException e) {
+                // A defect in one recipe must not keep the event from the others.
+                others.execute(() -> UserThreads.tell(e));
+            }
+        }
     }
 
     /** Ends the session for good, then runs {@code then}: once the server was told, or could not be. */
@@ -189,7 +201,14 @@ final class SessionKeeper {
         return present() != null;
     }
 
-    private @Nullable ZooKeeper present() {
+    /** Whether a request can expect a reply soon. Any thread may call this. */
+    boolean isReachable() {
+        return isReachable;
+    }
+
+    /** The client, or null between sessions. Any thread may call this. */
+    @Nullable
+    ZooKeeper present() {
         Session current = session;
         return current == null || !current.client.isDone() || current.client.isCompletedExceptionally()
                 ? null
@@ -239,12 +258,14 @@ final class SessionKeeper {
             switch (state) {
                 case SyncConnected -> {
                     isConnected = true;
+                    isReachable = true;
                     outage.end();
                     ZooKeeper connected = client();
                     tell(f -> f.connected(connected.getSessionId(), connected.getSessionTimeout()));
                 }
                 case Disconnected -> {
                     isConnected = false;
+                    isReachable = false;
                     outage.begin();
                     tell(Follower::disconnected);
                 }

@@ -1,71 +1,74 @@
 package io.matriarch.candidate;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.Op;
-import org.apache.zookeeper.data.Stat;
+import java.util.function.BiConsumer;
 
 /**
- * Parts of some work, such as partitions, that instances share evenly. Each part is led by one instance, with a lease and a token as in any
- * election; when an instance comes or goes, as few parts move as an even share allows. One of the instances makes the plan, which the others
- * follow; the elections, not the plan, keep two from working on one part.
+ * Distributes parts of some work, such as partitions, evenly across the instances of a service. Each part has its own election, with a lease
+ * and a fencing token. When an instance joins or leaves, as few parts move as possible. One instance writes the plan that all follow; the
+ * elections, not the plan, keep two instances from working on one part. Thread-safe.
+ *
+ * <p>Work that throws is restarted after 5 seconds. If it throws again, the part moves to another instance, and this one gets no new parts
+ * for a while: one minute at first, and up to 32 if the failures return.
  */
 public final class Shares implements AutoCloseable {
-    private final ElectionSession session;
-    private final Calls calls;
-    private final String path;
-    private final String planPath;
-    private final List<String> parts;
-    private final Work work;
-    private final String name = UUID.randomUUID().toString();
+    /** A line of the plan without its part: a tab, a UUID and a line separator. */
+    private static final int PLAN_LINE_BYTES = 39;
 
+    private static final int NAMED_PARTS = 5;
+
+    private final ElectionSession session;
+    private final String path;
+    private final SortedSet<String> parts;
+    private final Work work;
+    private final BiConsumer<String, Leadership> overrun;
+    private final String name = UUID.randomUUID().toString();
+    private final PartFailures failures;
     private final Candidacy presence;
     private final Candidacy planner;
     private final ContentWatch plan;
 
-    /** By part; changed by one call at a time. */
+    /** The elections for the parts that the plan gives to this instance. Guards {@link #leaving} and {@link #isClosed} too. */
     private final Map<String, Candidacy> own = new HashMap<>();
 
+    private final List<CompletableFuture<Void>> leaving = new ArrayList<>();
     private boolean isClosed;
 
-    /** What is to be done for one part. */
+    /** The work for one part. */
     @FunctionalInterface
     public interface Work {
-        /** Works for {@code part} until it is interrupted: then another instance is to have it. */
+        /** Works on {@code part} until it is interrupted, which means that the part moves or the lease has ended. */
         void lead(String part, Leadership leadership) throws Exception;
     }
 
-    Shares(ElectionSession session, String path, List<String> parts, Work work) {
-        for (String part : parts) {
-            if (part.isEmpty() || part.chars().anyMatch(c -> c < ' ' || c == '/')) {
-                throw new IllegalArgumentException(
-                        "'" + part
-                                + "' cannot be the name of a part: it becomes that of a znode, without / and control characters");
-            }
-        }
-        this.session = session;
-        this.calls = new Calls(session);
-        this.path = path;
-        this.planPath = path + "/plan";
-        this.parts = parts;
+    private Shares(Builder builder, Work work) {
+        this.session = builder.session;
+        this.path = builder.path;
+        this.parts = builder.parts;
+        this.overrun = builder.overrun;
         this.work = work;
-        presence = session.group(path + "/instances").join(name.getBytes(StandardCharsets.UTF_8));
-        planner = session.candidacy(path + "/planner").whileLeading(this::plan).start();
-        plan = session.watchContent(planPath, this::follow);
+        failures = new PartFailures(session, path, name);
+        presence = SharePlanner.instances(session, path).join(name.getBytes(StandardCharsets.UTF_8));
+        planner = session.candidacy(path + "/planner")
+                .whileLeading(new SharePlanner(session, path, List.copyOf(parts)))
+                .start();
+        plan = session.watchContent(SharePlanner.planPath(path), this::follow);
     }
 
-    /** The parts that this instance leads at this moment. */
+    /** Returns the parts that this instance leads at this moment. */
     public Set<String> parts() {
         synchronized (own) {
             Set<String> led = new TreeSet<>();
@@ -78,87 +81,125 @@ public final class Shares implements AutoCloseable {
         }
     }
 
-    /** Gives all parts back, and takes part no longer; waits until its work has ended, at most a session timeout. */
+    /** Interrupts the work and gives up all parts. Waits until the work has ended, at most a session timeout. */
     @Override
     public void close() {
         plan.close();
         List<CompletableFuture<Void>> ending;
+        boolean isInsideWork;
         synchronized (own) {
             isClosed = true;
-            ending = own.values().stream().map(Candidacy::closeAsync).toList();
+            isInsideWork = own.values().stream().anyMatch(Candidacy::isInsideUserCode);
+            own.values().forEach(candidacy -> leaving.add(candidacy.closeAsync()));
             own.clear();
+            ending = new ArrayList<>(leaving);
         }
-        presence.close();
-        planner.close();
-        CompletableFuture.allOf(ending.toArray(CompletableFuture<?>[]::new))
-                .completeOnTimeout(null, session.requestedTimeoutMillis(), TimeUnit.MILLISECONDS)
-                .join();
+        session.execute(failures::close);
+        ending.add(presence.closeAsync());
+        ending.add(planner.closeAsync());
+        try {
+            TimeLimit.await(
+                    CompletableFuture.allOf(ending.toArray(CompletableFuture<?>[]::new)),
+                    isInsideWork ? 0 : TimeUnit.MILLISECONDS.toNanos(session.requestedTimeoutMillis()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
-    /** Stands for the parts that the plan gives to this instance, and for no others. */
+    /** Joins the elections for the parts that the plan gives to this instance, and leaves all others. */
     private void follow(Optional<byte[]> content) {
         Map<String, String> next = Distribution.parse(new String(content.orElse(new byte[0]), StandardCharsets.UTF_8));
         synchronized (own) {
             if (isClosed) {
                 return;
             }
-            own.entrySet().removeIf(entry -> {
-                boolean isElsewhere = !name.equals(next.get(entry.getKey()));
-                if (isElsewhere) {
-                    var unused = entry.getValue().closeAsync();
-                }
-                return isElsewhere;
-            });
+            leaving.removeIf(CompletableFuture::isDone);
+            own.entrySet()
+                    .removeIf(entry -> !name.equals(next.get(entry.getKey()))
+                            && leaving.add(entry.getValue().closeAsync()));
             next.forEach((part, instance) -> {
                 if (instance.equals(name) && !own.containsKey(part)) {
-                    own.put(part, stand(part));
+                    own.put(part, join(part));
                 }
             });
         }
+        if (!next.isEmpty() && !next.keySet().equals(parts)) {
+            session.tellTrouble("The instances at " + path + " disagree on the list of parts. Only in the plan: "
+                    + onlyIn(next.keySet(), parts) + ". Only on this instance, and not running: "
+                    + onlyIn(parts, next.keySet())
+                    + ". The planning instance's list applies. Give all instances the same list.");
+        }
     }
 
-    private Candidacy stand(String part) {
+    private static String onlyIn(Set<String> some, Set<String> others) {
+        List<String> only = some.stream().filter(part -> !others.contains(part)).toList();
+        return only.size() <= NAMED_PARTS
+                ? only.toString()
+                : only.subList(0, NAMED_PARTS) + " and " + (only.size() - NAMED_PARTS) + " more";
+    }
+
+    private Candidacy join(String part) {
         return session.candidacy(path + "/parts/" + part)
                 .content(name)
-                .whileLeading(leadership -> work.lead(part, leadership))
+                .overrun(leadership -> overrun.accept(part, leadership))
+                .whileLeading(leadership -> lead(part, leadership))
                 .start();
     }
 
-    /** Makes a new plan each time an instance comes or goes, until it is interrupted. */
-    private void plan(Leadership leadership) throws InterruptedException, KeeperException {
-        calls.make(planPath, new byte[0]);
-        BlockingQueue<List<Member>> changes = new LinkedBlockingQueue<>();
-        GroupWatch watch = session.group(path + "/instances").watch(changes::add);
+    private void lead(String part, Leadership leadership) throws Exception {
         try {
-            while (leadership.isCurrent()) {
-                List<String> instances = changes.take().stream()
-                        .map(member -> new String(member.content(), StandardCharsets.UTF_8))
-                        .toList();
-                if (!write(leadership, instances)) {
-                    return;
-                }
+            work.lead(part, leadership);
+        } catch (Throwable e) { // an Error in user code too
+            if (leadership.isCurrent()) {
+                String cause = e.toString(); // user code, which must not run on the session's thread
+                session.execute(() -> failures.failed(part, cause));
             }
-        } finally {
-            watch.close();
+            throw e;
         }
     }
 
-    /** Says false if this instance does not plan any more. */
-    private boolean write(Leadership leadership, List<String> instances) throws InterruptedException, KeeperException {
-        try {
-            calls.insist(client -> {
-                Stat stat = new Stat();
-                String before = new String(client.getData(planPath, false, stat), StandardCharsets.UTF_8);
-                String next = Distribution.textOf(Distribution.of(parts, instances, Distribution.parse(before)));
-                return next.equals(before)
-                        ? List.of()
-                        : client.multi(List.of(
-                                leadership.guard(),
-                                Op.setData(planPath, next.getBytes(StandardCharsets.UTF_8), stat.getVersion())));
-            });
-            return true;
-        } catch (KeeperException.NoNodeException | KeeperException.BadVersionException e) {
-            return false;
+    /** The options of {@link Shares}. */
+    public static final class Builder {
+        private final ElectionSession session;
+        private final String path;
+        private final SortedSet<String> parts = new TreeSet<>();
+        private BiConsumer<String, Leadership> overrun = (part, leadership) -> {};
+
+        Builder(ElectionSession session, String path, Collection<String> names) {
+            this.session = session;
+            this.path = path;
+            long planBytes = 0;
+            for (String part : Objects.requireNonNull(names, "parts")) {
+                if (Objects.requireNonNull(part, "part").isEmpty()
+                        || part.chars().anyMatch(c -> c < ' ' || c == '/')) {
+                    throw new IllegalArgumentException(
+                            "'" + part
+                                    + "' cannot be the name of a part: it becomes that of a znode, without / and control characters");
+                }
+                Limits.path(path + "/parts/" + part);
+                planBytes += parts.add(part) ? Limits.bytes(part) + PLAN_LINE_BYTES : 0;
+            }
+            int limit = Limits.maxContentBytes(2 * Limits.bytes(path));
+            if (planBytes > limit) {
+                throw new IllegalArgumentException(
+                        "Too many parts for " + path + ": a plan for " + parts.size() + " parts needs " + planBytes
+                                + " bytes, and jute.maxbuffer allows " + limit + ". Use fewer parts or several paths.");
+            }
+        }
+
+        /** Sets the callback for work that ignores its interrupt and blocks its part; see {@link CandidacyBuilder#overrun}. */
+        public Builder overrun(BiConsumer<String, Leadership> callback) {
+            overrun = Objects.requireNonNull(callback, "callback");
+            return this;
+        }
+
+        /**
+         * Starts to take part. The servers need not be reachable yet.
+         *
+         * @throws IllegalStateException if the session is closed
+         */
+        public Shares start(Work work) {
+            return new Shares(this, Objects.requireNonNull(work, "work"));
         }
     }
 }

@@ -114,8 +114,13 @@ final class Tenure {
         isAsked = true;
         askedPath = path;
         sentNanos = now;
-        askAtNanos = now + (lease == null ? 2 : 1) * Lease.renewalNanos(timeoutMillis);
+        askAtNanos = nextMultiple(now, (lease == null ? 2 : 1) * Lease.renewalNanos(timeoutMillis));
         outbox.add(new CampaignEffect.Confirm(++generation, path));
+    }
+
+    /** All leases of a session fall due at the same instants, so that {@link LeaseRenewals} can renew them in one transaction. */
+    private static long nextMultiple(long nanos, long periodNanos) {
+        return nanos - Math.floorMod(nanos, periodNanos) + periodNanos;
     }
 
     /** Whether it is time to confirm the leadership, or to have the next confirmation ready. */
@@ -155,7 +160,7 @@ final class Tenure {
             return false;
         }
         grant(untilNanos, sessionId, timeoutMillis);
-        askAtNanos = sentNanos + Lease.renewalNanos(timeoutMillis);
+        askAtNanos = nextMultiple(sentNanos, Lease.renewalNanos(timeoutMillis));
         return true;
     }
 

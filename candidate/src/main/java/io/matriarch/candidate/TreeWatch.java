@@ -1,58 +1,68 @@
 package io.matriarch.candidate;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.KeeperException.Code;
-import org.apache.zookeeper.WatchedEvent;
-import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Follows a whole subtree with one persistent, recursive watch (servers from 3.6 on), through lost connections and sessions: each time it
- * is connected, it reads the tree again and tells what has changed meanwhile. What is told leads to what is there. Of changes that
- * follow quickly the last is told, since servers do not keep what was before; {@code stat.getVersion()} counts them all. Everything here
- * happens on the session's thread.
+ * A cache of a subtree that reports every change. It uses one persistent, recursive watch (servers from 3.6 on). After each reconnect it
+ * reads the tree again and reports the differences. Of several quick changes to one znode only the last may be reported;
+ * {@code stat.getVersion()} counts them all.
+ *
+ * <p>A znode that this client may not read is left out together with its descendants; see {@link #unreadable()}. The public methods are
+ * thread-safe, and all other state belongs to the session's thread.
  */
 public final class TreeWatch implements AutoCloseable, SessionKeeper.Follower {
-    private static final long RETRY_NANOS = 1_000_000_000;
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** No watch reports a changed ACL, so znodes that could not be read are polled. */
+    private static final long RECHECK_NANOS = TimeUnit.SECONDS.toNanos(5);
+    /** Reading pauses while this many events wait for the listener. */
+    private static final int MAX_UNDELIVERED = 10_000;
 
     private final ElectionSession session;
     private final String root;
     private final Consumer<TreeEvent> listener;
     private final SerialExecutor listening;
+    private final WatchScope watches;
+    private final TreeModel model;
+    private final ReadQueue reads = new ReadQueue(this::read);
 
-    /** As the listener knows it. */
+    /** The tree as the listener knows it. */
     private final ConcurrentSkipListMap<String, Znode> tree = new ConcurrentSkipListMap<>();
 
-    private final CountDownLatch toldAll = new CountDownLatch(1);
+    private final CompletableFuture<Void> firstComplete = new CompletableFuture<>();
+    private final AtomicInteger undelivered = new AtomicInteger();
+    private final NavigableSet<String> unreadable = new ConcurrentSkipListSet<>();
+    /** Znodes whose list of children is too large. The tree is not complete while there is one. */
+    private final Set<String> unlisted = new HashSet<>();
+    /** Znodes that the current scan has found but not read yet. */
+    private final Set<String> unscanned = new HashSet<>();
 
-    /** By path, as told last: when it was created and when it was written. */
-    private final TreeMap<String, Version> known = new TreeMap<>();
-
-    /** Seen since the connection was made; the others are gone once all was read. */
-    private final Set<String> seen = new HashSet<>();
-
+    /** Incremented to ignore the replies in flight. */
     private int generation;
-    private int unanswered;
+
+    private int listsInFlight;
+    private boolean isWatching;
     private boolean isComplete;
+    private boolean isRecheckScheduled;
     private volatile boolean isClosed;
 
-    private record Version(long czxid, long mzxid) {}
-
-    /** What a znode held when it was last read. */
+    /** The content and stat of a znode when it was last read. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     public record Znode(byte[] content, Stat stat) {}
 
@@ -61,6 +71,8 @@ public final class TreeWatch implements AutoCloseable, SessionKeeper.Follower {
         this.root = root;
         this.listener = listener;
         this.listening = new SerialExecutor(session.userThreads());
+        this.watches = WatchScope.onSessionThread(session, this::changed);
+        this.model = new TreeModel(root, this::tell);
     }
 
     static TreeWatch start(ElectionSession session, String path, Consumer<TreeEvent> listener) {
@@ -69,24 +81,33 @@ public final class TreeWatch implements AutoCloseable, SessionKeeper.Follower {
         return watch;
     }
 
-    /**
-     * The tree by path, to be read on any thread and at any time, also while no server is reached. It changes with what the listener is
-     * told, right before.
-     */
+    /** A live view of the tree by path, also while no server is reachable. It changes just before the listener receives each event. */
     public NavigableMap<String, Znode> tree() {
         return Collections.unmodifiableNavigableMap(tree);
     }
 
-    /** Waits until {@link #tree()} has all that was there at the start; says false if that took longer. */
-    public boolean awaitComplete(Duration patience) throws InterruptedException {
-        return toldAll.await(Deadline.nanos(patience), TimeUnit.NANOSECONDS);
+    /** A live view of the znodes that are left out because this client may not read them. They are checked again every 5 seconds. */
+    public Set<String> unreadable() {
+        return Collections.unmodifiableSet(unreadable);
     }
 
-    /** Nothing is told from then on. */
+    /**
+     * Waits until {@link #tree()} has been loaded for the first time, and returns false after the timeout. Loading does not complete while
+     * the root is unreadable or a list of children exceeds {@code jute.maxbuffer}; {@link ElectionSession.Builder#troubled} reports both.
+     */
+    public boolean awaitComplete(Duration timeout) throws InterruptedException {
+        return TimeLimit.await(firstComplete, Deadline.nanos(timeout));
+    }
+
+    /** Stops the events and removes the watch. */
     @Override
     public void close() {
         isClosed = true;
-        session.execute(() -> session.keeper().leave(this));
+        watches.close();
+        session.execute(() -> {
+            stop();
+            session.keeper().leave(this);
+        });
     }
 
     @Override
@@ -96,12 +117,12 @@ public final class TreeWatch implements AutoCloseable, SessionKeeper.Follower {
 
     @Override
     public void disconnected() {
-        generation++;
+        stop();
     }
 
     @Override
     public void expired() {
-        generation++;
+        stop();
     }
 
     @Override
@@ -109,153 +130,172 @@ public final class TreeWatch implements AutoCloseable, SessionKeeper.Follower {
         isClosed = true;
     }
 
-    /** Watches first, and reads then: what changes while it reads is told by the watch. */
-    private void begin() {
-        if (isClosed || !session.keeper().hasClient()) {
-            return;
-        }
-        int asked = ++generation;
+    private void stop() {
+        generation++;
+        isWatching = false;
         isComplete = false;
-        unanswered = 0;
-        seen.clear();
-        ZooKeeper client = session.keeper().client();
-        client.addWatch(
-                root,
-                new Change(this, client),
-                AddWatchMode.PERSISTENT_RECURSIVE,
-                (code, path, context) -> session.keeper().runFor(client, () -> {
-                    if (asked != generation) {
-                        return;
-                    }
-                    if (Answers.codeOf(code) == Code.OK) {
-                        read(client, root, true);
-                    } else {
-                        failed(Answers.codeOf(code), "watching " + root);
-                    }
-                }),
-                null);
+        listsInFlight = 0;
+        reads.reset();
+        unscanned.clear();
+        unlisted.clear();
     }
 
-    /** One for each client, so that a client that is asked twice keeps one watch. */
-    private record Change(TreeWatch tree, ZooKeeper client) implements Watcher {
-        @Override
-        public void process(WatchedEvent event) {
-            if (event.getType() != Event.EventType.None) {
-                tree.session.keeper().runFor(client, () -> tree.read(client, event.getPath(), false));
-            }
-        }
-    }
-
-    /** @param isWithChildren whether all below it is to be read, too; else their own events tell of them */
-    private void read(ZooKeeper client, String path, boolean isWithChildren) {
-        if (isClosed) {
+    /** Sets the watch before reading, so that it reports whatever changes during the scan. */
+    private void begin() {
+        stop();
+        ZooKeeper client = session.keeper().present();
+        if (isClosed || client == null) {
             return;
         }
-        int asked = generation;
-        unanswered++;
-        client.getData(
-                path,
-                false,
-                (code, p, context, content, stat) -> session.keeper().runFor(client, () -> {
-                    if (asked == generation) {
-                        answered(client, path, isWithChildren, Answers.codeOf(code), content, stat);
+        Executor ifCurrent = ifCurrent(client);
+        watches.watchTree(
+                client,
+                root,
+                code -> ifCurrent.execute(() -> {
+                    if (code == Code.OK) {
+                        isWatching = true;
+                        model.startScan();
+                        scan(root);
+                    } else if (code == Code.UNIMPLEMENTED) {
+                        // Such a server also closes the connection, so a retry would disturb the other recipes.
+                        session.tellTrouble("Cannot watch the tree at " + root
+                                + ": the server is older than 3.6. This TreeWatch is closed.");
+                        close();
+                    } else {
+                        failed(code, "watching " + root);
                     }
-                }),
-                null);
+                }));
     }
 
-    private void answered(ZooKeeper client, String path, boolean isWithChildren, Code code, byte[] content, Stat stat) {
-        switch (code) {
-            case OK -> {
-                take(path, content == null ? new byte[0] : content, stat);
-                if (isWithChildren) {
-                    list(client, path);
-                }
+    /** Runs tasks on the session's thread unless the generation or the client has changed. */
+    private Executor ifCurrent(ZooKeeper client) {
+        int asked = generation;
+        return task -> session.keeper().runFor(client, () -> {
+            if (asked == generation) {
+                task.run();
             }
-            case NONODE -> removeFrom(path);
-            default -> {
-                failed(code, "reading " + path);
+        });
+    }
+
+    private void changed(String path) {
+        if (isWatching) {
+            reads.add(path);
+        }
+    }
+
+    private void scan(String path) {
+        if (!isComplete) {
+            unscanned.add(path);
+        }
+        reads.add(path);
+    }
+
+    private void read(String path) {
+        ZooKeeper client = session.keeper().present();
+        if (client != null) {
+            Executor ifCurrent = ifCurrent(client);
+            client.getData(
+                    path,
+                    false,
+                    (code, p, context, content, stat) ->
+                            ifCurrent.execute(() -> answered(client, path, Answers.codeOf(code), content, stat)),
+                    null);
+        }
+    }
+
+    private void answered(ZooKeeper client, String path, Code code, byte @Nullable [] content, Stat stat) {
+        if (code != Code.OK && code != Code.NONODE && (code != Code.NOAUTH || path.equals(root))) {
+            failed(code, "reading " + path);
+            return;
+        }
+        unscanned.remove(path);
+        boolean wasUnlisted = unlisted.remove(path);
+        if (code == Code.NOAUTH && model.isAttached(path)) {
+            skipUnreadable(path);
+        } else if (code == Code.OK && model.isAttached(path)) {
+            unreadable.remove(path);
+            boolean isNew = model.put(path, content == null ? new byte[0] : content, stat);
+            if ((isNew || wasUnlisted) && stat.getNumChildren() > 0) {
+                list(client, path, stat.getNumChildren());
                 return;
             }
+        } else {
+            unreadable.remove(path);
+            model.remove(path);
         }
         settled();
     }
 
-    private void list(ZooKeeper client, String path) {
-        int asked = generation;
-        unanswered++;
-        client.getChildren(
-                path,
-                false,
-                (code, p, context, names) -> session.keeper().runFor(client, () -> {
-                    if (asked != generation) {
-                        return;
-                    }
-                    if (Answers.codeOf(code) != Code.OK && Answers.codeOf(code) != Code.NONODE) {
-                        failed(Answers.codeOf(code), "listing " + path);
-                        return;
-                    }
-                    String start = path.equals("/") ? path : path + "/";
-                    (names == null ? List.<String>of() : names).forEach(name -> read(client, start + name, true));
-                    settled();
-                }),
-                null);
+    private void list(ZooKeeper client, String path, int count) {
+        Executor ifCurrent = ifCurrent(client);
+        listsInFlight++;
+        session.services()
+                .childLists()
+                .list(
+                        client,
+                        path,
+                        count,
+                        (code, names) -> ifCurrent.execute(() -> {
+                            listsInFlight--;
+                            if (code == Answers.LIST_TOO_LARGE) {
+                                session.tellTrouble("listing " + path + ": " + Answers.text(code));
+                                unlisted.add(path);
+                                recheckLater();
+                            } else if (code == Code.NOAUTH && !path.equals(root)) {
+                                skipUnreadable(path);
+                            } else if (code != Code.OK && code != Code.NONODE) {
+                                failed(code, "listing " + path);
+                                return;
+                            }
+                            names.forEach(name -> scan(TreeModel.childPrefix(path) + name));
+                            settled();
+                        }));
     }
 
-    private void take(String path, byte[] content, Stat stat) {
-        Version now = new Version(stat.getCzxid(), stat.getMzxid());
-        Version before = known.get(path);
-        seen.add(path);
-        if (now.equals(before)) {
+    private void skipUnreadable(String path) {
+        model.remove(path);
+        if (unreadable.isEmpty()) {
+            session.tellTrouble("The tree cache of " + root + " leaves out " + path + ": " + Answers.text(Code.NOAUTH)
+                    + ". TreeWatch.unreadable() lists all such znodes.");
+        }
+        unreadable.add(path);
+        recheckLater();
+    }
+
+    private void recheckLater() {
+        if (isRecheckScheduled) {
             return;
         }
-        if (before != null && before.czxid != now.czxid) {
-            removeFrom(path);
-            before = null;
-        }
-        seen.add(path);
-        known.put(path, now);
-        tell(before == null ? new TreeEvent.Added(path, content, stat) : new TreeEvent.Changed(path, content, stat));
-    }
-
-    /** It is gone, with all below it, which is told first. */
-    private void removeFrom(String path) {
-        String below = path.equals("/") ? path : path + "/";
-        List<String> gone = new ArrayList<>();
-        if (known.containsKey(path)) {
-            gone.add(path);
-        }
-        for (Map.Entry<String, Version> entry : known.tailMap(below).entrySet()) {
-            if (!entry.getKey().startsWith(below)) {
-                break;
+        isRecheckScheduled = true;
+        session.later(RECHECK_NANOS, () -> {
+            isRecheckScheduled = false;
+            List.copyOf(unlisted).forEach(this::changed);
+            unreadable.forEach(this::changed);
+            if (!isClosed && !unreadable.isEmpty()) {
+                recheckLater();
             }
-            gone.add(entry.getKey());
-        }
-        for (int i = gone.size() - 1; i >= 0; i--) {
-            known.remove(gone.get(i));
-            seen.remove(gone.get(i));
-            tell(new TreeEvent.Removed(gone.get(i)));
-        }
+        });
     }
 
-    /** An answer was worked off; after the last of them all that is there has been seen. */
+    /** Finishes one read, and the scan if that was its last. */
     private void settled() {
-        if (--unanswered > 0 || isComplete) {
+        reads.done();
+        if (isComplete || listsInFlight > 0 || !unscanned.isEmpty()) {
             return;
         }
-        isComplete = true;
-        List<String> unseen =
-                known.keySet().stream().filter(path -> !seen.contains(path)).toList();
-        unseen.forEach(this::removeFrom);
-        tell(new TreeEvent.Complete(root));
+        model.removeUnseen(unlisted);
+        if (unlisted.isEmpty()) {
+            isComplete = true;
+            tell(new TreeEvent.Complete(root));
+        }
     }
 
     private void failed(Code code, String what) {
-        if (Answers.isLoss(code)) {
-            return; // connected() follows
+        if (!Answers.isLoss(code)) {
+            session.complaints().failure(code, what + ": " + Answers.text(code));
         }
-        session.complaints().failure(code, what + ": " + Answers.text(code));
-        int asked = ++generation;
+        stop();
+        int asked = generation;
         session.later(RETRY_NANOS, () -> {
             if (asked == generation) {
                 begin();
@@ -264,15 +304,21 @@ public final class TreeWatch implements AutoCloseable, SessionKeeper.Follower {
     }
 
     private void tell(TreeEvent event) {
+        if (undelivered.incrementAndGet() >= MAX_UNDELIVERED) {
+            reads.pause(true);
+        }
         listening.execute(() -> {
+            if (undelivered.decrementAndGet() == MAX_UNDELIVERED / 2) {
+                session.execute(() -> reads.pause(false));
+            }
             if (!isClosed) {
-                keep(event);
+                apply(event);
                 listener.accept(event);
             }
         });
     }
 
-    private void keep(TreeEvent event) {
+    private void apply(TreeEvent event) {
         if (event instanceof TreeEvent.Added added) {
             tree.put(added.path(), new Znode(added.content(), added.stat()));
         } else if (event instanceof TreeEvent.Changed changed) {
@@ -280,7 +326,7 @@ public final class TreeWatch implements AutoCloseable, SessionKeeper.Follower {
         } else if (event instanceof TreeEvent.Removed) {
             tree.remove(event.path());
         } else {
-            toldAll.countDown();
+            firstComplete.complete(null);
         }
     }
 }

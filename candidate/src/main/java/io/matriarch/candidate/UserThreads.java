@@ -51,6 +51,16 @@ final class UserThreads implements Executor {
                 });
     }
 
+    /** The number of threads that are running a task. */
+    int activeCount() {
+        return threads.getActiveCount();
+    }
+
+    /** Lets idle threads end at once. Callbacks that are submitted later still run. */
+    void release() {
+        threads.setKeepAliveTime(1, TimeUnit.MILLISECONDS);
+    }
+
     /** Tells what users' code threw, as the JVM tells of a thread that ended by it. */
     static void tell(Throwable thrown) {
         Thread thread = Thread.currentThread();

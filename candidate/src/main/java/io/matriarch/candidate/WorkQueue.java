@@ -1,203 +1,168 @@
 package io.matriarch.candidate;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
-import org.apache.zookeeper.Watcher;
-import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Things to be done, each by one instance at a time and in the order in which they came. Each has an id, by which it can be taken back. One
- * whose instance dies is given to another, so that what was begun may be done again.
- *
- * <p>For hundreds of things, not for thousands: all that wait for work look at the whole list.
+ * A persistent queue of work items. Items are delivered in the order in which they were added, each to one consumer at a time. An item is
+ * delivered again if its consumer returns it or dies, so work may be done more than once. The cost of an item does not depend on the length
+ * of the queue. Thread-safe.
  */
 public final class WorkQueue {
-    /** Begins a znode's name; behind it come a UUID, the id and the server's number. */
-    private static final String ITEM = "item-";
-
-    private static final int UUID_LENGTH = 36;
-
-    private static final int NUMBER_DIGITS = 10;
-
-    /** A watch that went with a lost connection is made up for by looking again. */
-    private static final long LOOK_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long FIRST_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long MAX_BACKOFF_NANOS = TimeUnit.MINUTES.toNanos(1);
+    /** Limits the delay when the first idle consumer is paused or cut off. */
+    private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(5);
+    /** How long a list of available items is used for further takes. */
+    private static final long LIST_REUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    /** Paths up to this size fit into the room that {@link Limits#content} reserves in a request. */
+    private static final int SHORT_PATH_BYTES = 200;
 
     private final ElectionSession session;
+    private final QueueLayout layout;
     private final Calls calls;
-    private final String items;
-    private final String taken;
+    private final Receipts receipts;
+    private final QueueBacklog backlog;
+
+    /** Items that were available at {@link #listedNanos}, oldest first. Guards both. */
+    private final Deque<String> available = new ArrayDeque<>();
+
+    private long listedNanos;
 
     WorkQueue(ElectionSession session, String path) {
         this.session = session;
+        this.layout = new QueueLayout(path);
         this.calls = new Calls(session);
-        this.items = path + "/items";
-        this.taken = path + "/taken";
+        this.receipts = new Receipts(session, layout.receipts());
+        this.backlog = new QueueBacklog(session, layout);
     }
 
-    /** Something to be done, which nobody else has until it is {@linkplain #done done} or given back. */
+    /** An item that no other consumer gets until it is {@linkplain #done done}, closed, or its session ends. */
     public final class Item implements AutoCloseable {
-        /** Its session has it; another one must not touch what a successor may have. */
-        private final ZooKeeper client;
+        private final QueueClaim claim;
 
-        private final String name;
-        private final byte[] content;
-        private final long czxid;
-        private boolean isOver;
-
-        private Item(ZooKeeper client, String name, byte[] content, long czxid) {
-            this.client = client;
-            this.name = name;
-            this.content = content;
-            this.czxid = czxid;
+        private Item(QueueClaim claim) {
+            this.claim = claim;
         }
 
-        /** What it was added with. */
+        /** The id with which it was added. */
         public String id() {
-            return idOf(name);
+            return QueueLayout.idOf(claim.name());
         }
 
-        /** What it was added with. */
+        /** A copy of the content with which it was added. */
         public byte[] content() {
-            return content.clone();
+            return claim.content().clone();
         }
 
-        /** Grows each time when it is given to somebody; see {@link Leadership#fencingToken()}. */
+        /** Grows with each delivery; see {@link Leadership#fencingToken()}. */
         public long fencingToken() {
-            return czxid;
+            return claim.fencingToken();
+        }
+
+        /** How often the item has been delivered, including this time and to consumers that died. Use it to give up on an item. */
+        public int deliveries() {
+            return claim.deliveries();
         }
 
         /**
-         * Takes it out of the queue. Says false if somebody else may have it, because the session has ended.
+         * Removes the item from the queue. Waits while the servers are unreachable.
          *
-         * @throws IllegalStateException if the servers refuse, with the reason
+         * @return false if the item was closed or its session has ended, in which case another consumer may get it
+         * @throws IllegalStateException if the servers reject the request
          */
         public synchronized boolean done() throws InterruptedException {
-            boolean isUncertain = false;
-            while (client.getState().isAlive()) {
-                try {
-                    client.multi(List.of(Op.delete(taken + "/" + name, -1), Op.delete(items + "/" + name, -1)));
-                    isOver = true;
-                    return true;
-                } catch (KeeperException.NoNodeException e) {
-                    isOver = true;
-                    return isUncertain; // the attempt before was carried out
-                } catch (KeeperException e) {
-                    if (!Calls.isUnanswered(e.code())) {
-                        throw refused(e);
-                    }
-                    isUncertain = true;
-                    TimeUnit.MILLISECONDS.sleep(Calls.PAUSE_MILLIS);
-                }
+            try {
+                return claim.complete();
+            } catch (KeeperException e) {
+                throw refused(e);
             }
-            return false;
         }
 
-        /** Gives it back unless it is done. Waits for nothing. */
+        /**
+         * Returns the item to the queue unless it is done. Other items are delivered during the delay. It ends early if this session
+         * ends. Does not wait.
+         */
+        public void retryAfter(Duration delay) {
+            claim.release(Deadline.nanos(Objects.requireNonNull(delay, "delay")));
+            setAvailable(List.of());
+        }
+
+        /**
+         * Returns the item to the queue unless it is done: at once after its first delivery, 200 ms after the second, and then with a delay
+         * that doubles up to one minute. Does not wait.
+         */
         @Override
-        public synchronized void close() {
-            if (!isOver) {
-                isOver = true;
-                giveBack(client, taken + "/" + name);
+        public void close() {
+            if (claim.release(backoffNanos(deliveries()))) {
+                setAvailable(List.of());
             }
         }
     }
 
-    private void giveBack(ZooKeeper client, String mark) {
-        client.delete(
-                mark,
-                -1,
-                (code, path, context) -> {
-                    // With the session it goes by itself.
-                    if (Calls.isUnanswered(Answers.codeOf(code))
-                            && client.getState().isAlive()) {
-                        session.later(LOOK_AGAIN_NANOS, () -> giveBack(client, mark));
-                    }
-                },
-                null);
+    static long backoffNanos(int deliveries) {
+        return deliveries < 2 ? 0 : Math.min(MAX_BACKOFF_NANOS, FIRST_BACKOFF_NANOS << Math.min(deliveries - 2, 16));
     }
 
     /**
-     * Adds something to be done.
+     * Adds an item exactly once, even if a reply is lost or the session expires. Waits while the servers are unreachable.
      *
-     * @param id any text without a slash, by which it is known
-     * @throws IllegalArgumentException if the id cannot be part of a path
-     * @throws IllegalStateException if the servers refuse, or the session is closed, with the reason
+     * @param id any text that can be part of a znode's name; it need not be unique
+     * @throws IllegalArgumentException if the id is invalid or the content does not fit into a request
+     * @throws IllegalStateException if the servers reject the request or the session is closed
+     * @throws InterruptedException if the caller is interrupted; the item was then added once or not at all
      */
     public void add(String id, byte[] content) throws InterruptedException {
-        if (id.indexOf('/') >= 0) {
+        if (Objects.requireNonNull(id, "id").indexOf('/') >= 0) {
             throw new IllegalArgumentException("an id has no slash: " + id);
         }
-        String name = ITEM + UUID.randomUUID() + "-" + id + "-";
-        String prefix =
-                ElectionSession.checked(items + "/" + name + "0").substring(0, items.length() + 1 + name.length());
-        byte[] checked = CandidacyBuilder.checked(content, prefix);
+        String prefix = QueueLayout.newPrefix(id);
+        int pathBytes = Limits.bytes(Limits.path(layout.items() + "/" + prefix));
+        // The transaction that moves an item from the backlog names two paths.
+        byte[] checked = Limits.content(content, pathBytes <= SHORT_PATH_BYTES ? pathBytes : 2 * pathBytes);
         try {
-            while (!isCreated(prefix, checked) && !isThere(name)) {
-                TimeUnit.MILLISECONDS.sleep(Calls.PAUSE_MILLIS);
+            boolean isAdded = false;
+            while (!isAdded) {
+                String path = backlog.parentFor(calls, prefix) + "/" + prefix;
+                isAdded = receipts.apply(
+                        Op.create(path, checked, session.acl(), CreateMode.PERSISTENT_SEQUENTIAL), Code.NONODE);
             }
         } catch (KeeperException e) {
             throw refused(e);
         }
     }
 
-    /** False if no answer came. */
-    private boolean isCreated(String prefix, byte[] content) throws KeeperException, InterruptedException {
-        try {
-            calls.client().create(prefix, content, session.acl(), CreateMode.PERSISTENT_SEQUENTIAL);
-            return true;
-        } catch (KeeperException.NoNodeException e) {
-            calls.make(items, new byte[0]);
-            return isCreated(prefix, content);
-        } catch (KeeperException e) {
-            if (!Calls.isUnanswered(e.code())) {
-                throw e;
-            }
-            return false;
-        }
-    }
-
-    /** Whether a creation without an answer was carried out: its name holds an id that nothing else has. */
-    private boolean isThere(String prefix) throws KeeperException, InterruptedException {
-        return calls.insist(client -> {
-            CompletableFuture<Code> synced = new CompletableFuture<>();
-            client.sync(items, (code, path, context) -> synced.complete(Answers.codeOf(code)), null);
-            List<String> names = childrenOf(client, items);
-            if (synced.join() != Code.OK) {
-                throw KeeperException.create(synced.join(), items);
-            }
-            return names.stream().anyMatch(name -> name.startsWith(prefix));
-        });
-    }
-
     /**
-     * Takes back what was added with that id and is not begun; says how many there were.
+     * Removes the items with this id, except those that a consumer holds or that wait for a retry. Reads the names of all items.
      *
-     * @throws IllegalStateException if the servers refuse, or the session is closed, with the reason
+     * @return the number of removed items
+     * @throws IllegalStateException if the servers reject a request or the session is closed
      */
     public int remove(String id) throws InterruptedException {
+        Objects.requireNonNull(id, "id");
         int removed = 0;
         try {
-            Set<String> begun = new HashSet<>(children(taken, null));
-            for (String name : children(items, null)) {
-                if (name.startsWith(ITEM) && idOf(name).equals(id) && !begun.contains(name)) {
-                    removed += delete(name) ? 1 : 0;
+            // Items move from the backlog to the head, so this order misses none.
+            for (String bucket : backlog.bucketPaths(calls)) {
+                for (String name : withId(id, bucket)) {
+                    removed += receipts.apply(Op.delete(bucket + "/" + name, -1), Code.NONODE) ? 1 : 0;
                 }
+            }
+            for (String name : withId(id, layout.items())) {
+                removed += removeUnclaimed(name) ? 1 : 0;
             }
         } catch (KeeperException e) {
             throw refused(e);
@@ -205,129 +170,139 @@ public final class WorkQueue {
         return removed;
     }
 
-    /** Only if nobody has begun it: the znode by which somebody takes it is made and deleted together with it. */
-    private boolean delete(String name) throws KeeperException, InterruptedException {
-        String mark = taken + "/" + name;
-        return calls.insist(client -> {
-            try {
-                client.multi(List.of(
+    private List<String> withId(String id, String parent) throws KeeperException, InterruptedException {
+        return QueueLayout.inOrder(calls.children(parent)).stream()
+                .filter(name -> QueueLayout.idOf(name).equals(id))
+                .toList();
+    }
+
+    /** Claims the item and deletes it in one transaction. */
+    private boolean removeUnclaimed(String name) throws KeeperException, InterruptedException {
+        if (calls.exists(layout.taken()) == null) {
+            calls.make(layout.taken(), new byte[0]);
+        }
+        String mark = layout.taken() + "/" + name;
+        return receipts.apply(
+                List.of(
                         Op.create(mark, new byte[0], session.acl(), CreateMode.EPHEMERAL),
-                        Op.delete(items + "/" + name, -1),
-                        Op.delete(mark, -1)));
-                return true;
-            } catch (KeeperException.NodeExistsException | KeeperException.NoNodeException e) {
-                return false;
-            }
-        });
+                        Op.delete(layout.items() + "/" + name, -1),
+                        Op.delete(mark, -1)),
+                Code.NODEEXISTS,
+                Code.NONODE);
     }
 
     /**
-     * Waits for something to be done; empty if that took longer than {@code patience}.
+     * Returns the number of items, including those that consumers hold. The result is approximate while the queue changes.
      *
-     * @throws IllegalStateException if the servers refuse, or the session is closed, with the reason
+     * @throws IllegalStateException if the servers reject a request or the session is closed
      */
-    public Optional<Item> take(Duration patience) throws InterruptedException {
-        long end = System.nanoTime() + Deadline.nanos(patience);
-        Semaphore changes = new Semaphore(0);
-        Watcher watcher = event -> changes.release();
+    public long size() throws InterruptedException {
         try {
-            calls.make(items, new byte[0]);
-            calls.make(taken, new byte[0]);
-            while (true) {
-                changes.drainPermits();
-                Set<String> begun = new HashSet<>(children(taken, watcher));
-                for (String name : inOrder(children(items, watcher))) {
-                    Item item = begun.contains(name) ? null : tryToTake(name);
-                    if (item != null) {
-                        return Optional.of(item);
-                    }
-                }
-                long left = end - System.nanoTime();
-                if (left <= 0) {
-                    return Optional.empty();
-                }
-                boolean unused = changes.tryAcquire(Math.min(left, LOOK_AGAIN_NANOS), TimeUnit.NANOSECONDS);
+            long size = QueueLayout.inOrder(calls.children(layout.items())).size();
+            for (String bucket : backlog.bucketPaths(calls)) {
+                Stat stat = calls.exists(bucket);
+                size += stat == null ? 0 : stat.getNumChildren();
             }
+            return size;
         } catch (KeeperException e) {
             throw refused(e);
         }
     }
 
-    /** Null if somebody else has it, or has done it. */
-    private @Nullable Item tryToTake(String name) throws KeeperException, InterruptedException {
-        String mark = taken + "/" + name;
-        byte[] own = UUID.randomUUID().toString().getBytes(StandardCharsets.US_ASCII);
+    /**
+     * Waits for an item, and returns empty after the timeout, also while the servers are unreachable. An available item is returned even
+     * with a timeout of zero: the attempt gets up to 3 seconds while the servers are reachable.
+     *
+     * @throws IllegalStateException if the servers reject a request or the session is closed
+     */
+    public Optional<Item> take(Duration timeout) throws InterruptedException {
+        TimeLimit limit = new TimeLimit(session, timeout);
+        Calls limited = calls.within(limit);
+        try {
+            Optional<Item> item = claimNext(limited, null);
+            return item.isPresent() || limit.isOver() ? item : await(limited, limit);
+        } catch (KeeperException.RequestTimeoutException e) {
+            return Optional.empty();
+        } catch (KeeperException e) {
+            throw refused(e);
+        }
+    }
+
+    private Optional<Item> await(Calls limited, TimeLimit limit) throws KeeperException, InterruptedException {
+        try (IdleConsumer place = new IdleConsumer(session, layout);
+                ChangeSignal signal = new ChangeSignal(session)) {
+            boolean isFirst = false;
+            boolean hasChanged = true;
+            do {
+                isFirst = isFirst || (hasChanged && place.advance(limited, signal.scope()));
+                Optional<Item> item = Optional.empty();
+                if (isFirst || !hasChanged) {
+                    item = claimNext(limited, isFirst ? signal.scope() : null);
+                }
+                if (item.isPresent()) {
+                    return item;
+                }
+                hasChanged = signal.await(Math.min(limit.remainingNanos(), POLL_NANOS));
+            } while (!limit.isOver());
+            return Optional.empty();
+        }
+    }
+
+    /** Claims the oldest available item. If there is none, {@code scope} watches for one. */
+    private Optional<Item> claimNext(Calls limited, @Nullable WatchScope scope)
+            throws KeeperException, InterruptedException {
+        String name = nextAvailable();
         while (true) {
-            ZooKeeper client = calls.client();
-            Stat stat = new Stat();
-            try {
-                if (!isTakenBy(client, mark, own, stat)) {
-                    return null;
+            if (name == null) {
+                List<String> names = list(limited, scope);
+                if (names.isEmpty()) {
+                    return Optional.empty();
                 }
-                byte[] content = client.getData(items + "/" + name, false, null);
-                return new Item(client, name, content == null ? new byte[0] : content, stat.getCzxid());
-            } catch (KeeperException.NoNodeException e) {
-                giveBack(client, mark); // it was done before we came
-                return null;
-            } catch (KeeperException e) {
-                if (!Calls.isUnanswered(e.code())) {
-                    throw e;
-                }
-                TimeUnit.MILLISECONDS.sleep(Calls.PAUSE_MILLIS);
+                name = names.get(0);
+                setAvailable(names.subList(1, names.size()));
+            }
+            Optional<QueueClaim> claim = QueueClaim.tryClaim(session, limited, layout, name);
+            if (claim.isPresent()) {
+                return Optional.of(new Item(claim.get()));
+            }
+            name = null; // another consumer is ahead, probably by more than one item
+        }
+    }
+
+    private List<String> list(Calls limited, @Nullable WatchScope scope) throws KeeperException, InterruptedException {
+        while (true) {
+            Optional<List<String>> head = limited.children(layout.items(), scope);
+            if (head.isEmpty()) {
+                limited.make(layout.items(), new byte[0]);
+                continue;
+            }
+            List<String> names = new ArrayList<>(QueueLayout.inOrder(head.get()));
+            if (!names.isEmpty()) {
+                names.removeAll(
+                        new HashSet<>(limited.children(layout.taken(), scope).orElse(List.of())));
+            }
+            if (!backlog.refillIfLow(limited, head.get(), names.size()) || !names.isEmpty()) {
+                return names;
             }
         }
     }
 
-    private boolean isTakenBy(ZooKeeper client, String mark, byte[] own, Stat stat)
-            throws KeeperException, InterruptedException {
-        try {
-            client.create(mark, own, session.acl(), CreateMode.EPHEMERAL, stat);
-            return true;
-        } catch (KeeperException.NodeExistsException e) {
-            // Perhaps our own, whose answer was lost.
-            return Arrays.equals(contentOf(client, mark, stat), own)
-                    && stat.getEphemeralOwner() == client.getSessionId();
+    private @Nullable String nextAvailable() {
+        synchronized (available) {
+            return System.nanoTime() - listedNanos < LIST_REUSE_NANOS ? available.poll() : null;
         }
     }
 
-    /** Null if it is gone. */
-    private static byte @Nullable [] contentOf(ZooKeeper client, String path, Stat stat)
-            throws KeeperException, InterruptedException {
-        try {
-            return client.getData(path, false, stat);
-        } catch (KeeperException.NoNodeException e) {
-            return null;
+    private void setAvailable(List<String> names) {
+        synchronized (available) {
+            available.clear();
+            available.addAll(names);
+            listedNanos = System.nanoTime();
         }
-    }
-
-    /** None if the queue was never used. */
-    private static List<String> childrenOf(ZooKeeper client, String path) throws KeeperException, InterruptedException {
-        try {
-            return client.getChildren(path, false);
-        } catch (KeeperException.NoNodeException e) {
-            return List.of();
-        }
-    }
-
-    private List<String> children(String path, @Nullable Watcher watcher) throws KeeperException, InterruptedException {
-        try {
-            return calls.insist(client -> client.getChildren(path, watcher));
-        } catch (KeeperException.NoNodeException e) {
-            return List.of();
-        }
-    }
-
-    private static List<String> inOrder(List<String> names) {
-        List<String> found = new ArrayList<>(names);
-        found.removeIf(name -> !name.startsWith(ITEM));
-        return Contenders.of(found).names();
-    }
-
-    private static String idOf(String name) {
-        return name.substring(ITEM.length() + UUID_LENGTH + 1, name.length() - NUMBER_DIGITS - 1);
     }
 
     private IllegalStateException refused(KeeperException e) {
-        return new IllegalStateException("the queue at " + items + ": " + Answers.text(e.code()), e);
+        String where = e.code() == Answers.LIST_TOO_LARGE ? e.getPath() : layout.items();
+        return new IllegalStateException("the queue at " + where + ": " + Answers.text(e.code()), e);
     }
 }

@@ -1,12 +1,18 @@
 package io.matriarch.candidate;
 
+import java.lang.reflect.Field;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.NIOServerCnxnFactory;
 import org.apache.zookeeper.server.ServerCnxnFactory;
 import org.apache.zookeeper.server.ZooKeeperServer;
+import org.apache.zookeeper.server.watch.IWatchManager;
 
 /** Apache's real server in this process, on a free port. */
 final class ApacheServer implements AutoCloseable {
@@ -29,7 +35,7 @@ final class ApacheServer implements AutoCloseable {
         ZooKeeperServer server = new ZooKeeperServer(directory.toFile(), directory.toFile(), TICK_MILLIS);
         server.setMaxSessionTimeout(longestMillis);
         ServerCnxnFactory connections = new NIOServerCnxnFactory();
-        connections.configure(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 100);
+        connections.configure(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1000);
         connections.startup(server);
         return new ApacheServer(server, connections);
     }
@@ -45,6 +51,20 @@ final class ApacheServer implements AutoCloseable {
     /** A plain client, to look and to change things from outside. */
     ZooKeeper client() throws Exception {
         return new ZooKeeper(address(), 10_000, event -> {});
+    }
+
+    /** The paths at or below {@code root} that have a watch of any kind on the server. */
+    Set<String> watchedPaths(String root) throws ReflectiveOperationException {
+        Set<String> paths = new TreeSet<>();
+        for (String name : List.of("dataWatches", "childWatches")) {
+            Field field = DataTree.class.getDeclaredField(name);
+            field.setAccessible(true);
+            IWatchManager watches =
+                    (IWatchManager) field.get(server.getZKDatabase().getDataTree());
+            paths.addAll(watches.getWatchesByPath().toMap().keySet());
+        }
+        paths.removeIf(path -> !(path + "/").startsWith(root + "/"));
+        return paths;
     }
 
     /** As when the session's timeout has passed. */

@@ -3,10 +3,12 @@ package io.matriarch.candidate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -55,5 +57,38 @@ class DistributionTest {
     @Test
     void withoutInstances_nobodyHasAnything() {
         assertThat(Distribution.of(PARTS, List.of(), Map.of())).isEmpty();
+    }
+
+    @Test
+    void instanceOnWhichPartsFail_losesThem_andGetsNoOthers() {
+        List<String> parts = List.of("0", "1", "2", "3", "4", "5");
+        List<String> instances = List.of("a", "b", "broken");
+        Map<String, String> before = Distribution.of(parts, instances, Map.of());
+        Map<String, Set<String>> failures = Map.of("broken", Set.of("4"));
+        assertThat(before).containsEntry("4", "broken").containsEntry("5", "broken");
+
+        Map<String, String> after = Distribution.of(parts, instances, before, failures);
+        assertThat(after.get("4")).isNotEqualTo("broken");
+        assertThat(moves(before, after)).isEqualTo(1);
+        assertThat(Distribution.of(parts, instances, after, failures))
+                .as("stable")
+                .isEqualTo(after);
+        assertThat(Distribution.of(parts, List.of("a", "broken"), after, failures)
+                        .values())
+                .containsOnlyOnce("broken");
+    }
+
+    @Test
+    void partThatFailsEverywhere_stays_andLeavesTheOthersEven() {
+        List<String> parts = List.of("0", "1", "2", "3", "bad");
+        Map<String, String> before = Map.of("0", "a", "1", "a", "2", "a", "3", "a", "bad", "b");
+        Map<String, String> after =
+                Distribution.of(parts, List.of("a", "b"), before, Map.of("a", Set.of("bad"), "b", Set.of("bad")));
+        assertThat(after).containsEntry("bad", "b");
+        assertThat(Collections.frequency(after.values(), "a")).isEqualTo(2);
+        assertThat(Distribution.of(parts, List.of("a"), before, Map.of("a", Set.of("bad")))
+                        .values())
+                .hasSize(5)
+                .containsOnly("a");
     }
 }

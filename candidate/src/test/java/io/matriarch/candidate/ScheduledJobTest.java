@@ -1,13 +1,16 @@
 package io.matriarch.candidate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -97,7 +100,7 @@ class ScheduledJobTest {
         });
         assertThat(hasBegun.await(30, TimeUnit.SECONDS)).isTrue();
         ScheduledJob next = two.job(PATH, SCHEDULE, runs::add);
-        stuck.close();
+        stuck.close(Duration.ZERO);
         assertNoneMissedOrDoubled(3);
         assertThat(next.runs().get(0).outcome()).isEqualTo(JobRun.Outcome.LEFT);
         next.close();
@@ -112,5 +115,113 @@ class ScheduledJobTest {
         assertNoneMissedOrDoubled(3);
         assertThat(job.runs().get(0).outcome()).isEqualTo(JobRun.Outcome.FAILED);
         job.close();
+    }
+
+    /** Due once, soon after the start. */
+    private static Schedule once(Instant due) {
+        return after -> after.isBefore(due) ? due : after.plus(Duration.ofDays(1));
+    }
+
+    private static List<JobRun.Outcome> outcomes(ScheduledJob job) throws InterruptedException {
+        return job.runs().stream().map(JobRun::outcome).toList();
+    }
+
+    @Test
+    void close_waitsForTheRun() throws Exception {
+        CountDownLatch mayFinish = new CountDownLatch(1);
+        ScheduledJob job = one.job(PATH, SCHEDULE, due -> {
+            runs.add(due);
+            mayFinish.await();
+        });
+        assertThat(runs.poll(30, TimeUnit.SECONDS)).isNotNull();
+        Thread closer = new Thread(() -> job.close(Duration.ofMinutes(1)));
+        closer.start();
+        await().until(() -> closer.getState() == Thread.State.TIMED_WAITING);
+        mayFinish.countDown();
+        closer.join();
+        assertThat(outcomes(job)).containsExactly(JobRun.Outcome.DONE);
+    }
+
+    @Test
+    void close_insideARun_letsItFinish() throws Exception {
+        CompletableFuture<ScheduledJob> job = new CompletableFuture<>();
+        job.complete(one.job(PATH, SCHEDULE, due -> job.get().close()));
+        await().until(() -> outcomes(job.get()).equals(List.of(JobRun.Outcome.DONE)));
+        await().until(() -> new Calls(two).children(PATH + "/instances").isEmpty());
+        assertThat(job.get().runs()).hasSize(1);
+    }
+
+    @Test
+    void abandonedRun_isRepeatedOnRequest_withAHigherToken() throws Exception {
+        Instant start = Instant.now();
+        Schedule schedule = once(start.plusMillis(1));
+        BlockingQueue<Long> tokens = new LinkedBlockingQueue<>();
+        ScheduledJob.FencedWork endless = (due, leadership) -> {
+            tokens.add(leadership.fencingToken());
+            new CountDownLatch(1).await();
+        };
+        new JobHistory(two, PATH).open(start);
+        ScheduledJob first = one.job(PATH, schedule).start(endless);
+        long firstToken = tokens.take();
+        ScheduledJob second = two.job(PATH, schedule).retryAbandoned(1).start(endless);
+        first.close(Duration.ZERO);
+        assertThat(tokens.take()).isGreaterThan(firstToken);
+        assertThat(outcomes(second)).containsExactly(JobRun.Outcome.LEFT, JobRun.Outcome.RUNNING);
+        assertThat(second.runs().get(1).due()).isEqualTo(start.plusMillis(1));
+    }
+
+    @Test
+    void runThatIgnoresItsInterrupt_triggersTheOverrun() throws Exception {
+        CompletableFuture<Leadership> overrun = new CompletableFuture<>();
+        try (ElectionSession quick = ElectionSession.builder(server.address())
+                .sessionTimeout(Duration.ofSeconds(2))
+                .start()) {
+            ScheduledJob job = quick.job(PATH, SCHEDULE)
+                    .overrun(overrun::complete)
+                    .start((due, leadership) -> {
+                        runs.add(due);
+                        overrun.join();
+                    });
+            runs.take();
+            job.close(Duration.ZERO);
+            assertThat(overrun.get().isCurrent()).isFalse();
+        }
+    }
+
+    @Test
+    void clockThatWasAhead_doesNotStopTheJob_andIsReported() throws Exception {
+        ScheduledJob wrong = one.job(PATH, SCHEDULE)
+                .clock(Clock.offset(Clock.systemUTC(), Duration.ofDays(1)))
+                .start((due, leadership) -> runs.add(due));
+        runs.take();
+        wrong.close();
+        runs.clear();
+        BlockingQueue<String> warnings = new LinkedBlockingQueue<>();
+        try (ElectionSession right = ElectionSession.builder(server.address())
+                .troubled(warnings::add)
+                .start()) {
+            right.job(PATH, SCHEDULE, runs::add);
+            assertThat(runs.take()).isBefore(Instant.now());
+            assertThat(warnings.take()).contains(PATH, "was ahead");
+        }
+    }
+
+    @Test
+    void clockThatIsBehind_repeatsNothing_andIsReported() throws Exception {
+        ScheduledJob right = one.job(PATH, SCHEDULE, runs::add);
+        runs.take();
+        right.close();
+        runs.clear();
+        BlockingQueue<String> warnings = new LinkedBlockingQueue<>();
+        try (ElectionSession wrong = ElectionSession.builder(server.address())
+                .troubled(warnings::add)
+                .start()) {
+            ScheduledJob job = wrong.job(PATH, SCHEDULE)
+                    .clock(Clock.offset(Clock.systemUTC(), Duration.ofHours(-1)))
+                    .start((due, leadership) -> runs.add(due));
+            assertThat(warnings.take()).contains(PATH, "earlier time");
+            assertThat(job.runs()).isNotEmpty();
+            assertThat(runs).isEmpty();
+        }
     }
 }

@@ -92,7 +92,11 @@ class SuccessionTest {
     void nextInLine_renewsItsConfirmationEveryQuarterOfTheTimeout() {
         stand(LEADER, OWN);
         confirmed();
-        assertThat(campaign.deadlineNanos()).isEqualTo(nowNanos + TimeUnit.MILLISECONDS.toNanos(TIMEOUT / 4));
+        long quarter = TimeUnit.MILLISECONDS.toNanos(TIMEOUT / 4);
+        assertThat(campaign.deadlineNanos() - nowNanos).isPositive().isLessThanOrEqualTo(quarter);
+        assertThat(campaign.deadlineNanos() % quarter)
+                .as("the same instant for all candidates")
+                .isZero();
         assertThat(passes(TIMEOUT / 4)).containsExactly(new CampaignEffect.Confirm(2, OWN_PATH));
         assertThat(campaign.deadlineNanos()).as("until the answer").isEqualTo(Deadline.NEVER);
     }

@@ -127,7 +127,10 @@ class TenureTest {
         assertThat(tenure.deadlineNanos(true)).isEqualTo(Deadline.NEVER);
         ask();
         confirmed();
-        assertThat(tenure.deadlineNanos(true)).isEqualTo(nowNanos + Lease.renewalNanos(TIMEOUT));
+        assertThat(tenure.deadlineNanos(true) - nowNanos).isPositive().isLessThanOrEqualTo(Lease.renewalNanos(TIMEOUT));
+        assertThat(tenure.deadlineNanos(true) % Lease.renewalNanos(TIMEOUT))
+                .as("the same instant for all leases")
+                .isZero();
         assertThat(tenure.deadlineNanos(false)).isEqualTo(tenure.lease().untilNanos());
         pass(TIMEOUT / 8);
         assertThat(tenure.isConfirmationDue(nowNanos)).isTrue();

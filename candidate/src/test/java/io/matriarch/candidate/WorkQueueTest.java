@@ -5,12 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Id;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -94,25 +100,102 @@ class WorkQueueTest extends TwoSessions {
     @Test
     void firstThingThatAQueueIsGiven_isNotLostWithItsConnection() throws Exception {
         WorkQueue queue = one.queue("/work");
-        cable.cutAt(OpCode.create);
+        cable.cutAt(OpCode.multi);
         queue.add("a", bytes(""));
         assertThat(workOff(queue)).containsExactly("a");
         assertThat(cable.isWhole()).isFalse();
     }
 
     @Test
-    void lostAnswers_changeNothing() throws Exception {
+    void remove_worksBeforeTheFirstTake() throws Exception {
         WorkQueue queue = one.queue("/work");
-        queue.add("first", bytes(""));
-        cable.cutBehind(OpCode.create);
-        queue.add("second", bytes("2"));
-        cable.cutAt(OpCode.create);
-        queue.add("third", bytes("3"));
-        WorkQueue.Item item = queue.take(PATIENCE).orElseThrow();
-        cable.cutBehind(OpCode.multi);
-        assertThat(item.done()).isTrue();
-        cable.cutBehind(OpCode.create2);
-        assertThat(workOff(queue)).containsExactly("second", "third");
-        assertThat(cable.isWhole()).isFalse();
+        queue.add("a", bytes(""));
+        assertThat(queue.remove("a")).isEqualTo(1);
+        assertThat(queue.size()).isZero();
+    }
+
+    @Test
+    void noId_jumpsTheQueue() throws Exception {
+        WorkQueue queue = one.queue("/work");
+        List<String> ids = List.of("first", "second", "dGhpcmQ_", "Zm91cnRo-", "", "7", "--", "größe");
+        for (String id : ids) {
+            queue.add(id, bytes(""));
+        }
+        assertThat(workOff(queue)).isEqualTo(ids);
+    }
+
+    @Test
+    void failingItem_isCounted_andDoesNotStarveTheRest() throws Exception {
+        WorkQueue queue = one.queue("/work");
+        queue.add("bad", bytes(""));
+        queue.add("good", bytes(""));
+        int deliveries = 0;
+        for (WorkQueue.Item item = queue.take(PATIENCE).orElseThrow();
+                item.id().equals("bad");
+                item = queue.take(PATIENCE).orElseThrow()) {
+            assertThat(item.deliveries()).isEqualTo(++deliveries).isLessThan(10);
+            item.close();
+            assertThat(item.done()).as("after close").isFalse();
+        }
+        WorkQueue.Item again = two.queue("/work").take(PATIENCE).orElseThrow();
+        assertThat(again.deliveries()).as("counted across consumers").isEqualTo(deliveries + 1);
+        again.retryAfter(Duration.ofHours(1));
+        assertThat(queue.take(Duration.ZERO)).isEmpty();
+        assertThat(WorkQueue.backoffNanos(Integer.MAX_VALUE))
+                .isEqualTo(Duration.ofMinutes(1).toNanos());
+    }
+
+    @Test
+    void take_timesOutWithoutServers() throws Exception {
+        WorkQueue queue = one.queue("/work");
+        queue.add("a", bytes(""));
+        cable.close();
+        assertThat(queue.take(Duration.ofMillis(100))).isEmpty();
+    }
+
+    @Test
+    void readOnlyItem_isDelivered() throws Exception {
+        one.queue("/work").add("a", bytes(""));
+        ZooKeeper client = server.client();
+        client.setACL(
+                "/work/items/" + client.getChildren("/work/items", false).get(0), ZooDefs.Ids.READ_ACL_UNSAFE, -1);
+        client.close();
+        assertThat(workOff(two.queue("/work"))).containsExactly("a");
+    }
+
+    @Test
+    void abandonedReceipt_isSweptAfterAWeek() throws Exception {
+        Calls calls = new Calls(two);
+        calls.make("/work/receipts/receipt-of-a-crashed-process", new byte[0]);
+        Receipts receipts = new Receipts(two, "/work/receipts");
+        receipts.sweep(Instant.now().plus(Duration.ofDays(2)));
+        assertThat(calls.children("/work/receipts")).hasSize(1);
+        receipts.sweep(Instant.now().plus(Duration.ofDays(8)));
+        assertThat(calls.children("/work/receipts")).isEmpty();
+    }
+
+    @Test
+    void backlog_keepsLargeContentAndTheAcl() throws Exception {
+        // Long ids make the head and the buckets hold two items each.
+        String id = "x".repeat(50_000);
+        byte[] large = new byte[900_000];
+        large[large.length - 1] = 7;
+        List<ACL> acl = Arrays.asList(new ACL(ZooDefs.Perms.ALL, new Id("ip", "127.0.0.1")));
+        try (ElectionSession producer =
+                ElectionSession.builder(server.address()).acl(acl).start()) {
+            for (int i = 0; i < 5; i++) {
+                producer.queue("/work").add(id + i, large);
+            }
+        }
+        Calls calls = new Calls(two);
+        assertThat(calls.children("/work/items/backlog")).hasSize(2);
+        for (int i = 0; i < 5; i++) {
+            WorkQueue.Item item = two.queue("/work").take(PATIENCE).orElseThrow();
+            String path = "/work/items/" + calls.children("/work/taken").get(0);
+            assertThat(item.id().substring(id.length())).isEqualTo("" + i);
+            assertThat(Arrays.equals(item.content(), large)).isTrue();
+            assertThat(calls.copy(List.of(path)).orElseThrow().get(0).acl()).isEqualTo(acl);
+            assertThat(item.done()).isTrue();
+        }
     }
 }

@@ -1,0 +1,67 @@
+package io.matriarch.candidate;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.ZooKeeper;
+
+/**
+ * Sends the confirmations of all leases on a session that are due together as one transaction. {@link Tenure} makes them due at the same
+ * instants. Used on the session's thread.
+ */
+final class LeaseRenewals {
+    /** The size of a check in a multi, without its path. */
+    private static final int CHECK_BYTES = 20;
+
+    private final SessionThread thread;
+    private final List<Renewal> waiting = new ArrayList<>();
+
+    private record Renewal(ZooKeeper client, String path, Consumer<Code> then) {}
+
+    LeaseRenewals(SessionThread thread) {
+        this.thread = thread;
+    }
+
+    /** Checks in a committed transaction that {@code path} exists. {@code then} runs on the client's event thread. */
+    void confirm(ZooKeeper client, String path, Consumer<Code> then) {
+        if (waiting.isEmpty()) {
+            thread.run(this::flush);
+        }
+        waiting.add(new Renewal(client, path, then));
+    }
+
+    private void flush() {
+        List<Renewal> batch = new ArrayList<>();
+        int bytes = 0;
+        for (Renewal renewal : waiting) {
+            if (!batch.isEmpty() && (bytes > Limits.maxRequestBytes() / 4 || batch.get(0).client != renewal.client)) {
+                send(batch);
+                batch = new ArrayList<>();
+                bytes = 0;
+            }
+            batch.add(renewal);
+            bytes += CHECK_BYTES + Limits.bytes(renewal.path);
+        }
+        waiting.clear();
+        send(batch);
+    }
+
+    private static void send(List<Renewal> batch) {
+        List<Op> checks = new ArrayList<>();
+        batch.forEach(renewal -> checks.add(Op.check(renewal.path, -1)));
+        batch.get(0)
+                .client
+                .multi(checks, (code, path, context, results) -> answered(batch, Answers.codeOf(code)), null);
+    }
+
+    private static void answered(List<Renewal> batch, Code code) {
+        if (code == Code.OK || Calls.isUnanswered(code) || batch.size() == 1) {
+            batch.forEach(renewal -> renewal.then.accept(code));
+        } else {
+            // One failed check aborts the transaction, and says nothing about the other leases.
+            batch.forEach(renewal -> send(List.of(renewal)));
+        }
+    }
+}

@@ -1,0 +1,196 @@
+package io.matriarch.candidate;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Stat;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps every list of children in a {@link WorkQueue} short, so that an item costs the same at any queue length. Consumers take items only
+ * from the head of the queue. When the head is full, producers append to numbered buckets. Items move from the oldest bucket to the head in
+ * order, in transactions that any instance may run. Thread-safe.
+ */
+final class QueueBacklog {
+    /** The capacity of the head and of each bucket. */
+    static final int CAPACITY = 1000;
+    /** Long ids lower the capacity, to about this size of a list. */
+    private static final int LIST_BYTES = 128 * 1024;
+    /** The head may exceed its capacity by this factor when most of its items are claimed. */
+    private static final int OVERFILL = 4;
+
+    private static final int MOVE_ITEMS = 200;
+    private static final int MOVE_BYTES = 256 * 1024;
+    /** Few reads in flight, because each may return a megabyte ahead of a lease renewal. */
+    private static final int READ_ITEMS = 16;
+    /** The size of a delete and a create in a multi, without paths and content, with a short ACL. */
+    private static final int OP_BYTES = 256;
+
+    private static final long DRAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private final ElectionSession session;
+    private final QueueLayout layout;
+    private volatile @Nullable Tail tail;
+
+    /** The newest bucket as of the last change to the list of buckets. */
+    private record Tail(long pzxid, long bucket) {}
+
+    QueueBacklog(ElectionSession session, QueueLayout layout) {
+        this.session = session;
+        this.layout = layout;
+    }
+
+    /** The znode under which a new item belongs. It may be deleted before the caller writes. */
+    String parentFor(Calls calls, String prefix) throws KeeperException, InterruptedException {
+        int capacity = Math.max(1, Math.min(CAPACITY, LIST_BYTES / Limits.bytes(prefix)));
+        while (true) {
+            Stat backlog = calls.exists(layout.backlog());
+            if (backlog == null) {
+                Stat head = calls.exists(layout.items());
+                if (head != null && head.getNumChildren() < capacity) {
+                    return layout.items();
+                }
+                calls.make(head == null ? layout.items() : bucket(0), new byte[0]);
+                continue;
+            }
+            Tail known = tail;
+            if (known == null || known.pzxid != backlog.getPzxid()) {
+                List<String> buckets = buckets(calls);
+                known = new Tail(
+                        backlog.getPzxid(), buckets.isEmpty() ? 0 : Long.parseLong(buckets.get(buckets.size() - 1)));
+                tail = known;
+            }
+            Stat last = calls.exists(bucket(known.bucket));
+            if (last != null && last.getNumChildren() < capacity) {
+                drainInBackground();
+                return bucket(known.bucket);
+            }
+            calls.make(bucket(last == null ? known.bucket : known.bucket + 1), new byte[0]);
+        }
+    }
+
+    private String bucket(long number) {
+        return String.format(Locale.ROOT, "%s/%010d", layout.backlog(), number);
+    }
+
+    private List<String> buckets(Calls calls) throws KeeperException, InterruptedException {
+        return calls.children(layout.backlog()).stream()
+                .filter(name -> name.matches("\\d{10}"))
+                .sorted()
+                .toList();
+    }
+
+    /** The paths of all buckets, oldest first. */
+    List<String> bucketPaths(Calls calls) throws KeeperException, InterruptedException {
+        return buckets(calls).stream()
+                .map(name -> layout.backlog() + "/" + name)
+                .toList();
+    }
+
+    /**
+     * Moves items to the head if it runs low. Returns true if the caller should list the head again.
+     *
+     * @param head all children of the head
+     * @param unclaimed how many of its items are available
+     */
+    boolean refillIfLow(Calls calls, List<String> head, int unclaimed) throws KeeperException, InterruptedException {
+        int room = OVERFILL * LIST_BYTES - Limits.listBytes(head);
+        boolean isLow = head.contains(QueueLayout.BACKLOG)
+                && unclaimed < CAPACITY / 2
+                && head.size() < OVERFILL * CAPACITY
+                && room > 0;
+        return isLow && refill(calls, room);
+    }
+
+    private boolean refill(Calls calls, int roomBytes) throws KeeperException, InterruptedException {
+        List<String> buckets = bucketPaths(calls);
+        String oldest = buckets.isEmpty() ? layout.backlog() : buckets.get(0);
+        List<String> names = buckets.isEmpty() ? List.of() : QueueLayout.inOrder(calls.children(oldest));
+        if (names.isEmpty()) {
+            // Fails if a producer has just added something.
+            return calls.multi(List.of(Op.delete(oldest, -1))).isOk(Code.NOTEMPTY, Code.NONODE);
+        }
+        // Fails as a whole if another instance has moved or removed one of the items. The queue has changed either way.
+        List<Op> moves = moves(
+                calls, oldest, names.subList(0, Math.min(names.size(), MOVE_ITEMS)), Math.min(roomBytes, MOVE_BYTES));
+        if (!moves.isEmpty()) {
+            calls.multi(moves).isOk(Code.NONODE);
+        }
+        return true;
+    }
+
+    /** The operations that move the first items, at least one. Empty if one of them is gone. */
+    private List<Op> moves(Calls calls, String bucket, List<String> names, int maxBytes)
+            throws KeeperException, InterruptedException {
+        List<Op> ops = new ArrayList<>();
+        int bytes = 0;
+        // The first read shows how large the items are.
+        for (int from = 0, count = 1;
+                from < names.size();
+                from += count, count = bytes / from > MOVE_BYTES / READ_ITEMS ? 1 : READ_ITEMS) {
+            List<String> group = names.subList(from, Math.min(names.size(), from + count));
+            List<Calls.Copy> copies = calls.copy(
+                            group.stream().map(name -> bucket + "/" + name).toList())
+                    .orElse(null);
+            if (copies == null) {
+                return List.of();
+            }
+            for (int i = 0; i < group.size(); i++) {
+                String source = bucket + "/" + group.get(i);
+                Calls.Copy copy = copies.get(i);
+                bytes += copy.content().length + 2 * Limits.bytes(source) + OP_BYTES;
+                if (bytes > maxBytes && !ops.isEmpty()) {
+                    return ops;
+                }
+                ops.add(Op.delete(source, -1));
+                String target = layout.items() + "/" + QueueLayout.prefixOf(group.get(i));
+                ops.add(Op.create(target, copy.content(), aclOf(copy), CreateMode.PERSISTENT_SEQUENTIAL));
+            }
+        }
+        return ops;
+    }
+
+    /** An item keeps its ACL. Servers mask digests for a client without the ADMIN permission; the session's ACL is used then. */
+    private List<ACL> aclOf(Calls.Copy copy) {
+        boolean isMasked = copy.acl().stream()
+                .map(ACL::getId)
+                .anyMatch(id -> id.getScheme().equals("digest") && id.getId().endsWith(":x"));
+        return isMasked ? session.acl() : copy.acl();
+    }
+
+    /** Consumers with a version 1 library never refill the head, so a producer does that until the backlog is gone. */
+    private void drainInBackground() {
+        if (session.services().drainingQueues().add(layout.path())) {
+            drainLater();
+        }
+    }
+
+    private void drainLater() {
+        session.later(DRAIN_NANOS, () -> session.userThreads().execute(this::drain));
+    }
+
+    private void drain() {
+        Calls calls = new Calls(session);
+        try {
+            while (calls.exists(layout.backlog()) != null) {
+                Stat stat = calls.exists(layout.items());
+                int count = stat == null ? 0 : stat.getNumChildren();
+                if (count >= CAPACITY / 2 || !refillIfLow(calls, calls.children(layout.items()), count)) {
+                    drainLater();
+                    return;
+                }
+            }
+        } catch (KeeperException | IllegalStateException e) {
+            // The session is closed, or this producer may not move items. Consumers do it too.
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        session.services().drainingQueues().remove(layout.path());
+    }
+}

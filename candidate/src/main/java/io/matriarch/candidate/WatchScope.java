@@ -1,0 +1,151 @@
+package io.matriarch.candidate;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.apache.zookeeper.AddWatchMode;
+import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.Stat;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The watches of one recipe. Sends the reads that set them and removes them when they are released. A notification may be spurious.
+ * Callbacks run on the client's event thread. Thread-safe.
+ */
+final class WatchScope implements AutoCloseable {
+    private final Watches watches;
+    private final BiConsumer<ZooKeeper, String> onChange;
+    private final Runnable onSessionEnd;
+    /** By path; guarded by {@link #watches}, like the fields below. */
+    private final Map<String, Set<Watches.Watch>> held = new HashMap<>();
+
+    private @Nullable ZooKeeper lastClient;
+    private boolean isClosed;
+
+    /** The reply to a read. Content and stat are null unless the code is OK; the content of an empty znode may be null too. */
+    interface ReadCallback {
+        void accept(Code code, byte @Nullable [] content, @Nullable Stat stat);
+    }
+
+    /** Neither listener may block. */
+    WatchScope(Watches watches, BiConsumer<ZooKeeper, String> onChange, Runnable onSessionEnd) {
+        this.watches = watches;
+        this.onChange = onChange;
+        this.onSessionEnd = onSessionEnd;
+    }
+
+    /** A scope that reports changed paths on the session's thread, unless the client has been replaced. */
+    static WatchScope onSessionThread(ElectionSession session, Consumer<String> onChange) {
+        return new WatchScope(
+                session.services().watches(),
+                (client, path) -> session.keeper().runFor(client, () -> onChange.accept(path)),
+                () -> {});
+    }
+
+    void getData(ZooKeeper client, String path, ReadCallback then) {
+        send(
+                client,
+                Watches.Kind.DATA,
+                path,
+                watch -> client.getData(
+                        path,
+                        watch,
+                        (code, p, context, content, stat) -> then.accept(answered(watch, code, false), content, stat),
+                        null));
+    }
+
+    void exists(ZooKeeper client, String path, Consumer<Code> then) {
+        send(
+                client,
+                Watches.Kind.DATA,
+                path,
+                watch -> client.exists(
+                        path, watch, (code, p, context, stat) -> then.accept(answered(watch, code, true)), null));
+    }
+
+    /** Only for {@link ChildLists}, which checks the size of the list first. */
+    void getChildren(ZooKeeper client, String path, BiConsumer<Code, @Nullable List<String>> then) {
+        send(
+                client,
+                Watches.Kind.CHILDREN,
+                path,
+                watch -> client.getChildren(
+                        path,
+                        watch,
+                        (code, p, context, names) -> then.accept(answered(watch, code, false), names),
+                        null));
+    }
+
+    void watchTree(ZooKeeper client, String path, Consumer<Code> then) {
+        send(client, Watches.Kind.TREE, path, watch -> {
+            if (watch != null) {
+                client.addWatch(
+                        path,
+                        watch,
+                        AddWatchMode.PERSISTENT_RECURSIVE,
+                        (code, p, context) -> then.accept(answered(watch, code, false)),
+                        null);
+            }
+        });
+    }
+
+    private void send(ZooKeeper client, Watches.Kind kind, String path, Consumer<Watches.@Nullable Watch> request) {
+        synchronized (watches) {
+            if (isClosed || !client.getState().isAlive()) {
+                request.accept(null);
+                return;
+            }
+            if (client != lastClient) {
+                releaseAll();
+                lastClient = client;
+            }
+            Watches.Watch watch = watches.subscribe(this, client, kind, path, request);
+            held.computeIfAbsent(path, key -> new HashSet<>(2)).add(watch);
+        }
+    }
+
+    private static Code answered(Watches.@Nullable Watch watch, int number, boolean watchesMissingZnode) {
+        Code code = Answers.codeOf(number);
+        if (watch != null) {
+            watch.answered(code == Code.OK || (watchesMissingZnode && code == Code.NONODE));
+        }
+        return code;
+    }
+
+    void release(String path) {
+        synchronized (watches) {
+            Set<Watches.Watch> onPath = held.remove(path);
+            if (onPath != null) {
+                onPath.forEach(watch -> watches.unsubscribe(this, watch));
+            }
+        }
+    }
+
+    void releaseAll() {
+        synchronized (watches) {
+            List.copyOf(held.keySet()).forEach(this::release);
+        }
+    }
+
+    /** Releases all watches. Later reads set none. */
+    @Override
+    public void close() {
+        synchronized (watches) {
+            isClosed = true;
+            releaseAll();
+        }
+    }
+
+    void changed(ZooKeeper client, String path) {
+        onChange.accept(client, path);
+    }
+
+    void sessionEnded() {
+        onSessionEnd.run();
+    }
+}

@@ -1,0 +1,26 @@
+package io.matriarch.candidate;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The write locks that threads hold on one session. Lets a writer take the read lock, which would otherwise wait for the writer. */
+final class WriteLocks {
+    private final Map<Holder, HeldLock> held = new ConcurrentHashMap<>();
+
+    private record Holder(String path, Thread thread) {}
+
+    /** Records a lock that the calling thread has acquired. */
+    void add(String path, HeldLock lock) {
+        Holder holder = new Holder(path, Thread.currentThread());
+        held.put(holder, lock);
+        CompletableFuture<Void> unused = lock.whenReleased().thenRun(() -> held.remove(holder, lock));
+    }
+
+    /** A read lock on the znode of the calling thread's write lock; empty if it holds none. */
+    Optional<HeldLock> shareWithReader(String path) {
+        return Optional.ofNullable(held.get(new Holder(path, Thread.currentThread())))
+                .flatMap(HeldLock::share);
+    }
+}
