@@ -1,0 +1,79 @@
+package io.matriarch.candidate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Timeouts of zero, a writer that reads, and locks that are lost. */
+@Timeout(90)
+class LockTest extends TwoSessions {
+    @Test
+    void zeroTimeout_getsWhatIsFree_andNothingElse() throws Exception {
+        assertThat(one.lock("/lock").tryAcquire(Duration.ZERO)).isPresent();
+        assertThat(one.multiLock(List.of("/a", "/b")).tryAcquire(Duration.ZERO)).isPresent();
+        assertThat(one.semaphore("/permits", 1).tryAcquire(Duration.ZERO)).isPresent();
+
+        assertThat(two.lock("/lock").tryAcquire(Duration.ZERO)).isEmpty();
+        assertThat(two.multiLock(List.of("/0", "/b")).tryAcquire(Duration.ZERO)).isEmpty();
+        assertThat(two.semaphore("/permits", 1).tryAcquire(Duration.ZERO)).isEmpty();
+        assertThat(one.lock("/0").tryAcquire(Duration.ZERO))
+                .as("released by the failed multiLock")
+                .isPresent();
+    }
+
+    @Test
+    void onlyTheWritingThread_getsTheReadLock() throws Exception {
+        ReadWriteLock lock = one.readWriteLock("/rw");
+        HeldLock write = lock.writing().acquire();
+        FutureTask<Optional<HeldLock>> otherThread =
+                new FutureTask<>(() -> lock.reading().tryAcquire(Duration.ZERO));
+        new Thread(otherThread).start();
+        assertThat(otherThread.get()).isEmpty();
+
+        HeldLock read =
+                one.readWriteLock("/rw").reading().tryAcquire(Duration.ZERO).orElseThrow();
+        write.close();
+        write.close();
+        assertThat(write.isHeld()).isFalse();
+        assertThat(write.whenReleased()).isDone();
+        assertThat(read.isHeld()).isTrue();
+        assertThat(two.readWriteLock("/rw").writing().tryAcquire(Duration.ZERO)).isEmpty();
+        read.close();
+        assertThat(two.readWriteLock("/rw").writing().tryAcquire(Duration.ZERO)).isPresent();
+    }
+
+    @Test
+    void whenReleased_completesWithTheLease_whileTheServersAreUnreachable() throws Exception {
+        try (ElectionSession session = ElectionSession.builder(cable.address())
+                .sessionTimeout(Duration.ofSeconds(4))
+                .start()) {
+            HeldLock held = session.lock("/lock").acquire();
+            ZooKeeper client = session.keeper().client();
+            CompletableFuture<Boolean> wasSessionAlive =
+                    held.whenReleased().thenApply(nothing -> client.getState().isAlive());
+            cable.close();
+            assertThat(wasSessionAlive.get()).isTrue();
+            assertThat(held.isHeld()).isFalse();
+        }
+    }
+
+    @Test
+    void deletedZnode_endsOnlyItsOwnLease() throws Exception {
+        CompletableFuture<Code> present = new CompletableFuture<>();
+        CompletableFuture<Code> missing = new CompletableFuture<>();
+        ZooKeeper client = new Calls(one).client();
+        one.execute(() -> {
+            one.services().renewals().confirm(client, "/missing", missing::complete);
+            one.services().renewals().confirm(client, "/zookeeper", present::complete);
+        });
+        assertThat(List.of(missing.get(), present.get())).containsExactly(Code.NONODE, Code.OK);
+    }
+}
