@@ -1,173 +1,146 @@
 package io.matriarch.candidate;
 
-import java.time.DayOfWeek;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.Month;
+import java.time.LocalDateTime;
 import java.time.ZoneId;
-import java.time.ZonedDateTime;
+import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.time.zone.ZoneOffsetTransition;
+import java.time.zone.ZoneRules;
 import java.util.BitSet;
-import java.util.List;
-import java.util.Locale;
-import java.util.stream.Stream;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A line of crontab(5) without its command. This library brings no other one along, so it reads the five fields itself. */
+/** A crontab(5) expression with the timing of cron(8). It is parsed here because the library depends only on ZooKeeper's client. */
 final class Cron implements Schedule {
-    /** The 29th of February comes after eight years at the latest. */
-    private static final int MOST_DAYS = 8 * 366 + 1;
+    /** The rarest date, February 29 on a given day of the week, recurs within 40 years. */
+    private static final int SEARCH_YEARS = 41;
 
-    private static final List<String> MONTHS =
-            Stream.of(Month.values()).map(Cron::abbreviated).toList();
-    private static final List<String> DAYS = Stream.concat(Stream.of(DayOfWeek.SUNDAY), Stream.of(DayOfWeek.values()))
-            .map(Cron::abbreviated)
-            .toList();
+    /** cron(8) treats a larger difference between two consecutive minutes as a correction of the clock. */
+    private static final Duration MAX_DAYLIGHT_SAVING_JUMP = Duration.ofHours(3);
 
-    private final ZoneId zone;
+    private static final Map<String, String> MACROS = Map.of(
+            "@yearly", "0 0 1 1 *",
+            "@annually", "0 0 1 1 *",
+            "@monthly", "0 0 1 * *",
+            "@weekly", "0 0 * * 0",
+            "@daily", "0 0 * * *",
+            "@midnight", "0 0 * * *",
+            "@hourly", "0 * * * *");
+
+    private final ZoneRules rules;
     private final BitSet minutes;
     private final BitSet hours;
     private final BitSet days;
     private final BitSet months;
     private final BitSet weekdays;
-    private final boolean isHourly;
-    /** Where both are restricted, a day that fits one of them is enough: as cron has it. */
+
+    /** Whether neither the minute nor the hour starts with a star. Only such jobs are adjusted for daylight saving changes. */
+    private final boolean isFixedTime;
+
+    /** Whether neither day field starts with a star. A date then has to match only one of them. */
     private final boolean isEitherDay;
 
-    private Cron(String expression, ZoneId zone) {
-        String[] fields = expression.strip().split("\\s+", -1);
-        if (fields.length != 5) {
-            throw new IllegalArgumentException("'" + expression + "' has " + fields.length
-                    + " fields; a schedule has five: minute, hour, day of the month, month, day of the week");
-        }
-        this.zone = zone;
-        minutes = parse(fields[0], 0, 59, List.of());
-        hours = parse(fields[1], 0, 23, List.of());
-        days = parse(fields[2], 1, 31, List.of());
-        months = parse(fields[3], 1, 12, MONTHS);
-        weekdays = parse(fields[4], 0, 7, DAYS);
-        if (weekdays.get(7)) {
-            weekdays.set(0);
-        }
-        isHourly = fields[1].startsWith("*");
+    private Cron(String[] fields, ZoneId zone) {
+        rules = zone.getRules();
+        minutes = CronField.MINUTE.parse(fields[0]);
+        hours = CronField.HOUR.parse(fields[1]);
+        days = CronField.DAY_OF_MONTH.parse(fields[2]);
+        months = CronField.MONTH.parse(fields[3]);
+        weekdays = CronField.DAY_OF_WEEK.parse(fields[4]);
+        isFixedTime = !fields[0].startsWith("*") && !fields[1].startsWith("*");
         isEitherDay = !fields[2].startsWith("*") && !fields[4].startsWith("*");
     }
 
     static Cron parse(String expression, ZoneId zone) {
-        Cron cron = new Cron(expression, zone);
-        if (cron.find(Instant.now()) == null) {
-            throw new IllegalArgumentException("'" + expression + "' is never due: no such day is in any year");
-        }
-        return cron;
-    }
-
-    private static String abbreviated(Enum<?> name) {
-        return name.name().substring(0, 3);
-    }
-
-    /** One field: a list of numbers, ranges and steps. */
-    private static BitSet parse(String field, int lowest, int highest, List<String> names) {
-        BitSet set = new BitSet();
-        for (String part : field.split(",", -1)) {
-            String[] ofStep = part.split("/", -1);
-            String range = ofStep[0];
-            int from = lowest;
-            int to = highest;
-            if (!range.equals("*")) {
-                String[] ends = range.split("-", -1);
-                from = number(ends[0], lowest, highest, names, field);
-                to = ends.length == 1 && ofStep.length == 1
-                        ? from
-                        : ends.length == 1 ? highest : number(ends[1], lowest, highest, names, field);
-            }
-            int step = ofStep.length == 1 ? 1 : number(ofStep[1], 1, highest, List.of(), field);
-            if (from > to || ofStep.length > 2) {
-                throw wrong(field, lowest, highest);
-            }
-            for (int i = from; i <= to; i += step) {
-                set.set(i);
-            }
-        }
-        return set;
-    }
-
-    private static int number(String text, int lowest, int highest, List<String> names, String field) {
-        int named = names.indexOf(text.toUpperCase(Locale.ROOT));
-        if (named >= 0) {
-            return named + lowest;
-        }
         try {
-            int number = Integer.parseInt(text);
-            if (number >= lowest && number <= highest) {
-                return number;
+            Cron cron = new Cron(fieldsOf(expression.strip()), zone);
+            if (cron.find(Instant.now()) == null) {
+                throw new IllegalArgumentException("it is never due, because no such date and time exists in " + zone);
             }
-        } catch (NumberFormatException e) {
-            // Told below.
+            return cron;
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "Invalid cron expression '" + expression + "': " + e.getMessage() + ".", e);
         }
-        throw wrong(field, lowest, highest);
     }
 
-    private static IllegalArgumentException wrong(String field, int lowest, int highest) {
-        return new IllegalArgumentException(
-                "'" + field + "' in a schedule: write * or numbers from " + lowest + " to " + highest
-                        + ", ranges such as " + lowest + "-" + highest + " and steps such as */2, with commas between");
+    private static String[] fieldsOf(String expression) {
+        String[] fields = MACROS.getOrDefault(expression, expression).split("\\s+", -1);
+        if (fields[0].startsWith("@")) {
+            throw new IllegalArgumentException(
+                    "the supported macros are @yearly, @annually, @monthly, @weekly, @daily, @midnight and @hourly");
+        }
+        if (fields.length != 5) {
+            throw new IllegalArgumentException(
+                    "expected five fields (minute, hour, day of month, month, day of week), found " + fields.length);
+        }
+        return fields;
     }
 
     @Override
     public Instant next(Instant after) {
         Instant next = find(after);
         if (next == null) {
-            throw new IllegalStateException("nothing is due after " + after);
+            throw new IllegalStateException("The cron expression is never due after " + after + ".");
         }
         return next;
     }
 
+    /** Searches the periods between clock changes in order. Within a period, the offset from UTC is constant. */
     private @Nullable Instant find(Instant after) {
-        LocalDate day = after.atZone(zone).toLocalDate();
-        for (int i = 0; i < MOST_DAYS; i++) {
-            Instant found = isDue(day) ? findOn(day, after) : null;
-            if (found != null) {
-                return found;
+        ZoneOffset offset = rules.getOffset(after);
+        LocalDateTime from = LocalDateTime.ofInstant(after, offset).plusNanos(1);
+        LocalDate lastDay = from.toLocalDate().plusYears(SEARCH_YEARS);
+        ZoneOffsetTransition start = rules.previousTransition(after.plusNanos(1));
+        ZoneOffsetTransition end = rules.nextTransition(after);
+        while (true) {
+            if (start != null && isAdjustedFor(start) && from.isBefore(start.getDateTimeBefore())) {
+                from = start.getDateTimeBefore(); // The repeated times were due before the clock was set back.
             }
-            day = day.plusDays(1);
+            LocalDateTime match = firstMatch(from, lastDay);
+            if (match != null && (end == null || match.isBefore(end.getDateTimeBefore()))) {
+                return match.toInstant(offset);
+            }
+            if (match == null || end == null) {
+                return null;
+            }
+            if (isAdjustedFor(end) && match.isBefore(end.getDateTimeAfter())) {
+                return end.getInstant(); // The clock skips this time.
+            }
+            start = end;
+            end = rules.nextTransition(start.getInstant());
+            offset = start.getOffsetAfter();
+            from = start.getDateTimeAfter();
+        }
+    }
+
+    private boolean isAdjustedFor(ZoneOffsetTransition change) {
+        return isFixedTime && change.getDuration().plusMinutes(1).abs().compareTo(MAX_DAYLIGHT_SAVING_JUMP) <= 0;
+    }
+
+    /** Returns the first matching local time at or after {@code from}, or null if there is none until {@code lastDay}. */
+    private @Nullable LocalDateTime firstMatch(LocalDateTime from, LocalDate lastDay) {
+        LocalDateTime time = from.minusNanos(1).truncatedTo(ChronoUnit.MINUTES).plusMinutes(1);
+        while (!time.toLocalDate().isAfter(lastDay)) {
+            if (!matches(time.toLocalDate())) {
+                time = time.truncatedTo(ChronoUnit.DAYS).plusDays(1);
+            } else if (!hours.get(time.getHour())) {
+                time = time.truncatedTo(ChronoUnit.HOURS).plusHours(1);
+            } else if (!minutes.get(time.getMinute())) {
+                time = time.plusMinutes(1);
+            } else {
+                return time;
+            }
         }
         return null;
     }
 
-    private boolean isDue(LocalDate day) {
-        boolean isOfMonth = days.get(day.getDayOfMonth());
-        boolean isOfWeek = weekdays.get(day.getDayOfWeek().getValue() % 7);
-        return months.get(day.getMonthValue()) && (isEitherDay ? isOfMonth || isOfWeek : isOfMonth && isOfWeek);
-    }
-
-    private @Nullable Instant findOn(LocalDate day, Instant after) {
-        if (isHourly) {
-            return findThrough(day, after);
-        }
-        for (int hour = hours.nextSetBit(0); hour >= 0; hour = hours.nextSetBit(hour + 1)) {
-            for (int minute = minutes.nextSetBit(0); minute >= 0; minute = minutes.nextSetBit(minute + 1)) {
-                Instant due = day.atTime(hour, minute).atZone(zone).toInstant();
-                if (due.isAfter(after)) {
-                    return due;
-                }
-            }
-        }
-        return null;
-    }
-
-    /** Minute by minute, as they pass: also through the hour that comes twice. */
-    private @Nullable Instant findThrough(LocalDate day, Instant after) {
-        ZonedDateTime time = day.atStartOfDay(zone);
-        if (after.isAfter(time.toInstant())) {
-            time = after.atZone(zone).truncatedTo(ChronoUnit.MINUTES);
-        }
-        while (time.toLocalDate().equals(day)) {
-            boolean isDue = minutes.get(time.getMinute()) && hours.get(time.getHour());
-            if (isDue && time.toInstant().isAfter(after)) {
-                return time.toInstant();
-            }
-            time = time.plusMinutes(1);
-        }
-        return null;
+    private boolean matches(LocalDate day) {
+        boolean byMonth = days.get(day.getDayOfMonth());
+        boolean byWeek = weekdays.get(day.getDayOfWeek().getValue() % 7);
+        return months.get(day.getMonthValue()) && (isEitherDay ? byMonth || byWeek : byMonth && byWeek);
     }
 }

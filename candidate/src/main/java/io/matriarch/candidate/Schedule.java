@@ -3,6 +3,7 @@ package io.matriarch.candidate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.Objects;
 
 /** When something is due. */
 @FunctionalInterface
@@ -13,23 +14,29 @@ public interface Schedule {
     /**
      * Every so often, at multiples of the period since 1970, so that all instances agree.
      *
-     * @throws IllegalArgumentException if the period is shorter than a millisecond
+     * @throws IllegalArgumentException if the period is shorter than a millisecond, or its milliseconds do not fit in a long
      */
     static Schedule every(Duration period) {
-        long millis = period.toMillis();
-        if (millis < 1) {
-            throw new IllegalArgumentException("a period is a millisecond or more, not " + period);
+        Objects.requireNonNull(period, "period");
+        if (period.compareTo(Duration.ofMillis(1)) < 0 || period.compareTo(Duration.ofMillis(Long.MAX_VALUE)) > 0) {
+            throw new IllegalArgumentException(
+                    "Invalid period " + period + ": expected 1 to Long.MAX_VALUE milliseconds.");
         }
+        long millis = period.toMillis();
         return after -> Instant.ofEpochMilli(Math.floorDiv(after.toEpochMilli(), millis) * millis + millis);
     }
 
     /**
-     * By the five fields of crontab(5): minute, hour, day of the month, month, day of the week. Times that the clock skips in spring are due
-     * right after it; of those that come twice in autumn the first counts, unless it is due every hour.
+     * Returns the schedule of a crontab(5) expression: five fields (minute, hour, day of month, month, day of week), or a macro such as
+     * {@code @daily}. A range of days may end on Sunday, as in {@code sat-sun}.
      *
-     * @throws IllegalArgumentException with what is wrong
+     * <p>Daylight saving changes are handled as by cron(8). If the minute or the hour starts with {@code *}, the schedule follows the
+     * clock: skipped times are not due, and repeated times are due twice. Otherwise, skipped times are due once, at the moment of the
+     * change, and repeated times are due only the first time.
+     *
+     * @throws IllegalArgumentException if the expression is invalid or never due
      */
     static Schedule cron(String expression, ZoneId zone) {
-        return Cron.parse(expression, zone);
+        return Cron.parse(Objects.requireNonNull(expression, "expression"), Objects.requireNonNull(zone, "zone"));
     }
 }
