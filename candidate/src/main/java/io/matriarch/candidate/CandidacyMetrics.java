@@ -2,54 +2,78 @@ package io.matriarch.candidate;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.ToDoubleFunction;
 
 /**
- * A candidacy as meters of Micrometer, which the application must have:
+ * Micrometer gauges for a candidacy. The application must provide Micrometer.
  *
  * <table>
- * <caption>meters, with the tag {@code path} of the election</caption>
- * <tr><td>{@code matriarch.candidacy.leading}</td><td>1 while this candidate certainly leads, else 0</td></tr>
- * <tr><td>{@code matriarch.candidacy.lease}</td><td>seconds for which the leadership lasts if nothing confirms it</td></tr>
+ * <caption>Gauges, tagged with the {@code path} of the election</caption>
+ * <tr><td>{@code matriarch.candidacy.leading}</td><td>1 while the candidate holds a valid lease, otherwise 0</td></tr>
+ * <tr><td>{@code matriarch.candidacy.lease}</td><td>seconds until the lease expires unless it is renewed</td></tr>
  * <tr><td>{@code matriarch.candidacy.will}</td><td>1 while a {@link Witness} would close the session if this process died</td></tr>
  * </table>
+ *
+ * <p>Candidacies with the same path share their gauges in a registry. Each gauge reports the highest value among the open candidacies, or
+ * 0 if all are closed. A candidacy that replaces a closed one therefore continues its time series.
  */
 public final class CandidacyMetrics implements MeterBinder {
-    private static final double MILLIS = 1000;
+    private static final double MILLIS_PER_SECOND = 1000;
+
+    /** The open candidacies by registry and path. A gauge keeps the object that it was first registered with, so it observes these sets. */
+    private static final Map<MeterRegistry, Map<String, Set<Candidacy>>> BOUND = new WeakHashMap<>();
 
     private final Candidacy candidacy;
 
-    /** Meters of {@code candidacy}, which stay when it is closed and are 0 then. */
+    /** Creates a binder for {@code candidacy}. */
     public CandidacyMetrics(Candidacy candidacy) {
-        this.candidacy = candidacy;
+        this.candidacy = Objects.requireNonNull(candidacy, "candidacy");
     }
 
     @Override
     public void bindTo(MeterRegistry registry) {
-        Tags tags = Tags.of("path", candidacy.path());
-        Gauge.builder(
-                        "matriarch.candidacy.leading",
-                        candidacy,
-                        one -> one.leadership().isPresent() ? 1 : 0)
-                .description("Whether this candidate certainly leads")
-                .tags(tags)
+        Set<Candidacy> open = boundTo(Objects.requireNonNull(registry, "registry"), candidacy.path());
+        open.add(candidacy);
+        var unused = candidacy.whenClosed().thenRun(() -> open.remove(candidacy));
+        gauge("leading", open, one -> one.leadership().isPresent() ? 1 : 0)
+                .description("Whether this candidate holds a valid lease")
                 .register(registry);
-        Gauge.builder("matriarch.candidacy.lease", candidacy, CandidacyMetrics::leaseSeconds)
-                .description("How long the leadership lasts if nothing confirms it")
+        gauge("lease", open, CandidacyMetrics::leaseSeconds)
+                .description("Time until the lease expires unless it is renewed")
                 .baseUnit("seconds")
-                .tags(tags)
                 .register(registry);
-        Gauge.builder("matriarch.candidacy.will", candidacy, one -> one.hasLastWill() ? 1 : 0)
+        gauge("will", open, one -> one.hasLastWill() ? 1 : 0)
                 .description("Whether the session is closed at once if this process dies")
-                .tags(tags)
                 .register(registry);
+    }
+
+    private static Set<Candidacy> boundTo(MeterRegistry registry, String path) {
+        synchronized (BOUND) {
+            return BOUND.computeIfAbsent(registry, key -> new HashMap<>())
+                    .computeIfAbsent(path, key -> ConcurrentHashMap.newKeySet());
+        }
+    }
+
+    private Gauge.Builder<Set<Candidacy>> gauge(String name, Set<Candidacy> open, ToDoubleFunction<Candidacy> value) {
+        return Gauge.builder(
+                        "matriarch.candidacy." + name,
+                        open,
+                        all -> all.stream().mapToDouble(value).max().orElse(0))
+                .strongReference(true)
+                .tag("path", candidacy.path());
     }
 
     private static double leaseSeconds(Candidacy candidacy) {
         return candidacy
                 .leadership()
-                .map(held -> held.remaining().toMillis() / MILLIS)
+                .map(held -> held.remaining().toMillis() / MILLIS_PER_SECOND)
                 .orElse(0.0);
     }
 }
