@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -26,22 +27,61 @@ public final class ServiceDirectory {
         this.path = path;
     }
 
-    /** Shows this instance to others until what is returned is closed. */
+    /**
+     * Registers the instance until the returned znode is closed.
+     *
+     * @throws IllegalArgumentException if the instance does not fit in a request
+     * @throws IllegalStateException if the session is closed
+     */
     public KeptZnode register(ServiceInstance instance) {
-        return session.keep(path + "/" + instance.name() + "/" + instance.id(), bytes(instance));
+        return session.keep(pathOf(instance), bytes(instance));
     }
 
     /**
-     * Tells the instances of a service, in the order of their ids, now and after each change. Needs servers of 3.6 or later.
+     * Changes a registered instance in place, for example to disable it before a shutdown. Returns before the change is written.
      *
-     * @param listener runs on a thread of its own, one call at a time
+     * @param registration the result of {@link #register}
+     * @throws IllegalArgumentException if the name or the id differs from the registered one, or the instance does not fit in a request
+     */
+    public void update(KeptZnode registration, ServiceInstance instance) {
+        String registered = Objects.requireNonNull(registration, "registration").path();
+        if (!registered.equals(pathOf(instance))) {
+            throw new IllegalArgumentException("Cannot update " + registered + " with the instance " + pathOf(instance)
+                    + ": keep the name and the id, or register a new instance.");
+        }
+        registration.publish(bytes(instance));
+    }
+
+    private String pathOf(ServiceInstance instance) {
+        Objects.requireNonNull(instance, "instance");
+        return path + "/" + instance.name() + "/" + instance.id();
+    }
+
+    /**
+     * Reports the {@linkplain ServiceInstance#enabled() enabled} instances of a service, sorted by id, now and after each change. Curator's
+     * ServiceProvider chooses from the same instances. Requires servers of version 3.6 or later.
+     *
+     * @param listener runs on its own thread, one call at a time
+     * @throws IllegalArgumentException if the name is not a valid znode name
+     * @throws IllegalStateException if the session is closed
      */
     public TreeWatch watch(String name, Consumer<List<ServiceInstance>> listener) {
+        Objects.requireNonNull(listener, "listener");
+        return watchAll(
+                name,
+                all -> listener.accept(
+                        all.stream().filter(ServiceInstance::enabled).toList()));
+    }
+
+    /** Like {@link #watch}, but also reports disabled instances. */
+    public TreeWatch watchAll(String name, Consumer<List<ServiceInstance>> listener) {
+        ServiceInstance.checkZnodeName(name, "name");
+        Objects.requireNonNull(listener, "listener");
         String root = path + "/" + name;
         TreeMap<String, ServiceInstance> known = new TreeMap<>();
         boolean[] isComplete = {false};
         return session.watchTree(root, event -> {
-            boolean isOfInstance = !event.path().equals(root);
+            boolean isOfInstance = event.path().lastIndexOf('/') == root.length();
             if (event instanceof TreeEvent.Complete) {
                 isComplete[0] = true;
             } else if (!isOfInstance) {
@@ -65,7 +105,7 @@ public final class ServiceDirectory {
             known.put(znode, instance.get());
         } else {
             known.remove(znode);
-            session.tellTrouble(znode + " holds no instance of a service");
+            session.tellTrouble("Ignoring " + znode + ": its content is not a valid service instance.");
         }
     }
 
@@ -76,12 +116,12 @@ public final class ServiceDirectory {
                 .put("id", instance.id())
                 .put("address", instance.address())
                 .put("port", instance.port() == 0 ? null : instance.port())
-                .putNull("sslPort")
+                .put("sslPort", instance.sslPort() == 0 ? null : instance.sslPort())
                 .put("payload", instance.payload().isEmpty() ? null : instance.payload())
                 .put("registrationTimeUTC", System.currentTimeMillis())
                 .put("serviceType", "DYNAMIC")
                 .putNull("uriSpec")
-                .put("enabled", true);
+                .put("enabled", instance.enabled());
         try {
             return JSON.writeValueAsBytes(node);
         } catch (JsonProcessingException e) {
@@ -95,13 +135,15 @@ public final class ServiceDirectory {
             JsonNode node = JSON.readTree(content);
             JsonNode payload = node.path("payload");
             return Optional.of(new ServiceInstance(
-                    node.path("name").asText(),
-                    node.path("id").asText(),
+                    node.path("name").asText(""),
+                    node.path("id").asText(""),
                     node.path("address").asText(""),
                     node.path("port").asInt(0),
                     payload.isMissingNode() || payload.isNull()
                             ? ""
-                            : payload.isTextual() ? payload.asText() : payload.toString()));
+                            : payload.isTextual() ? payload.asText() : payload.toString(),
+                    node.path("sslPort").asInt(0),
+                    node.path("enabled").asBoolean(true)));
         } catch (IOException | IllegalArgumentException e) {
             return Optional.empty();
         }

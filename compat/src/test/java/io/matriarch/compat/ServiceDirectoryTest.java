@@ -16,6 +16,9 @@ import org.apache.curator.retry.RetryForever;
 import org.apache.curator.x.discovery.ServiceDiscovery;
 import org.apache.curator.x.discovery.ServiceDiscoveryBuilder;
 import org.apache.curator.x.discovery.ServiceInstance;
+import org.apache.curator.x.discovery.ServiceInstanceBuilder;
+import org.apache.curator.x.discovery.ServiceProvider;
+import org.apache.curator.x.discovery.details.JsonInstanceSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -66,6 +69,51 @@ class ServiceDirectoryTest {
                 await().until(() -> discovery.queryForInstances("billing").size() == 1);
             }
             awaitList(seen, List.of());
+        }
+    }
+
+    @Test
+    void enabledAndSslPort_areHonoredInBothDirections() throws Exception {
+        String servers = SERVERS.ensemble().connectString();
+        try (CuratorFramework client = CuratorFrameworkFactory.newClient(
+                        servers, Clients.SESSION_TIMEOUT_MILLIS, 15_000, new RetryForever(50));
+                ElectionSession session = ElectionSession.builder(servers).start();
+                ServiceDiscovery<String> discovery = ServiceDiscoveryBuilder.builder(String.class)
+                        .client(client)
+                        .basePath("/flags")
+                        .serializer(new JsonInstanceSerializer<>(String.class, false))
+                        .build()) {
+            client.start();
+            discovery.start();
+            ServiceDirectory directory = session.services("/flags");
+            BlockingQueue<List<io.matriarch.candidate.ServiceInstance>> seen = new LinkedBlockingQueue<>();
+            directory.watch("ledger", seen::add);
+            ServiceInstanceBuilder<String> curator = ServiceInstance.<String>builder()
+                    .name("ledger")
+                    .id("c")
+                    .address("host")
+                    .sslPort(443);
+            discovery.registerService(curator.build());
+            awaitList(
+                    seen, List.of(new io.matriarch.candidate.ServiceInstance("ledger", "c", "host", 0, "", 443, true)));
+            discovery.updateService(curator.enabled(false).build());
+            awaitList(seen, List.of());
+
+            io.matriarch.candidate.ServiceInstance instance = io.matriarch.candidate.ServiceInstance.of(
+                            "billing", "host", 0)
+                    .withSslPort(8443);
+            KeptZnode registration = directory.register(instance);
+            try (ServiceProvider<String> provider =
+                    discovery.serviceProviderBuilder().serviceName("billing").build()) {
+                provider.start();
+                await().until(() -> provider.getInstance() != null);
+                assertThat(provider.getInstance().getSslPort()).isEqualTo(8443);
+                assertThat(provider.getInstance().getPort()).isNull();
+                directory.update(registration, instance.withEnabled(false));
+                await().until(() -> provider.getInstance() == null);
+                assertThat(discovery.queryForInstance("billing", instance.id()).isEnabled())
+                        .isFalse();
+            }
         }
     }
 
