@@ -9,6 +9,10 @@ import java.util.concurrent.CompletableFuture;
  * A process that is paused, swapped out or cut off from the network keeps its end open, and its session.
  *
  * <p>What the dead process had already sent may still arrive: that is what {@linkplain Leadership#fencingToken() tokens} are for.
+ *
+ * <p>The library calls these methods, and the supplier of a witness, on background threads. A call that takes longer than 10 seconds is
+ * interrupted. After a call has thrown or timed out, the library closes the witness, reports that there is no last will, and later requests
+ * a new witness from the supplier. {@link #close} may be called while a call that has timed out is still running.
  */
 public interface Witness extends AutoCloseable {
     /**

@@ -1,7 +1,9 @@
 package io.matriarch.candidate;
 
-import java.io.IOException;
+import io.matriarch.candidate.internal.ContainerLifetime;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -9,8 +11,12 @@ import java.util.function.Supplier;
 import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
 
-/** Which witness a session has: one that was chosen, else the host's, else one of its own if that is wanted. */
+/** Selects the witness of a session: the application's if it supplied one, otherwise the host's service, then the process's own shell. */
 final class WitnessChoice {
+    private static final String CONTAINER_ADVICE =
+            ", so the kernel kills its own witness too. Run 'matriarch witness' as a sidecar,"
+                    + " or use an init process that outlives this process by a second (see docs/last-will.md).";
+
     private @Nullable Supplier<? extends Witness> chosen;
     private boolean isOwnWanted;
     private Consumer<Boolean> listener = isLeft -> {};
@@ -31,18 +37,29 @@ final class WitnessChoice {
 
     /** Leaves the wills of {@code session}. */
     WillKeeper keeper(ElectionSession session, Function<ZooKeeper, LastWill> wills) {
-        return new WillKeeper(session, () -> find(session.userThreads()), wills, listener);
+        return new WillKeeper(session, () -> sources(session.userThreads()), wills, listener);
     }
 
-    private @Nullable Witness find(Executor threads) throws IOException {
+    /** Returns the sources that are currently available, in order of preference. */
+    List<WillKeeper.Source> sources(Executor threads) {
         Supplier<? extends Witness> given = chosen;
         if (given != null) {
-            return given.get();
+            return List.of(new WillKeeper.Source("application", given::get, null));
         }
-        Path socket = WitnessSocket.path();
+        if (WitnessSocket.isDisabled()) {
+            return List.of();
+        }
+        List<WillKeeper.Source> sources = new ArrayList<>();
+        String socket = WitnessSocket.path();
         if (socket != null) {
-            return WitnessSocket.connect(socket, threads);
+            sources.add(new WillKeeper.Source("service", () -> WitnessSocket.connect(Path.of(socket), threads), null));
         }
-        return isOwnWanted ? WitnessShell.start(threads) : null;
+        if (isOwnWanted) {
+            String risk = ContainerLifetime.whyItEndsWithThisProcess()
+                    .map(reason -> reason + CONTAINER_ADVICE)
+                    .orElse(null);
+            sources.add(new WillKeeper.Source("shell", () -> WitnessShell.start(threads), risk));
+        }
+        return sources;
     }
 }

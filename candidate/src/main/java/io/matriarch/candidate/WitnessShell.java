@@ -54,7 +54,7 @@ final class WitnessShell {
                         process::destroyForcibly);
                 started.complete(link);
                 link.listen(process.getInputStream());
-            } catch (IOException e) {
+            } catch (IOException | RuntimeException | OutOfMemoryError e) {
                 started.completeExceptionally(e);
             }
         });

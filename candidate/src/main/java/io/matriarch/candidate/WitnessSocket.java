@@ -1,6 +1,7 @@
 package io.matriarch.candidate;
 
 import java.io.IOException;
+import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The witness service of this host, {@code matriarch witness}, which serves all processes that find its socket. */
 final class WitnessSocket {
-    /** Where the service's socket is, as a system property and in the environment; {@code none}: there is no service. */
+    /** Names the service's socket and overrides the environment variable. The value {@code none} turns the last will off. */
     static final String PROPERTY = "matriarch.witness";
 
     static final String VARIABLE = "MATRIARCH_WITNESS";
@@ -28,28 +29,45 @@ final class WitnessSocket {
 
     private WitnessSocket() {}
 
-    /** Where the host's witness listens; null if there is none. */
-    static @Nullable Path path() {
-        String variable = System.getenv(VARIABLE);
-        String named = System.getProperty(PROPERTY, variable == null ? "" : variable);
-        if (!named.isEmpty()) {
-            return named.equals("none") ? null : Path.of(named);
+    /** Returns whether the property or the variable turns the last will off. */
+    static boolean isDisabled() {
+        return setting().equals("none");
+    }
+
+    /** Returns the configured socket, or the default one if it exists, or null. */
+    static @Nullable String path() {
+        String configured = setting();
+        if (!configured.isEmpty()) {
+            return configured;
         }
-        return Files.exists(USUAL) ? USUAL : null;
+        return Files.exists(USUAL) ? USUAL.toString() : null;
+    }
+
+    private static String setting() {
+        String variable = System.getenv(VARIABLE);
+        return System.getProperty(PROPERTY, variable == null ? "" : variable);
     }
 
     /** @param threads one waits as long as the connection is there */
     static Witness connect(Path socket, Executor threads) throws IOException {
-        SocketChannel channel;
+        SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
         try {
-            channel = SocketChannel.open(UnixDomainSocketAddress.of(socket));
+            channel.connect(UnixDomainSocketAddress.of(socket));
+            send(channel, owner().getBytes(StandardCharsets.US_ASCII));
         } catch (IOException e) {
+            channel.close();
             throw new IOException("the witness at " + socket + " cannot be reached: " + e.getMessage(), e);
         }
-        send(channel, owner().getBytes(StandardCharsets.US_ASCII));
-        WitnessLink link = new WitnessLink(text -> send(channel, text), channel);
+        WitnessLink link = new WitnessLink(text -> send(channel, text), () -> revokeAndClose(channel));
         threads.execute(() -> link.listen(Channels.newInputStream(channel)));
         return link;
+    }
+
+    /** A service in another container cannot see that this process is alive, so it executes any will whose connection closes. */
+    private static void revokeAndClose(SocketChannel channel) throws IOException {
+        try (channel) {
+            send(channel, "void\n".getBytes(StandardCharsets.US_ASCII));
+        }
     }
 
     private static void send(SocketChannel channel, byte[] text) throws IOException {

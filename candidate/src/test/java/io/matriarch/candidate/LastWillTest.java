@@ -33,6 +33,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A process that dies leaves its place at once; one that lives never loses its session by its witness. Real processes, Apache's server. */
 @Timeout(120)
@@ -89,12 +91,16 @@ class LastWillTest {
     }
 
     private Process candidate(List<String> javaOptions) throws IOException {
+        return start(javaCommand(javaOptions));
+    }
+
+    private List<String> javaCommand(List<String> javaOptions) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(javaOptions);
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), MortalCandidate.class.getName()));
         command.addAll(List.of(server.address(), RACE, Integer.toString(TIMEOUT_MILLIS)));
-        return start(command);
+        return command;
     }
 
     private static void assertLeads(BufferedReader said) throws IOException {
@@ -261,6 +267,48 @@ class LastWillTest {
         leader.getOutputStream().write('\n');
         leader.getOutputStream().flush();
         assertThat(witness.onExit()).succeedsWithin(PATIENCE);
+    }
+
+    /** Starts a candidate in a new PID namespace whose PID 1 is {@code script}. Its output includes its warnings. */
+    private Process container(String script) throws Exception {
+        String unshare = "unshare --user --map-root-user --pid --fork --mount-proc ";
+        assumeThat(start(List.of(BASH, "-c", unshare + "true")).waitFor())
+                .as("PID namespaces are available")
+                .isZero();
+        List<String> command = new ArrayList<>(List.of(BASH, "-c", "exec " + unshare + "\"$@\" 2>&1", "container"));
+        command.addAll(List.of("sh", "-c", script, "init"));
+        command.addAll(javaCommand(List.of()));
+        return start(command);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"exec \"$@\"", "\"$@\"; exit $?"})
+    void containerThatEndsWithTheProcess_reportsNoLastWill(String script) throws Exception {
+        Process container = container(script);
+        assertThat(container
+                        .inputReader()
+                        .lines()
+                        .filter(line -> line.contains("will"))
+                        .findFirst())
+                .get()
+                .asString()
+                .contains("no last will", "PID 1", "sidecar", "init process");
+        container.getOutputStream().close();
+        assertThat(container.inputReader().lines()).doesNotContain("will");
+    }
+
+    @Test
+    void containerThatOutlivesTheProcess_hasALastWill() throws Exception {
+        Process container = container("\"$@\"; sleep 100");
+        assertThat(container
+                        .inputReader()
+                        .lines()
+                        .filter(line -> line.matches("will|leads"))
+                        .limit(2))
+                .hasSize(2);
+        String place = place();
+        container.children().flatMap(ProcessHandle::children).forEach(ProcessHandle::destroyForcibly);
+        awaitEnd(place);
     }
 
     // --- any program: whoever starts the witness may do with its end of the pipe what it likes -------------------
