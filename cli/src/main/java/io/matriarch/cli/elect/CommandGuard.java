@@ -2,6 +2,7 @@ package io.matriarch.cli.elect;
 
 import io.matriarch.candidate.LastWill;
 import io.matriarch.candidate.Witness;
+import io.matriarch.candidate.internal.ContainerLifetime;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +36,7 @@ final class CommandGuard implements Witness {
     private static final int KILLED = 128;
 
     private final Consumer<String> complaints;
+    private final AtomicReference<String> lastWarning = new AtomicReference<>("");
 
     private @Nullable Process shell;
     private CompletableFuture<Void> gone = new CompletableFuture<>();
@@ -157,9 +160,21 @@ final class CommandGuard implements Witness {
         String answer = running == null ? null : running.inputReader().readLine();
         if (!"will".equals(answer)) {
             String why = answer == null ? "the shell beside it has ended" : answer;
-            complaints.accept(
-                    "if this process is killed by force, the next one leads only after the session timeout: " + why);
+            warnOfSlowFailover(why);
             throw new IOException(why);
+        }
+        ContainerLifetime.whyItEndsWithThisProcess()
+                .ifPresent(reason -> warnOfSlowFailover(
+                        reason + ", so the kernel kills the witness too. Use an init process that outlives"
+                                + " this process by a second (see docs/last-will.md)."));
+    }
+
+    /** A will is offered again for each session and after each failure, so the same reason is reported only once. */
+    private void warnOfSlowFailover(String reason) {
+        if (!reason.equals(lastWarning.getAndSet(reason))) {
+            complaints.accept(
+                    "no last will: if this process is killed, the next instance may lead only after the session timeout: "
+                            + reason);
         }
     }
 
@@ -168,9 +183,14 @@ final class CommandGuard implements Witness {
         return gone;
     }
 
-    /** There is no session to be closed. The shell ends, too, unless something of the command is left: then it sees this process end. */
+    /** Revokes the will. The shell keeps guarding the command, because this is also called after it has rejected a will. */
     @Override
     public synchronized void close() {
+        tell("void");
+    }
+
+    /** Stops the shell. If processes of the command remain, it keeps running and kills them when this process exits. */
+    synchronized void stop() {
         isClosed = true;
         Process running = shell;
         if (running != null && mark.isEmpty()) {

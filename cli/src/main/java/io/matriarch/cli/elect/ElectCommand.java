@@ -142,8 +142,16 @@ public final class ElectCommand implements Callable<Integer> {
             paramLabel = "TIME",
             defaultValue = "2s",
             converter = TimeSpan.class,
-            description = "How often to run it, default 2s; it may take five times as long.")
+            description = "The pause between two health checks; default 2s.")
     private long healthMillis;
+
+    @Option(
+            names = "--health-timeout",
+            paramLabel = "TIME",
+            converter = TimeSpan.class,
+            description =
+                    "Kill a health command that takes longer, and treat it as failed; default five times --health-interval.")
+    private @Nullable Long healthTimeoutMillis;
 
     @Mixin
     private ClientOption client;
@@ -166,6 +174,7 @@ public final class ElectCommand implements Callable<Integer> {
             System.setProperty("matriarch.log.level", "OFF"); // standard output is COMMAND's
         }
         CommandGuard guard = new CommandGuard(this::complain);
+        opened.push(guard::stop);
         Service service = new Service(wishes, guard, this::say, this::complain);
         Thread signalled = new Thread(() -> {
             leave();
@@ -216,6 +225,10 @@ public final class ElectCommand implements Callable<Integer> {
         }
         if (healthMillis <= 0) {
             throw wrong("--health-interval must be positive");
+        }
+        if (healthTimeoutMillis != null && healthTimeoutMillis <= 0) {
+            throw wrong("Invalid --health-timeout " + healthTimeoutMillis
+                    + "ms: expected a positive duration, such as 10s.");
         }
         if (!FOR_ELECTIONS.contains(layout)) {
             throw wrong("--layout " + layout + " is for locks and groups");
@@ -292,11 +305,16 @@ public final class ElectCommand implements Callable<Integer> {
 
     private CandidacyBuilder withHealth(CandidacyBuilder candidacy) {
         String check = health;
-        return check == null
-                ? candidacy
-                : candidacy.healthy(
-                        new HealthCommand(check, Duration.ofMillis(healthMillis * 5), this::complain),
-                        Duration.ofMillis(healthMillis));
+        if (check == null) {
+            return candidacy;
+        }
+        Duration interval = Duration.ofMillis(healthMillis);
+        Duration timeout =
+                healthTimeoutMillis == null ? interval.multipliedBy(5) : Duration.ofMillis(healthTimeoutMillis);
+        HealthCommand healthCommand = new HealthCommand(check, timeout, this::complain);
+        opened.push(healthCommand::close);
+        // The command's own timeout expires first. The library's timeout also covers a slow start or kill.
+        return candidacy.healthy(healthCommand, interval, timeout.plusSeconds(1));
     }
 
     private String connectString() {

@@ -2,34 +2,47 @@ package io.matriarch.cli.elect;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** A user's command that ends with status 0 while this instance is well. */
 final class HealthCommand implements BooleanSupplier {
+    /** Identifies the processes of one check, including those that have lost their parent. */
+    private static final String MARK_VARIABLE = "MATRIARCH_HEALTH_CHECK";
+
+    private static final String INTERRUPTED = "interrupted";
+    private static final int MAX_KILL_ROUNDS = 10;
+
     private final String command;
-    private final Duration patience;
+    private final Duration timeout;
     private final Consumer<String> complaints;
+
+    private @Nullable ProcessFamily running;
+    private volatile boolean isClosed;
 
     /** What was wrong the last time; empty if nothing. */
     private String told = "";
 
     /**
      * @param command for the shell
-     * @param patience after which it is ended, and says that the instance is not well
+     * @param timeout after which the command and all processes that it started are killed, and the check has failed
      * @param complaints takes what changes, a line each
      */
-    HealthCommand(String command, Duration patience, Consumer<String> complaints) {
+    HealthCommand(String command, Duration timeout, Consumer<String> complaints) {
         this.command = command;
-        this.patience = patience;
+        this.timeout = timeout;
         this.complaints = complaints;
     }
 
     @Override
     public boolean getAsBoolean() {
         String wrong = run();
-        if (!wrong.equals(told)) {
+        if (!wrong.equals(told) && !wrong.equals(INTERRUPTED) && !isClosed) {
             complaints.accept(
                     wrong.isEmpty()
                             ? "--health: well again, standing"
@@ -39,28 +52,60 @@ final class HealthCommand implements BooleanSupplier {
         return wrong.isEmpty();
     }
 
-    /** What is wrong; empty if nothing. */
+    /** Runs the command once. Returns the reason for a failure, or an empty string. */
     private String run() {
         try {
-            Process process = new ProcessBuilder("/bin/sh", "-c", command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            try {
-                process.getOutputStream().close();
-                if (!process.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS)) {
-                    return "the command did not end within " + patience.toMillis() + " ms";
-                }
-                return process.exitValue() == 0 ? "" : "the command ended with status " + process.exitValue();
-            } finally {
-                process.descendants().forEach(ProcessHandle::destroyForcibly);
-                process.destroyForcibly();
+            Process process = start();
+            process.getOutputStream().close();
+            if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+                return "the command did not end within " + timeout.toMillis() + " ms and was killed";
             }
+            forget();
+            return process.exitValue() == 0 ? "" : "the command ended with status " + process.exitValue();
         } catch (IOException e) {
             return "the command cannot be started: " + e.getMessage();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return "interrupted";
+            return INTERRUPTED;
+        } finally {
+            kill();
         }
+    }
+
+    private synchronized Process start() throws IOException, InterruptedException {
+        if (isClosed) {
+            throw new InterruptedException();
+        }
+        String mark = UUID.randomUUID().toString();
+        ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", command)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        builder.environment().put(MARK_VARIABLE, mark);
+        Process process = builder.start();
+        running = new ProcessFamily(process.toHandle(), mark);
+        return process;
+    }
+
+    /** A command that has exited may leave helpers running on purpose, such as a shared SSH connection. */
+    private synchronized void forget() {
+        running = null;
+    }
+
+    private synchronized void kill() {
+        ProcessFamily family = running;
+        running = null;
+        if (family != null) {
+            // A process may fork between the search and the signal, so search until nothing new appears.
+            Set<ProcessHandle> killed = new HashSet<>();
+            for (int round = 0; round < MAX_KILL_ROUNDS && killed.addAll(family.living()); round++) {
+                killed.forEach(ProcessHandle::destroyForcibly);
+            }
+        }
+    }
+
+    /** Kills a command that is still running, and starts no other. */
+    synchronized void close() {
+        isClosed = true;
+        kill();
     }
 }

@@ -25,6 +25,7 @@ class ElectCommandTest {
                 "--session-timeout=-5s    | write it as 90s, 30m, 2h or 500ms",
                 "--session-timeout=720h   | a session timeout is 100 ms to 6 days",
                 "--grace=10s              | take a --session-timeout of 41s",
+                "--health-timeout=0s      | --health-timeout",
                 "--priority=10000         | a priority is 0 to 9999",
                 "--path=race              | --path",
                 "--path=/                 | an election needs a path of its own",

@@ -12,14 +12,18 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code matriarch elect} as processes of its own, with signals, beside a server in this one. */
@@ -138,6 +142,66 @@ class ElectProcessTest {
         first.await("--health: well again");
         second.process().destroy();
         first.await("^runs");
+    }
+
+    /** Returns a health command that hangs while {@code flag} exists. It first starts an orphan and writes its ID to the FIFO. */
+    private static String hangingCheck(Path flag, Path fifo) throws Exception {
+        assertThat(new ProcessBuilder("mkfifo", fifo.toString()).start().waitFor())
+                .isZero();
+        return "test -e " + flag + " || exit 0; (sleep 100 & echo $! > " + fifo + "); sleep 100";
+    }
+
+    private static ProcessHandle processIn(Path fifo) throws IOException {
+        return ProcessHandle.of(Long.parseLong(Files.readAllLines(fifo).get(0))).orElseThrow();
+    }
+
+    private static void assertKilled(ProcessHandle process) throws InterruptedException {
+        try {
+            assertThat(new ProcessFamily(process, UUID.randomUUID().toString()).isGoneWithin(Duration.ofSeconds(20)))
+                    .as("process %s has ended", process)
+                    .isTrue();
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void healthCommandThatHangs_isKilledWithItsOrphans_andAnotherInstanceLeads(@TempDir Path directory)
+            throws Exception {
+        Path flag = directory.resolve("hang");
+        Path fifo = directory.resolve("fifo");
+        RunningElect first = elect(
+                "/hangs",
+                POLITE,
+                "--health",
+                hangingCheck(flag, fifo),
+                "--health-interval",
+                "100ms",
+                "--health-timeout",
+                "2s");
+        first.await("^runs");
+        RunningElect second = elect("/hangs", POLITE);
+        second.await("waiting behind");
+        Files.createFile(flag);
+        ProcessHandle orphan = processIn(fifo);
+        Files.delete(flag);
+        first.await("--health: .* 2000 ms");
+        assertKilled(orphan);
+        second.await("^runs");
+        first.await("--health: well again");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void healthCommandThatHangs_isKilledWhenElectExits(@TempDir Path directory) throws Exception {
+        Path fifo = directory.resolve("fifo");
+        RunningElect elect =
+                elect("/exits", POLITE, "--health", hangingCheck(directory, fifo), "--health-timeout", "1h");
+        ProcessHandle orphan = processIn(fifo);
+        elect.process().destroy();
+        assertThat(elect.status()).isEqualTo(143);
+        assertKilled(orphan);
     }
 
     @Test

@@ -1,0 +1,88 @@
+package io.matriarch.cli.elect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.matriarch.candidate.LastWill;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The guard kills the command when its owner dies, whether or not it can also close the session. */
+@Timeout(60)
+class CommandGuardTest {
+    /** Offers a TLS will, which a shell must reject, and a plaintext will, which it revokes. Then it starts a command and dies. */
+    static final class Owner {
+        private Owner() {}
+
+        public static void main(String[] args) throws Exception {
+            CommandGuard guard = new CommandGuard(System.out::println);
+            List<InetSocketAddress> servers = List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            for (int attempt = 0; attempt < 2; attempt++) {
+                assertThatIOException()
+                        .isThrownBy(() -> guard.take(new LastWill(1, new byte[16], 1000, servers, true)));
+                guard.close();
+            }
+            guard.take(new LastWill(1, new byte[16], 1000, servers, false));
+            guard.close();
+            guard.expect(UUID.randomUUID().toString());
+            Process command = new ProcessBuilder("sleep", "100").start();
+            guard.protect(command.pid());
+            System.out.println("command " + command.pid());
+            var unused = System.in.read();
+            Runtime.getRuntime().halt(0);
+        }
+    }
+
+    private static Process startOwner(String... launcher) throws IOException {
+        List<String> line = new ArrayList<>(List.of(launcher));
+        line.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        line.addAll(List.of("-cp", System.getProperty("java.class.path"), Owner.class.getName()));
+        return new ProcessBuilder(line)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+    }
+
+    @Test
+    void guardThatRejectedTheWill_warnsOnce_andStillKillsTheCommand() throws Exception {
+        Process owner = startOwner();
+        List<String> warnings = new ArrayList<>();
+        String line = owner.inputReader().readLine();
+        for (; !line.startsWith("command "); line = owner.inputReader().readLine()) {
+            warnings.add(line);
+        }
+        ProcessHandle command = ProcessHandle.of(Long.parseLong(line.substring("command ".length())))
+                .orElseThrow();
+        try {
+            owner.getOutputStream().close();
+            assertThat(new ProcessFamily(command, UUID.randomUUID().toString()).isGoneWithin(Duration.ofSeconds(20)))
+                    .as("the command was killed")
+                    .isTrue();
+            assertThat(warnings).singleElement().asString().contains("TLS");
+        } finally {
+            command.destroyForcibly();
+        }
+    }
+
+    @Test
+    void ownerThatIsPidOne_isWarned() throws Exception {
+        String unshare = "unshare --user --map-root-user --pid --fork --mount-proc ";
+        assumeTrue(
+                new ProcessBuilder("/bin/sh", "-c", unshare + "true").start().waitFor() == 0, "needs PID namespaces");
+        Process owner = startOwner(unshare.strip().split(" ", -1));
+        owner.getOutputStream().close();
+        assertThat(owner.inputReader().lines())
+                .filteredOn(line -> line.contains("PID 1"))
+                .singleElement()
+                .asString()
+                .contains("init process");
+    }
+}
