@@ -8,25 +8,24 @@
   </parent>
   <artifactId>matriarch-spring-boot-starter</artifactId>
   <name>Matriarch :: Spring Boot starter</name>
-  <description>Makes an application of Spring Boot a candidate, and its beans aware of who leads</description>
+  <description>Leader election and scheduled jobs for Spring Boot applications</description>
 
-  <!-- Compiled and tested with the former major version; with the current one by -Pspring-boot-4. -->
+  <!-- Compiled against the former major version. The same classes are tested on both. -->
   <properties>
     <spring-boot.former>3.5.16</spring-boot.former>
     <spring-boot.current>4.2.0</spring-boot.current>
-    <spring-boot.version>${spring-boot.former}</spring-boot.version>
-    <of-other-version>org.springframework.boot:spring-boot-health</of-other-version>
   </properties>
 
   <dependencies>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-candidate</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
-    <!-- The application brings these, in its own versions. -->
+    <!-- The application provides these, in its own versions. -->
     <dependency>
       <groupId>org.springframework.boot</groupId><artifactId>spring-boot-autoconfigure</artifactId>
-      <version>${spring-boot.version}</version><scope>provided</scope>
+      <version>${spring-boot.former}</version><scope>provided</scope>
     </dependency>
-    <!-- Where a health indicator belongs: in the former major version, and in the current one. -->
+    <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><version>1.15.12</version><scope>provided</scope></dependency>
+    <!-- HealthIndicator of the former and of the current major version. -->
     <dependency>
       <groupId>org.springframework.boot</groupId><artifactId>spring-boot-actuator</artifactId>
       <version>${spring-boot.former}</version><scope>provided</scope>
@@ -37,13 +36,14 @@
       <version>${spring-boot.current}</version><scope>provided</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
-    <!-- What the annotations of Health are made of. -->
+    <!-- Health is annotated with these. -->
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><scope>provided</scope></dependency>
     <dependency>
-      <groupId>org.springframework.boot</groupId><artifactId>spring-boot-test</artifactId>
-      <version>${spring-boot.version}</version><scope>test</scope>
+      <groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-actuator</artifactId>
+      <version>${spring-boot.former}</version><scope>test</scope>
     </dependency>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-testkit-classes</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>
@@ -52,19 +52,44 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <classpathDependencyExcludes><classpathDependencyExclude>${of-other-version}</classpathDependencyExclude></classpathDependencyExcludes>
+          <argLine>@{argLine} -Xmx1g -ea -XX:TieredStopAtLevel=1</argLine>
         </configuration>
+        <executions>
+          <execution>
+            <id>default-test</id>
+            <configuration>
+              <classpathDependencyExcludes><exclude>org.springframework.boot:spring-boot-health</exclude></classpathDependencyExcludes>
+              <systemPropertyVariables><expected.spring-boot>${spring-boot.former}</expected.spring-boot></systemPropertyVariables>
+            </configuration>
+          </execution>
+          <execution>
+            <id>spring-boot-4</id>
+            <goals><goal>test</goal></goals>
+            <configuration>
+              <reportNameSuffix>spring-boot-4</reportNameSuffix>
+              <classpathDependencyExcludes>
+                <exclude>org.springframework:*</exclude>
+                <exclude>org.springframework.boot:*</exclude>
+                <exclude>io.micrometer:*</exclude>
+                <exclude>ch.qos.logback:*</exclude>
+                <exclude>org.apache.logging.log4j:*</exclude>
+                <exclude>org.slf4j:*</exclude>
+                <exclude>org.hdrhistogram:*</exclude>
+                <exclude>org.jspecify:*</exclude>
+                <exclude>jakarta.annotation:*</exclude>
+                <exclude>org.yaml:*</exclude>
+              </classpathDependencyExcludes>
+              <additionalClasspathDependencies>
+                <dependency>
+                  <groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-actuator</artifactId>
+                  <version>${spring-boot.current}</version>
+                </dependency>
+              </additionalClasspathDependencies>
+              <systemPropertyVariables><expected.spring-boot>${spring-boot.current}</expected.spring-boot></systemPropertyVariables>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>spring-boot-4</id>
-      <properties>
-        <spring-boot.version>${spring-boot.current}</spring-boot.version>
-        <of-other-version>org.springframework.boot:spring-boot-actuator</of-other-version>
-      </properties>
-    </profile>
-  </profiles>
 </project>

@@ -3,55 +3,126 @@ package io.matriarch.spring;
 import io.matriarch.candidate.Candidacy;
 import io.matriarch.candidate.ElectionSession;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.DependsOn;
+import org.springframework.context.annotation.Fallback;
+import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.util.ClassUtils;
 
 /**
- * Stands for the leadership of the application where {@code matriarch.candidate.servers} is set. The application gets a {@link Candidacy},
- * an {@link ElectionSession} for locks and more, {@link LeaderOnly} methods, and each {@link io.matriarch.candidate.CandidacyEvent} as an
- * application event.
+ * Configures {@link LeaderOnly} and {@link ScheduledOnce}. If {@code matriarch.candidate.servers} is set, it also provides an
+ * {@link ElectionSession} and a {@link Candidacy}, and publishes each {@link io.matriarch.candidate.CandidacyEvent} as an application event.
  */
 @AutoConfiguration
-@ConditionalOnProperty("matriarch.candidate.servers")
 @EnableConfigurationProperties(CandidateProperties.class)
 public class CandidateAutoConfiguration {
     /** For Spring. */
     public CandidateAutoConfiguration() {}
 
+    /** Unconditional: without servers it must reject annotated methods. */
     @Bean
-    static LeaderOnlyPostProcessor leaderOnlyPostProcessor(ObjectProvider<Candidacy> candidacy) {
-        return new LeaderOnlyPostProcessor(candidacy);
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static LeaderOnlyPostProcessor leaderOnlyPostProcessor(
+            ConfigurableListableBeanFactory beans, Environment environment) {
+        StarterProperties properties = StarterProperties.of(environment);
+        return new LeaderOnlyPostProcessor(beans, properties.hasServers(), properties.unguarded());
+    }
+
+    /** A lazy bean would never run its jobs, and would miss the first calls of its named elections. */
+    @Bean
+    static LazyInitializationExcludeFilter candidateLazyInitializationExcludeFilter() {
+        return (name, definition, type) -> type != null
+                && !AnnotatedMethods.of(ClassUtils.getUserClass(type)).isEmpty();
     }
 
     @Bean
+    RunningCalls candidateRunningCalls() {
+        return new RunningCalls();
+    }
+
+    @Bean
+    EventForwarder candidateConnection(ConfigurableApplicationContext context) {
+        return new EventForwarder(context);
+    }
+
+    @Bean(destroyMethod = "")
+    @Conditional(HasServers.class)
     @ConditionalOnMissingBean
-    ElectionSession electionSession(CandidateProperties properties) {
+    ElectionSession electionSession(CandidateProperties properties, RunningCalls running, Environment environment) {
         ElectionSession.Builder builder =
                 ElectionSession.builder(properties.servers()).sessionTimeout(properties.sessionTimeout());
-        return (properties.ownWitness() ? builder.ownWitness() : builder).start();
+        SecurityProperties.of(environment).applyTo(builder);
+        return running.closeAtShutdown((properties.ownWitness() ? builder.ownWitness() : builder).start());
     }
 
     @Bean
-    Connection candidateConnection(ApplicationEventPublisher events) {
-        return new Connection(events::publishEvent);
+    @Conditional(HasServers.class)
+    Elections candidateElections(
+            CandidateProperties properties,
+            ElectionSession session,
+            RunningCalls running,
+            EventForwarder events,
+            Environment environment) {
+        ZnodePaths paths = ZnodePaths.of(properties.path(), environment);
+        return new Elections(session, paths, properties.content(), running, events);
+    }
+
+    /** A fallback, so that injection by type prefers a candidacy that the application defines. */
+    @Bean(name = CandidateLifecycle.CANDIDACY_BEAN, destroyMethod = "")
+    @Fallback
+    @DependsOn("candidateLifecycle") // closes it, also if startup fails
+    @Conditional(HasServers.class)
+    @ConditionalOnMissingBean(name = CandidateLifecycle.CANDIDACY_BEAN)
+    Candidacy candidacy(Elections elections, Environment environment) {
+        return elections.provideCandidacy(StarterProperties.of(environment).joinEarly());
     }
 
     @Bean
-    @ConditionalOnMissingBean
-    Candidacy candidacy(
-            CandidateProperties properties, ElectionSession session, Connection connection, Environment environment) {
-        String named = properties.path();
-        String path = named == null
-                ? "/services/" + environment.getProperty("spring.application.name", "application")
-                : named;
-        return session.candidacy(path)
-                .content(properties.content())
-                .listener(connection)
-                .start();
+    CandidateLifecycle candidateLifecycle(
+            ConfigurableApplicationContext context,
+            CandidateProperties basic,
+            LeaderOnlyPostProcessor methods,
+            ObjectProvider<Elections> provider,
+            RunningCalls running,
+            EventForwarder events) {
+        StarterProperties properties = StarterProperties.of(context.getEnvironment());
+        Elections elections = properties.hasServers() ? provider.getObject() : null;
+        ElectionSession session = elections == null || properties.unguarded() ? null : elections.session();
+        ZnodePaths paths = ZnodePaths.of(basic.path(), context.getEnvironment());
+        Jobs jobs = new Jobs(methods.jobs(), session, paths, running, events);
+        return new CandidateLifecycle(context, properties, methods.electionNames(), elections, jobs, events);
+    }
+
+    /** Matches a string or a list. {@code @ConditionalOnProperty} does not match a list. */
+    static final class HasServers implements Condition {
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            return StarterProperties.of(context.getEnvironment()).hasServers();
+        }
+    }
+
+    /** Separate because Micrometer is optional. */
+    @Configuration(proxyBeanMethods = false)
+    @Conditional(HasServers.class)
+    @ConditionalOnClass(name = "io.micrometer.core.instrument.binder.MeterBinder")
+    static class Meters {
+        @Bean
+        StarterMetrics candidateMetrics(Elections elections, LeaderOnlyPostProcessor methods) {
+            return new StarterMetrics(elections.inUse(), methods.jobs());
+        }
     }
 }

@@ -1,6 +1,5 @@
 package io.matriarch.spring;
 
-import io.matriarch.candidate.Candidacy;
 import io.matriarch.candidate.Leadership;
 import java.util.Map;
 import java.util.Optional;
@@ -10,50 +9,76 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
 
-/** The health of a candidate: down without a connection to the servers; the details say whether it leads. */
+/** Configures the {@code candidate} health indicator: up while the session is connected. Its details show whether this instance leads. */
 @AutoConfiguration(after = CandidateAutoConfiguration.class)
-@ConditionalOnBean(Connection.class)
+@ConditionalOnBean(Elections.class)
+@Conditional(CandidateHealth.IsEnabled.class)
 public class CandidateHealth {
     /** For Spring. */
     public CandidateHealth() {}
 
-    private static Map<String, Object> details(Candidacy candidacy) {
+    private static boolean isUp(Elections elections) {
+        return elections.find(Elections.DEFAULT).filter(Election::isConnected).isPresent();
+    }
+
+    private static Map<String, Object> details(Elections elections) {
         Map<String, Object> details = new TreeMap<>();
-        Optional<Leadership> leadership = candidacy.leadership();
+        Optional<Leadership> leadership = elections.find(Elections.DEFAULT).flatMap(election -> election.candidacy()
+                .leadership());
         details.put("leads", leadership.isPresent());
         leadership.ifPresent(held -> details.put("fencingToken", held.fencingToken()));
+        Map<String, Boolean> byPath = new TreeMap<>();
+        for (Election election : elections.inUse().all()) {
+            byPath.put(
+                    election.candidacy().path(),
+                    election.candidacy().leadership().isPresent());
+        }
+        details.put("elections", byPath);
         return details;
     }
 
-    /** Of Spring Boot 4. */
+    /** Equivalent to {@code @ConditionalOnEnabledHealthIndicator}, whose package differs between Spring Boot 3 and 4. */
+    static final class IsEnabled implements Condition {
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            Environment environment = context.getEnvironment();
+            boolean byDefault = environment.getProperty("management.health.defaults.enabled", Boolean.class, true);
+            return environment.getProperty("management.health.candidate.enabled", Boolean.class, byDefault);
+        }
+    }
+
+    /** For Spring Boot 4. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(name = "org.springframework.boot.health.contributor.HealthIndicator")
     static class Current {
         @Bean
-        org.springframework.boot.health.contributor.HealthIndicator candidateHealthIndicator(
-                Connection connection, Candidacy candidacy) {
-            return () -> (connection.isUp()
+        org.springframework.boot.health.contributor.HealthIndicator candidateHealthIndicator(Elections elections) {
+            return () -> (isUp(elections)
                             ? org.springframework.boot.health.contributor.Health.up()
                             : org.springframework.boot.health.contributor.Health.down())
-                    .withDetails(details(candidacy))
+                    .withDetails(details(elections))
                     .build();
         }
     }
 
-    /** Of Spring Boot 3. */
+    /** For Spring Boot 3. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(name = "org.springframework.boot.actuate.health.HealthIndicator")
     @ConditionalOnMissingClass("org.springframework.boot.health.contributor.HealthIndicator")
     static class Former {
         @Bean
-        org.springframework.boot.actuate.health.HealthIndicator candidateHealthIndicator(
-                Connection connection, Candidacy candidacy) {
-            return () -> (connection.isUp()
+        org.springframework.boot.actuate.health.HealthIndicator candidateHealthIndicator(Elections elections) {
+            return () -> (isUp(elections)
                             ? org.springframework.boot.actuate.health.Health.up()
                             : org.springframework.boot.actuate.health.Health.down())
-                    .withDetails(details(candidacy))
+                    .withDetails(details(elections))
                     .build();
         }
     }

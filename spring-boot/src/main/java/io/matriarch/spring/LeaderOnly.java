@@ -7,10 +7,23 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * A call of this method does nothing unless this instance leads as it begins; often beside {@code @Scheduled}. The method must return
- * nothing. For work that must not be done twice, pass {@link io.matriarch.candidate.Leadership#fencingToken()} on.
+ * Runs a method only on the instance that leads. On other instances a call returns immediately.
+ *
+ * <p>The calling thread is interrupted when leadership ends. This instance keeps its znode until the method has returned, so another
+ * instance takes over earlier only if the session expires. {@link CurrentLeadership} provides the fencing token.
+ *
+ * <p>The method must return {@code void} or {@link java.util.Optional} (empty if the call is skipped), and must not be private, static
+ * or final. Otherwise the application does not start. As with {@code @Transactional}, a call through {@code this} bypasses the guard.
+ *
+ * <p>On a class, the annotation applies to every instance method that is not private, except those of {@link Object}.
  */
 @Documented
 @Target({ElementType.METHOD, ElementType.TYPE})
 @Retention(RetentionPolicy.RUNTIME)
-public @interface LeaderOnly {}
+public @interface LeaderOnly {
+    /**
+     * The name of a separate election, or its absolute path. Methods with the same name share a leader. The default is the application's
+     * election. May contain {@code ${...}} placeholders.
+     */
+    String value() default "";
+}

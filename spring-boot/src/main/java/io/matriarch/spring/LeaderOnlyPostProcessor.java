@@ -1,39 +1,162 @@
 package io.matriarch.spring;
 
-import io.matriarch.candidate.Candidacy;
-import org.aopalliance.intercept.MethodInterceptor;
+import java.lang.reflect.Method;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.aopalliance.intercept.MethodInvocation;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
-import org.springframework.aop.Pointcut;
-import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvisingPostProcessor;
-import org.springframework.aop.support.ComposablePointcut;
-import org.springframework.aop.support.DefaultPointcutAdvisor;
-import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
-import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.EmbeddedValueResolver;
+import org.springframework.core.Ordered;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.function.SingletonSupplier;
 
-/** Puts the question whether this instance leads before each method with {@link LeaderOnly}. */
-final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor {
-    private static final long serialVersionUID = 1;
+/** Guards {@link LeaderOnly} methods and collects {@link ScheduledOnce} methods. Fails the startup if one would not be guarded. */
+final class LeaderOnlyPostProcessor implements BeanPostProcessor, SmartInitializingSingleton, Ordered {
+    private final ConfigurableListableBeanFactory beans;
+    private final boolean hasServers;
+    private final boolean isUnguarded;
+    private final Supplier<Elections> elections;
+    private final Map<Class<?>, AnnotatedMethods> byClass = new ConcurrentHashMap<>();
+    private final Set<String> processedBeans = ConcurrentHashMap.newKeySet();
+    private final Map<String, JobMethod> jobsByName = new ConcurrentHashMap<>();
+    private final Registrations<String> electionNames = new Registrations<>();
+    private final Registrations<JobMethod> jobs = new Registrations<>();
 
-    LeaderOnlyPostProcessor(ObjectProvider<Candidacy> candidacy) {
-        // Before other advice: a transaction is not begun for nothing.
-        setBeforeExistingAdvisors(true);
-        Pointcut marked = new ComposablePointcut(new AnnotationMatchingPointcut(LeaderOnly.class, true))
-                .union((Pointcut) new AnnotationMatchingPointcut(null, LeaderOnly.class, true));
-        this.advisor = new DefaultPointcutAdvisor(marked, ifLeading(candidacy));
+    LeaderOnlyPostProcessor(ConfigurableListableBeanFactory beans, boolean hasServers, boolean isUnguarded) {
+        this.beans = beans;
+        this.hasServers = hasServers;
+        this.isUnguarded = isUnguarded;
+        this.elections = SingletonSupplier.of(() -> beans.getBean(Elections.class));
     }
 
-    private static MethodInterceptor ifLeading(ObjectProvider<Candidacy> candidacy) {
-        return call -> {
-            Class<?> returned = call.getMethod().getReturnType();
-            if (returned != void.class) {
-                throw new IllegalStateException(
-                        "@LeaderOnly is for methods that return nothing, not for " + call.getMethod());
+    Registrations<String> electionNames() {
+        return electionNames;
+    }
+
+    Registrations<JobMethod> jobs() {
+        return jobs;
+    }
+
+    /** Before {@code @Scheduled}, which must see the proxy, and before {@code @Async}, so that the guard runs on the worker thread. */
+    @Override
+    public int getOrder() {
+        return Ordered.LOWEST_PRECEDENCE - 1;
+    }
+
+    private static Class<?> typeOf(Object bean) {
+        return ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean));
+    }
+
+    private AnnotatedMethods methodsOf(Object bean) {
+        // A scoped proxy forwards to a bean that is processed separately.
+        Class<?> type = bean instanceof AopInfrastructureBean ? Object.class : typeOf(bean);
+        return byClass.computeIfAbsent(type, AnnotatedMethods::of);
+    }
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        AnnotatedMethods methods = methodsOf(bean);
+        if (methods.isEmpty()) {
+            return bean;
+        }
+        if (!hasServers && !isUnguarded) {
+            throw new IllegalStateException("Cannot guard " + methods.first()
+                    + ": matriarch.candidate.servers is not set. Set it to host:port,host:port. To run the method on"
+                    + " every instance, as in a test, set matriarch.candidate.unguarded=true.");
+        }
+        processedBeans.add(name);
+        Object exposed = methods.guarded().isEmpty() ? bean : guard(bean, methods.guarded());
+        methods.jobs().forEach((method, annotation) -> addJob(exposed, name, method, annotation));
+        return exposed;
+    }
+
+    private Object guard(Object bean, Map<Method, LeaderOnly> methods) {
+        Map<Method, String> names = new HashMap<>();
+        methods.forEach((method, annotation) -> {
+            try {
+                String name = annotation.value();
+                names.put(method, name.equals(Elections.DEFAULT) ? name : ZnodePaths.checkName(resolve(name)));
+            } catch (IllegalArgumentException e) {
+                throw AnnotatedMethods.invalid(LeaderOnly.class, method, e.getMessage(), e);
             }
-            return candidacy.getObject().leadership().isPresent() ? call.proceed() : nothing();
-        };
+        });
+        Object proxy =
+                new LeaderOnlyAdvisor(typeOf(bean), names, this::invoke).applyTo(bean, beans.getBeanClassLoader());
+        if (!isUnguarded) {
+            names.values().forEach(electionNames::add);
+        }
+        return proxy;
     }
 
-    private static @Nullable Object nothing() {
-        return null;
+    private @Nullable Object invoke(String electionName, MethodInvocation invocation, @Nullable Object skipped)
+            throws Throwable {
+        if (isUnguarded) {
+            Call call = Call.begin(Unguarded.LEADERSHIP);
+            try {
+                return invocation.proceed();
+            } finally {
+                call.end();
+            }
+        }
+        Optional<Election> election = elections.get().find(electionName);
+        return election.isPresent() ? election.get().invoke(invocation, skipped) : skipped;
+    }
+
+    private void addJob(Object bean, String beanName, Method method, ScheduledOnce annotation) {
+        try {
+            if (beans.containsBean(beanName) && !beans.isSingleton(beanName)) {
+                throw new IllegalArgumentException("bean '" + beanName + "' is not a singleton. Remove its scope.");
+            }
+            JobMethod.of(bean, method, annotation, this::resolve).ifPresent(job -> {
+                JobMethod other = jobsByName.putIfAbsent(job.name(), job);
+                if (other != null) {
+                    throw new IllegalArgumentException(
+                            "the name '" + job.name() + "' is also used by " + other + ". Give each job its own name.");
+                }
+                jobs.add(job);
+            });
+        } catch (IllegalArgumentException | IllegalStateException e) {
+            throw AnnotatedMethods.invalid(ScheduledOnce.class, method, e.getMessage(), e);
+        }
+    }
+
+    private String resolve(String text) {
+        String resolved = Objects.requireNonNullElse(new EmbeddedValueResolver(beans).resolveStringValue(text), "");
+        if (resolved.contains("${")) {
+            throw new IllegalArgumentException("cannot resolve the placeholder in '" + text + "'");
+        }
+        return resolved;
+    }
+
+    /** Finds singletons that were registered directly, or created before this post-processor. */
+    @Override
+    public void afterSingletonsInstantiated() {
+        for (String name : beans.getSingletonNames()) {
+            Object bean = beans.getSingleton(name);
+            if (bean != null
+                    && !processedBeans.contains(name)
+                    && !methodsOf(bean).isEmpty()) {
+                throw new IllegalStateException(
+                        "Cannot guard " + methodsOf(bean).first() + ": bean '" + name
+                                + "' was not post-processed. Declare it with @Bean or @Component, and do not inject it into a"
+                                + " BeanPostProcessor.");
+            }
+        }
+        if (isUnguarded) {
+            LogFactory.getLog(getClass())
+                    .warn(
+                            "matriarch.candidate.unguarded=true: @LeaderOnly and @ScheduledOnce methods run on every instance");
+        }
     }
 }

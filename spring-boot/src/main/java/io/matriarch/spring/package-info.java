@@ -1,8 +1,8 @@
 /**
- * Spring Boot: an application becomes a candidate with {@code matriarch.candidate.servers}, and beans learn whether it leads. Start at
- * {@link io.matriarch.spring.CandidateAutoConfiguration}.
+ * The Spring Boot starter. Start with {@link io.matriarch.spring.LeaderOnly} and {@link io.matriarch.spring.ScheduledOnce}; the manual is
+ * docs/spring-boot.md.
  *
- * <p>May use: the candidate library, Spring and Spring Boot, of the current and the former major version.
+ * <p>May use: the candidate library, Micrometer, and the API that Spring Boot 3.5 and 4 have in common.
  */
 @NullMarked
 package io.matriarch.spring;

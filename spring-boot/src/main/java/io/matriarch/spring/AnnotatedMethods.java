@@ -1,0 +1,181 @@
+package io.matriarch.spring;
+
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * The {@link LeaderOnly} and {@link ScheduledOnce} methods of a class. Rejects every method for which the annotation would not work.
+ *
+ * @param guarded the methods that run only on a leader
+ * @param jobs the methods that run once for each scheduled time
+ */
+record AnnotatedMethods(Map<Method, LeaderOnly> guarded, Map<Method, ScheduledOnce> jobs) {
+    private static final AnnotatedMethods NONE = new AnnotatedMethods(Map.of(), Map.of());
+
+    private static final String ASYNC = "org.springframework.scheduling.annotation.Async";
+    private static final String SCHEDULED = "org.springframework.scheduling.annotation.Scheduled";
+    private static final String EVENT_LISTENER = "org.springframework.context.event.EventListener";
+
+    /** Spring calls these methods on the bean itself, not on its proxy. */
+    private static final List<String> CALLBACKS =
+            List.of("jakarta.annotation.PostConstruct", "jakarta.annotation.PreDestroy");
+
+    /** @throws IllegalStateException with the method, the problem and the fix */
+    static AnnotatedMethods of(Class<?> type) {
+        if (!AnnotationUtils.isCandidateClass(type, LeaderOnly.class)) {
+            return NONE;
+        }
+        LeaderOnly onClass = AnnotatedElementUtils.findMergedAnnotation(type, LeaderOnly.class);
+        Map<Method, LeaderOnly> guarded = new LinkedHashMap<>();
+        Map<Method, ScheduledOnce> jobs = new LinkedHashMap<>();
+        for (Method method : methodsOf(type)) {
+            LeaderOnly leaderOnly = AnnotatedElementUtils.findMergedAnnotation(method, LeaderOnly.class);
+            if (leaderOnly == null && onClass != null && isCoveredByClass(method)) {
+                leaderOnly = onClass;
+            }
+            ScheduledOnce job = AnnotatedElementUtils.findMergedAnnotation(method, ScheduledOnce.class);
+            if (job != null) {
+                reject(ScheduledOnce.class, method, jobProblem(type, method, leaderOnly != null));
+                jobs.put(method, job);
+            } else if (leaderOnly != null) {
+                reject(LeaderOnly.class, method, guardProblem(type, method));
+                guarded.put(method, leaderOnly);
+            }
+        }
+        if (!guarded.isEmpty()) {
+            rejectSelfInvocations(type, guarded.keySet());
+        }
+        return guarded.isEmpty() && jobs.isEmpty() ? NONE : new AnnotatedMethods(guarded, jobs);
+    }
+
+    /** Checks the methods that Spring calls on every instance. */
+    private static void rejectSelfInvocations(Class<?> type, Set<Method> guarded) {
+        SelfInvocations calls = new SelfInvocations(type);
+        for (Method caller : methodsOf(type)) {
+            if (!guarded.contains(caller) && (has(caller, SCHEDULED) || has(caller, EVENT_LISTENER))) {
+                String problem = describe(caller) + " calls it through 'this', which bypasses the guard."
+                        + " Annotate the caller with @LeaderOnly, or move the method to another bean.";
+                calls.reachedFrom(caller, guarded).ifPresent(target -> reject(LeaderOnly.class, target, problem));
+            }
+        }
+    }
+
+    private static Method[] methodsOf(Class<?> type) {
+        try {
+            return ReflectionUtils.getUniqueDeclaredMethods(type, ReflectionUtils.USER_DECLARED_METHODS);
+        } catch (IllegalStateException e) {
+            // A library's bean whose signatures name a missing optional dependency. Spring cannot introspect it either.
+            return new Method[0];
+        }
+    }
+
+    boolean isEmpty() {
+        return guarded.isEmpty() && jobs.isEmpty();
+    }
+
+    /** Describes one of the methods, for error messages. */
+    String first() {
+        return guarded.isEmpty()
+                ? "@ScheduledOnce method " + describe(jobs.keySet().iterator().next())
+                : "@LeaderOnly method " + describe(guarded.keySet().iterator().next());
+    }
+
+    static String describe(Method method) {
+        return method.getDeclaringClass().getName() + "." + method.getName() + "()";
+    }
+
+    static IllegalStateException invalid(
+            Class<? extends Annotation> annotation,
+            Method method,
+            @Nullable String problem,
+            @Nullable Throwable cause) {
+        return new IllegalStateException(
+                "Invalid @" + annotation.getSimpleName() + " method " + describe(method) + ": " + problem, cause);
+    }
+
+    private static void reject(Class<? extends Annotation> annotation, Method method, @Nullable String problem) {
+        if (problem != null) {
+            throw invalid(annotation, method, problem, null);
+        }
+    }
+
+    private static boolean isCoveredByClass(Method method) {
+        if (has(method, SCHEDULED) || has(method, EVENT_LISTENER) || has(method, ScheduledOnce.class.getName())) {
+            return true;
+        }
+        int modifiers = method.getModifiers();
+        return !Modifier.isPrivate(modifiers)
+                && !Modifier.isStatic(modifiers)
+                && !ReflectionUtils.isObjectMethod(method)
+                && !isCallback(method);
+    }
+
+    private static @Nullable String guardProblem(Class<?> type, Method method) {
+        int unsupported = method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC);
+        if (unsupported != 0) {
+            return "a proxy cannot intercept a " + Modifier.toString(unsupported) + " method. Remove the modifier.";
+        }
+        if (!Modifier.isPublic(method.getModifiers())
+                && !Modifier.isProtected(method.getModifiers())
+                && !method.getDeclaringClass().getPackageName().equals(type.getPackageName())) {
+            return "a proxy of " + type.getName() + " cannot intercept a package-private method of another package."
+                    + " Make the method public or protected.";
+        }
+        if (method.getReturnType() != void.class && method.getReturnType() != Optional.class) {
+            return "it returns " + method.getReturnType().getName() + ", and a skipped call has no result."
+                    + " Return void or Optional.";
+        }
+        if (isCallback(method)) {
+            return "Spring calls lifecycle callbacks on every instance."
+                    + " Use an @EventListener for CandidacyEvent.Leading or CandidacyEvent.SteppedDown.";
+        }
+        return null;
+    }
+
+    private static @Nullable String jobProblem(Class<?> type, Method method, boolean isGuarded) {
+        if (isGuarded) {
+            return "a job has its own election, and @LeaderOnly would skip its runs. Remove @LeaderOnly.";
+        }
+        if (has(method, SCHEDULED)) {
+            return "@Scheduled would also run it on every instance. Move the schedule to @ScheduledOnce.";
+        }
+        if (has(method, ASYNC)
+                || MergedAnnotations.from(type, SearchStrategy.TYPE_HIERARCHY).isPresent(ASYNC)) {
+            return "with @Async the work would outlive its run. Remove @Async: each job has its own thread.";
+        }
+        if (method.getReturnType() != void.class) {
+            return "it returns " + method.getReturnType().getName() + ". Return void after the work is done.";
+        }
+        List<Class<?>> parameters = List.of(method.getParameterTypes());
+        if (!parameters.isEmpty() && !parameters.equals(List.of(Instant.class))) {
+            return "it has the parameters " + parameters + ". Declare no parameter, or one Instant.";
+        }
+        if (Modifier.isFinal(method.getModifiers()) && !Modifier.isFinal(type.getModifiers())) {
+            return "a proxy cannot forward a final method to the bean. Remove the modifier.";
+        }
+        return null;
+    }
+
+    private static boolean isCallback(Method method) {
+        return CALLBACKS.stream().anyMatch(annotation -> has(method, annotation))
+                || (method.getParameterCount() == 0 && method.getName().equals("afterPropertiesSet"));
+    }
+
+    /** Finds repeated annotations and meta-annotations too. */
+    private static boolean has(Method method, String annotation) {
+        return MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).isPresent(annotation);
+    }
+}

@@ -1,0 +1,237 @@
+package io.matriarch.spring;
+
+import io.matriarch.candidate.Candidacy;
+import io.matriarch.candidate.CandidacyBuilder;
+import io.matriarch.candidate.CandidacyEvent;
+import io.matriarch.candidate.Leadership;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import org.aopalliance.intercept.MethodInvocation;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A candidacy and the {@link LeaderOnly} calls that run under it.
+ *
+ * <p>The library deletes a znode only after the listener has returned from {@code SteppedDown}. This listener returns after the last call
+ * has ended, so leadership does not pass to another instance while a call is running.
+ */
+final class Election {
+    private static final Log LOG = LogFactory.getLog(Election.class);
+
+    /** The candidacy exists early so that beans can inject it. Its health check keeps it out of the election until {@link #join}. */
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
+
+    /** Limits how long a call waits for this election to follow the application's own candidacy. */
+    private static final Duration FOLLOW_TIMEOUT = Duration.ofSeconds(1);
+
+    private final RunningCalls running;
+    private final Consumer<CandidacyEvent> listener;
+    private final @Nullable Candidacy followed;
+    private final Candidacy candidacy;
+    private final LongAdder runCalls = new LongAdder();
+    private final LongAdder skippedCalls = new LongAdder();
+
+    /** Each running call, with the leadership of this election that admitted it. Guarded by {@code this}. */
+    private final Map<Call, Leadership> calls = new HashMap<>();
+
+    /** True from {@code Leading} until {@code SteppedDown} has been handled. Guarded by {@code this}. */
+    private boolean isLeading;
+
+    private volatile boolean hasJoined;
+    private volatile boolean isConnected;
+    private volatile @Nullable Thread listenerThread;
+    private String lastProblem = "";
+
+    /**
+     * Starts a candidacy that has not joined its election yet.
+     *
+     * @param followed a candidacy that the application created. Its handover cannot be delayed from here, so the instance that leads it
+     *     also joins this election, and calls require both leaderships.
+     */
+    Election(
+            CandidacyBuilder builder,
+            RunningCalls running,
+            Consumer<CandidacyEvent> listener,
+            @Nullable Candidacy followed) {
+        this.running = running;
+        this.listener = listener;
+        this.followed = followed;
+        this.candidacy = builder.listener(this::handle)
+                .healthy(this::isEligible, CHECK_INTERVAL)
+                .start();
+    }
+
+    /** Returns the candidacy that the application sees. */
+    Candidacy candidacy() {
+        return followed == null ? candidacy : followed;
+    }
+
+    boolean isConnected() {
+        return isConnected;
+    }
+
+    long runCalls() {
+        return runCalls.sum();
+    }
+
+    long skippedCalls() {
+        return skippedCalls.sum();
+    }
+
+    private boolean isEligible() {
+        return hasJoined && (followed == null || followed.leadership().isPresent());
+    }
+
+    void join() {
+        hasJoined = true;
+    }
+
+    /** Leaves the election until the next {@link #join}. */
+    void pause() {
+        if (rejectCalls()) {
+            candidacy.resign(CHECK_INTERVAL.multipliedBy(2));
+        }
+    }
+
+    CompletableFuture<Void> closeAsync() {
+        rejectCalls();
+        return candidacy.closeAsync();
+    }
+
+    private synchronized boolean rejectCalls() {
+        boolean hadJoined = hasJoined;
+        hasJoined = false;
+        return hadJoined;
+    }
+
+    boolean isListenerThread() {
+        return Thread.currentThread().equals(listenerThread);
+    }
+
+    /** Waits until all calls have ended and the listeners have handled {@code SteppedDown}; returns false on timeout. */
+    synchronized boolean awaitStopped(long deadlineNanos) throws InterruptedException {
+        while (isLeading || !calls.isEmpty()) {
+            long remainingNanos = deadlineNanos - System.nanoTime();
+            if (remainingNanos <= 0) {
+                return false;
+            }
+            TimeUnit.NANOSECONDS.timedWait(this, remainingNanos);
+        }
+        return true;
+    }
+
+    /** Proceeds with the invocation if this instance leads; otherwise returns {@code skipped}. */
+    @Nullable
+    Object invoke(MethodInvocation invocation, @Nullable Object skipped) throws Throwable {
+        awaitFollowed();
+        Call call;
+        Leadership own;
+        synchronized (this) {
+            // Leadership ends before handle() takes this lock, so handle() sees every call that is admitted here.
+            own = candidacy.leadership().orElse(null);
+            Optional<Leadership> visible = followed == null ? Optional.ofNullable(own) : followed.leadership();
+            if (!hasJoined || own == null || visible.isEmpty()) {
+                skippedCalls.increment();
+                return skipped;
+            }
+            call = Call.begin(visible.get());
+            calls.put(call, own);
+            running.started();
+        }
+        runCalls.increment();
+        Future<?> watchdog = null;
+        try {
+            // SteppedDown can be late: it is queued behind an application listener that may be blocked.
+            watchdog = running.poll(() -> interruptIfEnded(call, own));
+            return invocation.proceed();
+        } finally {
+            if (watchdog != null) {
+                watchdog.cancel(false);
+            }
+            end(call);
+        }
+    }
+
+    private void awaitFollowed() {
+        if (followed == null || !isEligible() || candidacy.leadership().isPresent()) {
+            return;
+        }
+        try {
+            candidacy.awaitLeadership(FOLLOW_TIMEOUT);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (IllegalStateException e) {
+            LOG.debug("Skipping a @LeaderOnly call", e);
+        }
+    }
+
+    private static void interruptIfEnded(Call call, Leadership own) {
+        if (!own.isCurrent() || !call.leadership().isCurrent()) {
+            call.interrupt();
+        }
+    }
+
+    private synchronized void end(Call call) {
+        call.end();
+        calls.remove(call);
+        running.ended();
+        notifyAll();
+    }
+
+    private void handle(CandidacyEvent event) {
+        track(event);
+        listenerThread = Thread.currentThread();
+        try {
+            listener.accept(event);
+        } finally {
+            listenerThread = null;
+            if (event instanceof CandidacyEvent.SteppedDown down) {
+                awaitCalls(down.leadership());
+            }
+        }
+    }
+
+    private synchronized void track(CandidacyEvent event) {
+        if (event instanceof CandidacyEvent.Connected) {
+            isConnected = true;
+            lastProblem = "";
+        } else if (event instanceof CandidacyEvent.Disconnected || event instanceof CandidacyEvent.Closed) {
+            isConnected = false;
+        } else if (event instanceof CandidacyEvent.Leading leading) {
+            isLeading = true;
+            LOG.info("Acquired " + leading.leadership());
+        } else if (event instanceof CandidacyEvent.SteppedDown down) {
+            calls.forEach(Election::interruptIfEnded);
+            LOG.info("Ended " + down.leadership() + ": " + down.reason());
+        } else if (event instanceof CandidacyEvent.Troubled troubled
+                && !troubled.what().equals(lastProblem)) {
+            lastProblem = troubled.what();
+            LOG.warn(lastProblem);
+        }
+    }
+
+    private synchronized void awaitCalls(Leadership ended) {
+        boolean wasInterrupted = false;
+        while (calls.containsValue(ended)) {
+            try {
+                wait();
+            } catch (InterruptedException e) {
+                wasInterrupted = true; // returning now would release the znode
+            }
+        }
+        isLeading = false;
+        notifyAll();
+        if (wasInterrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

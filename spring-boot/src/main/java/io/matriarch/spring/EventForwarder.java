@@ -1,0 +1,98 @@
+package io.matriarch.spring;
+
+import io.matriarch.candidate.CandidacyEvent;
+import io.matriarch.candidate.Leadership;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.PayloadApplicationEvent;
+import org.springframework.context.event.SimpleApplicationEventMulticaster;
+import org.springframework.context.support.AbstractApplicationContext;
+
+/**
+ * Publishes events to the application's listeners, synchronously and in order.
+ *
+ * <p>The context's own multicaster is not used. It stops at the first listener that throws, so other beans would miss
+ * {@code SteppedDown}. It can also be asynchronous, so the znode would be deleted before the listeners have stopped their work.
+ */
+final class EventForwarder implements Consumer<CandidacyEvent> {
+    private static final Log LOG = LogFactory.getLog(EventForwarder.class);
+
+    private final ConfigurableApplicationContext context;
+
+    /** Completes when {@code @EventListener} methods are registered, or when startup fails. */
+    private final CompletableFuture<Void> started = new CompletableFuture<>();
+
+    private volatile boolean isClosed;
+
+    EventForwarder(ConfigurableApplicationContext context) {
+        this.context = context;
+    }
+
+    void open() {
+        started.complete(null);
+    }
+
+    /** Drops further events, because the listeners are about to be destroyed. */
+    void dropEvents() {
+        isClosed = true;
+        started.complete(null);
+    }
+
+    /** Throws if a listener failed on {@code Leading}, which makes the candidate resign. */
+    @Override
+    public void accept(CandidacyEvent event) {
+        List<Throwable> failures = publish(event);
+        if (event instanceof CandidacyEvent.Leading && !failures.isEmpty()) {
+            throw new IllegalStateException("An event listener failed: " + failures.get(0), failures.get(0));
+        }
+    }
+
+    void overrun(String path, Leadership leadership) {
+        LOG.warn("An annotated method or an event listener is still running after the leadership of " + path
+                + " ended. Make it respond to interrupts.");
+        publish(new OverrunEvent(path, leadership));
+    }
+
+    private List<Throwable> publish(Object event) {
+        started.join();
+        List<Throwable> failures = new ArrayList<>();
+        if (isClosed) {
+            return failures;
+        }
+        Consumer<Throwable> onFailure = failure -> {
+            LOG.error("An event listener failed on " + event, failure);
+            failures.add(failure);
+        };
+        ApplicationContext remaining = context;
+        if (context instanceof AbstractApplicationContext local) {
+            SimpleApplicationEventMulticaster multicaster = listenersOf(local);
+            multicaster.setErrorHandler(onFailure::accept);
+            multicaster.multicastEvent(new PayloadApplicationEvent<>(context, event));
+            remaining = context.getParent();
+        }
+        if (remaining != null) {
+            try {
+                remaining.publishEvent(event);
+            } catch (RuntimeException e) {
+                onFailure.accept(e);
+            }
+        }
+        return failures;
+    }
+
+    private static SimpleApplicationEventMulticaster listenersOf(AbstractApplicationContext context) {
+        SimpleApplicationEventMulticaster multicaster = new SimpleApplicationEventMulticaster(context.getBeanFactory());
+        List.copyOf(context.getApplicationListeners()).forEach(multicaster::addApplicationListener);
+        for (String name : context.getBeanFactory().getBeanNamesForType(ApplicationListener.class, true, false)) {
+            multicaster.addApplicationListenerBean(name);
+        }
+        return multicaster;
+    }
+}

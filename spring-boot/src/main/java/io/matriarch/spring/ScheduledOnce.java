@@ -1,0 +1,40 @@
+package io.matriarch.spring;
+
+import io.matriarch.candidate.ScheduledJob.MissedRuns;
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Runs a method once for each scheduled time, on one of the application's instances. Use it instead of {@code @Scheduled}.
+ *
+ * <p>The start of each run is recorded in a znode, so a failover or clock skew does not repeat a scheduled time. Runs of one job do not
+ * overlap. The thread is interrupted if the instance loses the job's leadership. {@link CurrentLeadership} provides the fencing token.
+ *
+ * <p>The method belongs to a singleton bean and returns {@code void}. It has no parameter, or one {@link java.time.Instant} that receives
+ * the scheduled time. String attributes may contain {@code ${...}} placeholders.
+ */
+@Documented
+@Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
+@Retention(RetentionPolicy.RUNTIME)
+public @interface ScheduledOnce {
+    /** The name that identifies the job across instances and releases, or its absolute path. */
+    String name();
+
+    /** A six-field cron expression or a macro, as for {@code @Scheduled}; {@code "-"} disables the job. Excludes {@link #every}. */
+    String cron() default "";
+
+    /** The time zone of {@link #cron}. The default is the JVM's, which must then be the same on all instances. */
+    String zone() default "";
+
+    /** A period such as {@code 5m} or {@code PT5M}. Runs are due at multiples of the period since 1970. Excludes {@link #cron}. */
+    String every() default "";
+
+    /** Which times run late after they passed while no instance was running, or during a slow run. */
+    MissedRuns missedRuns() default MissedRuns.RECENT;
+
+    /** How many times a run is repeated if its instance died or lost leadership, from 0 to 10. The method must then be idempotent. */
+    int retryAbandoned() default 0;
+}

@@ -1,0 +1,53 @@
+package io.matriarch.spring;
+
+import io.matriarch.candidate.CandidacyMetrics;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.FunctionTimer;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToDoubleFunction;
+
+/** Registers the meters of every election and job, including those of beans that are created later. */
+final class StarterMetrics implements MeterBinder {
+    private final Registrations<Election> elections;
+    private final Registrations<JobMethod> jobs;
+
+    StarterMetrics(Registrations<Election> elections, Registrations<JobMethod> jobs) {
+        this.elections = elections;
+        this.jobs = jobs;
+    }
+
+    @Override
+    public void bindTo(MeterRegistry registry) {
+        elections.subscribe(election -> {
+            new CandidacyMetrics(election.candidacy()).bindTo(registry);
+            bindCalls(registry, election, "run", Election::runCalls);
+            bindCalls(registry, election, "skipped", Election::skippedCalls);
+        });
+        jobs.subscribe(job -> {
+            bindRuns(registry, job, "success", job.succeeded());
+            bindRuns(registry, job, "failure", job.failed());
+        });
+    }
+
+    private static void bindCalls(
+            MeterRegistry registry, Election election, String outcome, ToDoubleFunction<Election> count) {
+        FunctionCounter.builder("matriarch.candidacy.calls", election, count)
+                .description("Calls of @LeaderOnly methods on this instance")
+                .tags("path", election.candidacy().path(), "outcome", outcome)
+                .register(registry);
+    }
+
+    private static void bindRuns(MeterRegistry registry, JobMethod job, String outcome, JobMethod.Runs runs) {
+        FunctionTimer.builder(
+                        "matriarch.job.runs",
+                        runs,
+                        all -> all.count().sum(),
+                        all -> all.totalNanos().doubleValue(),
+                        TimeUnit.NANOSECONDS)
+                .description("Runs of a @ScheduledOnce method on this instance")
+                .tags("name", job.name(), "outcome", outcome)
+                .register(registry);
+    }
+}

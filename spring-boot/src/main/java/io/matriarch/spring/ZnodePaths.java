@@ -1,0 +1,42 @@
+package io.matriarch.spring;
+
+import org.apache.zookeeper.common.PathUtils;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.env.Environment;
+
+/**
+ * Derives the paths of elections and jobs. They are siblings of the application's election, because other libraries treat every child of
+ * an election as a candidate. Changing these rules would split an election during a rolling deployment.
+ *
+ * @param application the path of the application's election
+ */
+record ZnodePaths(String application) {
+    static ZnodePaths of(@Nullable String configured, Environment environment) {
+        return new ZnodePaths(
+                configured == null
+                        ? "/services/" + environment.getProperty("spring.application.name", "application")
+                        : configured);
+    }
+
+    /** @throws IllegalArgumentException unless the name is one path segment or an absolute path */
+    static String checkName(String name) {
+        if (name.isBlank() || name.equals("/") || (name.contains("/") && !name.startsWith("/"))) {
+            throw new IllegalArgumentException(
+                    "invalid name '" + name + "': expected a name without '/', or an absolute path");
+        }
+        PathUtils.validatePath(name.startsWith("/") ? name : "/" + name);
+        return name;
+    }
+
+    static String guardOf(String election) {
+        return election + "-guard";
+    }
+
+    String election(String name) {
+        return name.startsWith("/") ? name : application + "-elections/" + name;
+    }
+
+    String job(String name) {
+        return name.startsWith("/") ? name : application + "-jobs/" + name;
+    }
+}

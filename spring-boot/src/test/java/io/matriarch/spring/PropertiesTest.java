@@ -1,0 +1,203 @@
+package io.matriarch.spring;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.matriarch.candidate.Candidacy;
+import io.matriarch.server.MatriarchServer;
+import io.matriarch.server.config.ServerConfig;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.lang.reflect.RecordComponent;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.StandardEnvironment;
+
+/** The {@code matriarch.candidate.*} properties, their metadata and their documentation. */
+class PropertiesTest extends ApplicationFixture {
+    private static final String PASSWORD = "changeit";
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void serversAsAYamlList_guardMethods() throws Exception {
+        Candidacy rival = rival(path);
+        String server = ensemble.connectString();
+        Path yaml = Files.writeString(directory.resolve("application.yaml"), """
+                matriarch.candidate:
+                  servers:
+                    - %s
+                    - %s
+                """.formatted(server, server));
+        ConfigurableApplicationContext context =
+                run(withoutServers(Guarded.class).properties("spring.config.location=file:" + yaml));
+        assertThat(context.getBean(CandidateProperties.class).servers()).isEqualTo(server + "," + server);
+        assertThat(context.getBean(Guarded.class).leadership()).isEmpty();
+        rival.close();
+        eventually(() -> assertThat(context.getBean(Guarded.class).leadership()).isPresent());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"unrelated=1", "matriarch.candidate.servers=", "matriarch.candidate.servers=false"})
+    void withoutServersAndAnnotations_theStarterIsInactive(String property) {
+        ConfigurableApplicationContext context = run(withoutServers().properties(property));
+        assertThat(context.getBeansOfType(Candidacy.class)).isEmpty();
+        assertThat(context.containsBean("candidateHealthIndicator")).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"candidate.enabled=false, false", "defaults.enabled=false, false", "candidate.enabled=true, true"})
+    void healthIndicator_canBeDisabled(String property, boolean isExpected) {
+        assertThat(run(application().properties("management.health." + property))
+                        .containsBean("candidateHealthIndicator"))
+                .isEqualTo(isExpected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "acl=world:anyone,            world:anyone",
+        "acl=world:anyone:rx,         world:anyone:rx",
+        "auth.credentials=secret,     user:password",
+        "auth.password=secret,        auth.password",
+        "ssl.bundle=client,           ssl.bundle",
+        "ssl.trust-store=missing.p12, missing.p12",
+        "shutdown-timeout=-1s,        shutdown-timeout",
+        "path=relative,               must start with /"
+    })
+    void invalidProperty_failsStartup(String property, String message) {
+        assertThat(startupFailure(application().properties("matriarch.candidate." + property)))
+                .contains(message);
+    }
+
+    @Test
+    void credentialsAndAcl_protectTheZnodes() throws Exception {
+        ConfigurableApplicationContext context = runLeader(application()
+                .properties(
+                        "matriarch.candidate.auth.credentials=billing:secret",
+                        "matriarch.candidate.acl=auth::cdrwa,ip:10.0.0.0/8:r"));
+        String znode = awaitLeadership(context.getBean(Candidacy.class)).path();
+        ZooKeeper client = new ZooKeeper(ensemble.connectString(), 10_000, event -> {});
+        closeLater(client);
+        assertThatThrownBy(() -> client.getData(znode, false, null))
+                .isInstanceOf(KeeperException.NoAuthException.class);
+        client.addAuthInfo("digest", "billing:secret".getBytes(UTF_8));
+        assertThat(client.getACL(znode, null))
+                .extracting(entry -> entry.getId().getScheme() + " " + entry.getPerms())
+                .containsExactlyInAnyOrder("digest " + ZooDefs.Perms.ALL, "ip " + ZooDefs.Perms.READ);
+    }
+
+    @Test
+    void clientProperties_keepTheirDotsAndCase() {
+        StandardEnvironment environment = new StandardEnvironment();
+        Map<String, Object> properties =
+                Map.of("matriarch.candidate.client-properties.zookeeper.ssl.enabledProtocols", "TLSv1.3");
+        environment.getPropertySources().addFirst(new MapPropertySource("test", properties));
+        assertThat(SecurityProperties.of(environment).clientConfig().getProperty("zookeeper.ssl.enabledProtocols"))
+                .isEqualTo("TLSv1.3");
+    }
+
+    @Test
+    void leadsOverMutualTls() throws Exception {
+        Path keys = createKeyStore();
+        Path trusted = createTrustStore(keys);
+        Path config = Files.writeString(
+                directory.resolve("zoo.cfg"), """
+                dataDir=%s
+                secureClientPort=%d
+                secureClientPortAddress=127.0.0.1
+                admin.enableServer=false
+                ssl.keyStore.location=%s
+                ssl.keyStore.password=changeit
+                ssl.trustStore.location=%s
+                ssl.trustStore.password=changeit
+                ssl.clientAuth=need
+                """.formatted(directory.resolve("data"), 0, keys, trusted));
+        MatriarchServer server = closeLater(MatriarchServer.start(ServerConfig.load(config)));
+        assertThat(server.awaitServing(TIMEOUT)).isTrue();
+        runLeader(withoutServers()
+                .properties(
+                        "matriarch.candidate.servers=127.0.0.1:" + server.secureClientPort(),
+                        "matriarch.candidate.ssl.key-store=" + keys,
+                        "matriarch.candidate.ssl.key-store-password=" + PASSWORD,
+                        "matriarch.candidate.ssl.trust-store=file:" + trusted,
+                        "matriarch.candidate.ssl.trust-store-password=" + PASSWORD));
+    }
+
+    private Path createKeyStore() throws Exception {
+        Path store = directory.resolve("keys.p12");
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
+        command.addAll(List.of("-genkeypair -keyalg EC -dname CN=localhost -ext san=ip:127.0.0.1".split(" ")));
+        command.addAll(List.of("-keystore", store.toString(), "-storepass", PASSWORD));
+        Process keytool = new ProcessBuilder(command).redirectErrorStream(true).start();
+        String output = new String(keytool.getInputStream().readAllBytes(), UTF_8);
+        assertThat(keytool.waitFor()).as(output).isZero();
+        return store;
+    }
+
+    private Path createTrustStore(Path keys) throws Exception {
+        KeyStore certificates = KeyStore.getInstance("PKCS12");
+        certificates.load(null, null);
+        certificates.setCertificateEntry(
+                "own",
+                KeyStore.getInstance(keys.toFile(), PASSWORD.toCharArray()).getCertificate("mykey"));
+        Path store = directory.resolve("trusted.p12");
+        try (OutputStream out = Files.newOutputStream(store)) {
+            certificates.store(out, PASSWORD.toCharArray());
+        }
+        return store;
+    }
+
+    @Test
+    void everyProperty_isInTheMetadataAndInTheManual() throws IOException {
+        Set<String> bound = new TreeSet<>();
+        for (Class<?> type : List.of(CandidateProperties.class, StarterProperties.class, SecurityProperties.class)) {
+            addProperties("", type, bound);
+        }
+        JsonNode metadata = new ObjectMapper()
+                .readTree(Path.of("src/main/resources/META-INF/spring-configuration-metadata.json")
+                        .toFile());
+        assertThat(metadata.get("properties").findValuesAsText("name"))
+                .filteredOn(name -> name.startsWith("matriarch."))
+                .containsExactlyInAnyOrderElementsOf(bound.stream()
+                        .map(name -> "matriarch.candidate." + name)
+                        .toList());
+        String manual = Files.readString(Path.of("../docs/spring-boot.md"));
+        assertThat(bound)
+                .filteredOn(name -> !manual.contains("`" + name + "`"))
+                .as("undocumented")
+                .isEmpty();
+    }
+
+    private static void addProperties(String prefix, Class<?> type, Set<String> names) {
+        for (RecordComponent component : type.getRecordComponents()) {
+            String name = prefix + DataObjectPropertyName.toDashedForm(component.getName());
+            if (component.getType().isRecord()) {
+                addProperties(name + ".", component.getType(), names);
+            } else {
+                names.add(name);
+            }
+        }
+    }
+}
