@@ -9,17 +9,14 @@
   <artifactId>matriarch-outside</artifactId>
   <packaging>pom</packaging>
   <name>Matriarch :: outside</name>
-  <description>Projects of other people, built by a Maven of their own with what is published; tests only</description>
+  <description>Builds and tests the examples and other standalone projects against the published artifacts</description>
 
   <dependencies>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-candidate</artifactId></dependency>
+    <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-spring-boot-starter</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-testkit</artifactId></dependency>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-bom</artifactId><version>${project.version}</version><type>pom</type></dependency>
   </dependencies>
-
-  <properties>
-    <outside.projects>projects</outside.projects>
-  </properties>
 
   <build>
     <plugins>
@@ -32,25 +29,33 @@
           <localRepositoryPath>${project.build.directory}/repository</localRepositoryPath>
           <settingsFile>settings.xml</settingsFile>
           <mavenOpts>-Daether.offline.protocols=file -XX:TieredStopAtLevel=1</mavenOpts>
-          <projectsDirectory>${outside.projects}</projectsDirectory>
-          <cloneProjectsTo>${project.build.directory}/projects</cloneProjectsTo>
           <cloneClean>true</cloneClean>
           <pomIncludes><pomInclude>pom.xml</pomInclude></pomIncludes>
           <goals><goal>test</goal></goals>
           <streamLogsOnFailures>true</streamLogsOnFailures>
         </configuration>
         <executions>
-          <execution><phase>verify</phase><goals><goal>install</goal><goal>run</goal></goals></execution>
+          <execution>
+            <id>projects</id>
+            <phase>verify</phase>
+            <goals><goal>install</goal><goal>run</goal></goals>
+            <configuration>
+              <projectsDirectory>projects/plain</projectsDirectory>
+              <cloneProjectsTo>${project.build.directory}/projects</cloneProjectsTo>
+            </configuration>
+          </execution>
+          <execution>
+            <id>examples</id>
+            <phase>verify</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <projectsDirectory>../examples</projectsDirectory>
+              <cloneProjectsTo>${project.build.directory}/examples</cloneProjectsTo>
+              <reportsDirectory>${project.build.directory}/example-reports</reportsDirectory>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- A whole application, whose web server brings Netty 4.1 too: fetches a hundred libraries. -->
-      <id>spring-boot</id>
-      <properties><outside.projects>spring-boot</outside.projects></properties>
-    </profile>
-  </profiles>
 </project>

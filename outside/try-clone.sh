@@ -32,5 +32,7 @@ done
 echo "ok      mvn install in a clone: jars, sources, Javadoc, poms without a parent"
 
 rm -r "$installed/matriarch"
-maven -f "$work/clone/outside/projects" test
-echo "ok      projects outside: $(grep -h -o 'Tests run: [0-9]*, Failures: 0, Errors: 0' "$work/log" | tail -n 1)"
+for project in outside/projects/plain examples/plain examples/spring-boot; do
+    maven -f "$work/clone/$project" test
+    echo "ok      $project: $(grep -h -o 'Tests run: [0-9]*, Failures: 0, Errors: 0' "$work/log" | tail -n 1)"
+done
