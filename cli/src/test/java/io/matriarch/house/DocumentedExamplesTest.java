@@ -1,6 +1,7 @@
 package io.matriarch.house;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.StringWriter;
@@ -11,14 +12,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The Java that README.md, pages under docs/ and the candidate library's own Javadoc show is compiled. */
+/**
+ * Checks the code in the manual. A block with a snippet marker must equal its region in the examples; see examples/README.md. Other Java
+ * blocks of some pages, and those in the candidate library's Javadoc, must compile.
+ */
 class DocumentedExamplesTest {
     /** Lines indented by four blanks, as Markdown wants code that is not fenced. */
     private static final Pattern INDENTED = Pattern.compile("(?m)(^ {4}.*\\n(?:^(?: {4}.*)?\\n)*)");
@@ -64,7 +71,7 @@ class DocumentedExamplesTest {
     void everyExample_compiles() throws IOException {
         List<String> examples = new ArrayList<>();
         for (String page : List.of("../docs/candidate.md", "../docs/installation.md", "../README.md")) {
-            String text = Files.readString(Path.of(page));
+            String text = Snippets.withoutQuotes(Files.readString(Path.of(page)));
             all(INDENTED, FENCED.matcher(text).replaceAll("")).stream()
                     .filter(DocumentedExamplesTest::isJava)
                     .forEach(examples::add);
@@ -75,11 +82,54 @@ class DocumentedExamplesTest {
             Path source = Path.of("../candidate/src/main/java/io/matriarch/candidate", type + ".java");
             all(JAVADOC, Files.readString(source)).forEach(code -> examples.add(code.replaceAll("(?m)^ \\* ?", "")));
         }
-        assertThat(onPages).as("examples on pages").isGreaterThan(2);
-        assertThat(examples).as("examples in all").hasSizeGreaterThan(onPages + 1);
+        assertThat(onPages).as("examples on pages").isPositive();
+        assertThat(examples).as("examples in all").hasSizeGreaterThan(onPages);
         for (String example : examples) {
             assertThat(errors(example)).as(example).isEmpty();
         }
+    }
+
+    @Test
+    void everyMarkedBlock_equalsItsRegionInTheExamples() throws IOException {
+        Snippets snippets = Snippets.read(House.root().resolve("examples"));
+        List<Path> pages = new ArrayList<>(List.of(House.root().resolve("README.md")));
+        try (Stream<Path> docs = Files.walk(House.root().resolve("docs"))) {
+            docs.filter(file -> file.toString().endsWith(".md")).forEach(pages::add);
+        }
+        for (Path page : pages) {
+            String text = Files.readString(page);
+            if (Boolean.getBoolean("snippets.update")) {
+                Files.writeString(page, snippets.update(text));
+            } else {
+                assertThat(snippets.outdatedIn(text))
+                        .as("snippets of %s that differ from the examples; run with -Dsnippets.update=true", page)
+                        .isEmpty();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"docs/spring-boot.md"})
+    void everyJavaBlock_hasAMarker(String page) throws IOException {
+        assertThat(all(
+                        FENCED,
+                        Snippets.withoutQuotes(Files.readString(House.root().resolve(page)))))
+                .isEmpty();
+    }
+
+    @Test
+    void outdatedUnknownAndMisplacedSnippets_areFound() throws IOException {
+        Files.writeString(
+                directory.resolve("A.java"), "  // snippet: a\n  if (x) {\n    y();\n  }\n  // end snippet\n");
+        Snippets snippets = Snippets.read(directory);
+        String outdated = "<!-- snippet: a -->\n```java\nz();\n```\n";
+        assertThat(snippets.outdatedIn(outdated)).containsExactly("a");
+        assertThat(snippets.update(outdated)).isEqualTo("<!-- snippet: a -->\n```java\nif (x) {\n  y();\n}\n```\n");
+        assertThat(snippets.outdatedIn(snippets.update(outdated))).isEmpty();
+        assertThatThrownBy(() -> snippets.outdatedIn("<!-- snippet: b -->\n```java\n```\n"))
+                .hasMessageContaining("'b'");
+        assertThatThrownBy(() -> snippets.outdatedIn("<!-- snippet: a -->\nText.\n"))
+                .hasMessageContaining("fenced block");
     }
 
     @Test
