@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
@@ -18,6 +19,9 @@ import java.util.function.Predicate;
  * }</pre>
  */
 public final class DistributedLock {
+    /** How long a failed attempt waits until its znode is deleted. */
+    private static final long WITHDRAWAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
     private final ElectionSession session;
     private final String path;
     private final Layout layout;
@@ -92,7 +96,7 @@ public final class DistributedLock {
                 return Optional.of(held);
             }
             // The caller's next attempt, or another client's, should not find this znode in its way.
-            new TimeLimit(session, Duration.ZERO).awaitReply(candidacy.closeAsync());
+            TimeLimit.await(candidacy.closeAsync(), session.keeper().isReachable() ? WITHDRAWAL_NANOS : 0);
             return Optional.empty();
         } finally {
             if (!isHeld) {

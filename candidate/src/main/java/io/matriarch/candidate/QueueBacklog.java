@@ -48,6 +48,25 @@ final class QueueBacklog {
 
     /** The znode under which a new item belongs. It may be deleted before the caller writes. */
     String parentFor(Calls calls, String prefix) throws KeeperException, InterruptedException {
+        try {
+            return findParent(calls, prefix);
+        } catch (KeeperException.NoAuthException e) {
+            if (isHeadMissing(calls)) {
+                throw e;
+            }
+            return layout.items(); // a producer that may only create items cannot use the backlog
+        }
+    }
+
+    private boolean isHeadMissing(Calls calls) throws KeeperException, InterruptedException {
+        try {
+            return calls.exists(layout.items()) == null;
+        } catch (KeeperException.NoAuthException e) {
+            return false;
+        }
+    }
+
+    private String findParent(Calls calls, String prefix) throws KeeperException, InterruptedException {
         int capacity = Math.max(1, Math.min(CAPACITY, LIST_BYTES / Limits.bytes(prefix)));
         while (true) {
             Stat backlog = calls.exists(layout.backlog());
@@ -61,7 +80,7 @@ final class QueueBacklog {
             }
             Tail known = tail;
             if (known == null || known.pzxid != backlog.getPzxid()) {
-                List<String> buckets = buckets(calls);
+                List<String> buckets = buckets(calls.children(layout.backlog()));
                 known = new Tail(
                         backlog.getPzxid(), buckets.isEmpty() ? 0 : Long.parseLong(buckets.get(buckets.size() - 1)));
                 tail = known;
@@ -79,8 +98,8 @@ final class QueueBacklog {
         return String.format(Locale.ROOT, "%s/%010d", layout.backlog(), number);
     }
 
-    private List<String> buckets(Calls calls) throws KeeperException, InterruptedException {
-        return calls.children(layout.backlog()).stream()
+    private static List<String> buckets(List<String> children) {
+        return children.stream()
                 .filter(name -> name.matches("\\d{10}"))
                 .sorted()
                 .toList();
@@ -88,7 +107,7 @@ final class QueueBacklog {
 
     /** The paths of all buckets, oldest first. */
     List<String> bucketPaths(Calls calls) throws KeeperException, InterruptedException {
-        return buckets(calls).stream()
+        return buckets(calls.children(layout.backlog())).stream()
                 .map(name -> layout.backlog() + "/" + name)
                 .toList();
     }
@@ -98,30 +117,52 @@ final class QueueBacklog {
      *
      * @param head all children of the head
      * @param unclaimed how many of its items are available
+     * @param scope watches the backlog for new items unless it is null
      */
-    boolean refillIfLow(Calls calls, List<String> head, int unclaimed) throws KeeperException, InterruptedException {
-        int room = OVERFILL * LIST_BYTES - Limits.listBytes(head);
-        boolean isLow = head.contains(QueueLayout.BACKLOG)
-                && unclaimed < CAPACITY / 2
-                && head.size() < OVERFILL * CAPACITY
-                && room > 0;
-        return isLow && refill(calls, room);
+    boolean refillIfLow(Calls calls, List<String> head, int unclaimed, @Nullable WatchScope scope)
+            throws KeeperException, InterruptedException {
+        if (!head.contains(QueueLayout.BACKLOG) || unclaimed >= CAPACITY / 2 || head.size() >= OVERFILL * CAPACITY) {
+            return false;
+        }
+        int headBytes = Limits.listBytes(head);
+        int roomBytes = OVERFILL * LIST_BYTES - headBytes;
+        if (roomBytes <= 0) {
+            return false;
+        }
+        // While the head is full, a producer needs the newest bucket even if it is empty.
+        boolean isTailNeeded = head.size() >= CAPACITY / 2 || headBytes >= LIST_BYTES / 2;
+        List<String> children = calls.children(layout.backlog(), scope).orElse(List.of());
+        if (children.isEmpty()) {
+            return !isTailNeeded && deleteIfEmpty(calls, layout.backlog());
+        }
+        List<String> buckets = buckets(children);
+        for (String bucket : buckets) {
+            String path = layout.backlog() + "/" + bucket;
+            List<String> names = calls.children(path, scope).orElse(List.of());
+            if (names.isEmpty()) {
+                return !(isTailNeeded && bucket.equals(buckets.get(buckets.size() - 1))) && deleteIfEmpty(calls, path);
+            }
+            List<String> items = QueueLayout.inOrder(names);
+            if (!items.isEmpty()) {
+                List<Op> moves = moves(
+                        calls,
+                        path,
+                        items.subList(0, Math.min(items.size(), MOVE_ITEMS)),
+                        Math.min(roomBytes, MOVE_BYTES));
+                // Fails as a whole if another instance has moved or removed one of the items. The queue has changed
+                // either way.
+                if (!moves.isEmpty()) {
+                    calls.multi(moves).isOk(Code.NONODE);
+                }
+                return true;
+            }
+        }
+        return false;
     }
 
-    private boolean refill(Calls calls, int roomBytes) throws KeeperException, InterruptedException {
-        List<String> buckets = bucketPaths(calls);
-        String oldest = buckets.isEmpty() ? layout.backlog() : buckets.get(0);
-        List<String> names = buckets.isEmpty() ? List.of() : QueueLayout.inOrder(calls.children(oldest));
-        if (names.isEmpty()) {
-            // Fails if a producer has just added something.
-            return calls.multi(List.of(Op.delete(oldest, -1))).isOk(Code.NOTEMPTY, Code.NONODE);
-        }
-        // Fails as a whole if another instance has moved or removed one of the items. The queue has changed either way.
-        List<Op> moves = moves(
-                calls, oldest, names.subList(0, Math.min(names.size(), MOVE_ITEMS)), Math.min(roomBytes, MOVE_BYTES));
-        if (!moves.isEmpty()) {
-            calls.multi(moves).isOk(Code.NONODE);
-        }
+    /** Returns true, because the znode is gone or a producer has just added to it. */
+    private static boolean deleteIfEmpty(Calls calls, String path) throws KeeperException, InterruptedException {
+        calls.multi(List.of(Op.delete(path, -1))).isOk(Code.NOTEMPTY, Code.NONODE);
         return true;
     }
 
@@ -181,7 +222,7 @@ final class QueueBacklog {
             while (calls.exists(layout.backlog()) != null) {
                 Stat stat = calls.exists(layout.items());
                 int count = stat == null ? 0 : stat.getNumChildren();
-                if (count >= CAPACITY / 2 || !refillIfLow(calls, calls.children(layout.items()), count)) {
+                if (count >= CAPACITY / 2 || !refillIfLow(calls, calls.children(layout.items()), count, null)) {
                     drainLater();
                     return;
                 }

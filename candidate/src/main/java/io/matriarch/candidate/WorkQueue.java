@@ -137,11 +137,23 @@ public final class WorkQueue {
             boolean isAdded = false;
             while (!isAdded) {
                 String path = backlog.parentFor(calls, prefix) + "/" + prefix;
-                isAdded = receipts.apply(
-                        Op.create(path, checked, session.acl(), CreateMode.PERSISTENT_SEQUENTIAL), Code.NONODE);
+                isAdded = create(Op.create(path, checked, session.acl(), CreateMode.PERSISTENT_SEQUENTIAL));
             }
         } catch (KeeperException e) {
             throw refused(e);
+        }
+    }
+
+    /** Returns false if the parent is missing. */
+    private boolean create(Op item) throws KeeperException, InterruptedException {
+        try {
+            return receipts.apply(item, Code.NONODE);
+        } catch (KeeperException.NoAuthException e) {
+            // Layout version 1 required only the permission to create items.
+            boolean isCreated = calls.multi(List.of(item)).isOk(Code.NONODE);
+            session.tellTrouble("This client may not create znodes under " + layout.receipts()
+                    + ", so a lost reply can add an item twice. Grant it the permissions CREATE and DELETE there.");
+            return isCreated;
         }
     }
 
@@ -281,7 +293,7 @@ public final class WorkQueue {
                 names.removeAll(
                         new HashSet<>(limited.children(layout.taken(), scope).orElse(List.of())));
             }
-            if (!backlog.refillIfLow(limited, head.get(), names.size()) || !names.isEmpty()) {
+            if (!backlog.refillIfLow(limited, head.get(), names.size(), scope) || !names.isEmpty()) {
                 return names;
             }
         }

@@ -39,7 +39,7 @@ class RecipeFaultsTest {
     private static final String RECIPE = System.getProperty("faults.recipe", ".*");
     private static final String PLAN = System.getProperty("faults.plan", "");
     /** A trial mostly waits for its client to reconnect. */
-    private static final int PARALLEL_TRIALS = 48;
+    private static final int PARALLEL_TRIALS = 24;
 
     private final List<Throwable> uncaught = new CopyOnWriteArrayList<>();
     private final List<String> failures = new CopyOnWriteArrayList<>();

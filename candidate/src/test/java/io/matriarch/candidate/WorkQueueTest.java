@@ -198,4 +198,34 @@ class WorkQueueTest extends TwoSessions {
             assertThat(item.done()).isTrue();
         }
     }
+
+    @Test
+    void producerThatMayOnlyCreateItems_stillWorks_andIsWarned() throws Exception {
+        new Calls(two).make("/work/items", new byte[0]);
+        ZooKeeper admin = server.client();
+        admin.setACL("/work/items", Arrays.asList(new ACL(ZooDefs.Perms.CREATE, ZooDefs.Ids.ANYONE_ID_UNSAFE)), -1);
+        admin.setACL("/work", ZooDefs.Ids.READ_ACL_UNSAFE, -1);
+        admin.close();
+        CompletableFuture<String> warning = new CompletableFuture<>();
+        try (ElectionSession producer = ElectionSession.builder(server.address())
+                .troubled(warning::complete)
+                .start()) {
+            producer.queue("/work").add("a", bytes(""));
+            assertThat(warning.get()).contains("/work/receipts");
+            assertThatThrownBy(() -> producer.queue("/work/other").add("a", bytes("")))
+                    .hasMessageContaining("NOAUTH");
+        }
+    }
+
+    @Test
+    void foreignZnodeInTheBacklog_andAHeadOfClaimedItems_blockNothing() throws Exception {
+        String id = "x".repeat(50_000);
+        WorkQueue queue = one.queue("/work");
+        new Calls(two).make("/work/items/backlog/0000000000/foreign", new byte[0]);
+        for (int i = 0; i < 6; i++) {
+            queue.add(id + i, bytes(""));
+            assertThat(two.queue("/work").take(PATIENCE).orElseThrow().id().substring(id.length()))
+                    .isEqualTo("" + i);
+        }
+    }
 }
