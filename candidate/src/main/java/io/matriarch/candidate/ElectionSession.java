@@ -373,21 +373,23 @@ public final class ElectionSession implements AutoCloseable {
         }
 
         /**
-         * Starts a {@link Witness} of this process's own where the host has none: a small shell that closes the session if this process
-         * dies, so that the next candidate leads at once. Without this call a witness of the host is used, if there is one.
+         * Starts a {@link Witness} of this process's own if the host's witness service is absent or fails. It is a small shell that closes
+         * the session when this process dies, so that the next candidate leads at once. Has no effect if {@code matriarch.witness} or
+         * {@code MATRIARCH_WITNESS} is {@code none}. In a container that stops with the JVM, the shell is unreliable, and the session
+         * reports that there is no last will; see docs/last-will.md.
          */
         public Builder ownWitness() {
             witness.wantOwn();
             return this;
         }
 
-        /** Leaves the last will with this witness instead of the host's; asked again when the one before is gone. */
+        /** Leaves the last will with this witness instead of the host's; the supplier is called again if it fails or is gone. */
         public Builder witness(Supplier<? extends Witness> chosen) {
             witness.choose(Objects.requireNonNull(chosen, "chosen"));
             return this;
         }
 
-        /** Told each time when a last will is left, and when it is not any more. */
+        /** Notifies the listener, on its own thread, each time the session gains or loses its last will. */
         public Builder lastWill(Consumer<Boolean> listener) {
             witness.tell(Objects.requireNonNull(listener, "listener"));
             return this;

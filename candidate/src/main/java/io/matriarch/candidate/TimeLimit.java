@@ -16,7 +16,7 @@ import java.util.concurrent.TimeoutException;
  */
 final class TimeLimit {
     private static final long REPLY_NANOS = TimeUnit.SECONDS.toNanos(3);
-    /** How often a wait for a reply checks that the servers are still reachable. */
+    /** The interval at which a wait for a reply checks that the servers are still reachable. */
     private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final SessionKeeper keeper;
