@@ -25,6 +25,7 @@ import java.util.function.ToDoubleFunction;
  * 0 if all are closed. A candidacy that replaces a closed one therefore continues its time series.
  */
 public final class CandidacyMetrics implements MeterBinder {
+    private static final String PREFIX = "matriarch.candidacy.";
     private static final double MILLIS_PER_SECOND = 1000;
 
     /** The open candidacies by registry and path. A gauge keeps the object that it was first registered with, so it observes these sets. */
@@ -42,6 +43,9 @@ public final class CandidacyMetrics implements MeterBinder {
         Set<Candidacy> open = boundTo(Objects.requireNonNull(registry, "registry"), candidacy.path());
         open.add(candidacy);
         var unused = candidacy.whenClosed().thenRun(() -> open.remove(candidacy));
+        if (registry.find(PREFIX + "leading").tag("path", candidacy.path()).gauge() != null) {
+            return; // Micrometer logs a warning if a gauge is registered twice.
+        }
         gauge("leading", open, one -> one.leadership().isPresent() ? 1 : 0)
                 .description("Whether this candidate holds a valid lease")
                 .register(registry);
@@ -63,7 +67,7 @@ public final class CandidacyMetrics implements MeterBinder {
 
     private Gauge.Builder<Set<Candidacy>> gauge(String name, Set<Candidacy> open, ToDoubleFunction<Candidacy> value) {
         return Gauge.builder(
-                        "matriarch.candidacy." + name,
+                        PREFIX + name,
                         open,
                         all -> all.stream().mapToDouble(value).max().orElse(0))
                 .strongReference(true)
