@@ -328,6 +328,7 @@ class RollingDeploymentTest {
     }
 
     @Test
+    @Timeout(300) // The old consumer lists and sorts the whole queue for each item.
     void queue_deliversALargeBacklogOfANewProducerToAnOldConsumer() throws Exception {
         Application producer = start(Version.NEW);
         Application consumer = start(Version.OLD);
