@@ -18,7 +18,7 @@ class DistributionTest {
             IntStream.range(0, 32).mapToObj(i -> "part" + i).toList();
 
     private static long moves(Map<String, String> before, Map<String, String> after) {
-        return PARTS.stream()
+        return after.keySet().stream()
                 .filter(part -> !after.get(part).equals(before.get(part)))
                 .count();
     }

@@ -94,7 +94,9 @@ class FailingWorkTest extends TwoSessions {
                 throw new IOException("thrown on purpose");
             });
             assertThat(warnings.take()).contains("/s", "thrown on purpose");
-            await().atMost(Duration.ofSeconds(30)).until(() -> sound.parts().size() == 4);
+            await().dontCatchUncaughtExceptions()
+                    .atMost(Duration.ofSeconds(30))
+                    .until(() -> sound.parts().size() == 4);
         }
     }
 

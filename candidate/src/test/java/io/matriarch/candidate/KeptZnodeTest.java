@@ -1,16 +1,22 @@
 package io.matriarch.candidate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.Stat;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -70,19 +76,32 @@ class KeptZnodeTest {
         }
     }
 
+    /** Polls, because a content watch may miss a znode that is deleted and recreated with the same content. */
+    private void awaitSuccessorOf(Stat previous, String content) {
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(30))
+                .ignoreException(KeeperException.NoNodeException.class)
+                .until(() -> {
+                    Stat stat = new Stat();
+                    byte[] found = other.getData(PATH, false, stat);
+                    return stat.getCzxid() > previous.getCzxid() && Arrays.equals(found, bytes(content));
+                });
+    }
+
     @Test
     void comesBack_whenItWasDeleted_orItsSessionEnded() throws Exception {
         KeptZnode znode = keeping.keep(PATH, bytes("1"));
         await("1");
+        Stat first = other.exists(PATH, false);
         other.delete(PATH, -1);
-        await("1");
+        awaitSuccessorOf(first, "1");
         znode.publish(bytes("2"));
         await("2");
-        server.expire(other.exists(PATH, false).getEphemeralOwner());
-        await("(none)");
-        await("2");
+        Stat second = other.exists(PATH, false);
+        server.expire(second.getEphemeralOwner());
+        awaitSuccessorOf(second, "2");
         znode.close();
-        await("(none)");
+        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> other.exists(PATH, false) == null);
     }
 
     @Test
@@ -90,7 +109,7 @@ class KeptZnodeTest {
         cable.cutBehind(ZooDefs.OpCode.create);
         KeptZnode znode = keeping.keep(PATH, bytes("1"));
         await("1");
-        cable.cutAt(ZooDefs.OpCode.setData);
+        cable.cutAt(ZooDefs.OpCode.multi);
         znode.publish(bytes("2"));
         await("2");
         cable.cutAt(ZooDefs.OpCode.delete);

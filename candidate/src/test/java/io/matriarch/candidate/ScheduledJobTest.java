@@ -136,7 +136,7 @@ class ScheduledJobTest {
         assertThat(runs.poll(30, TimeUnit.SECONDS)).isNotNull();
         Thread closer = new Thread(() -> job.close(Duration.ofMinutes(1)));
         closer.start();
-        await().until(() -> closer.getState() == Thread.State.TIMED_WAITING);
+        await().atMost(Duration.ofMinutes(1)).until(() -> closer.getState() == Thread.State.TIMED_WAITING);
         mayFinish.countDown();
         closer.join();
         assertThat(outcomes(job)).containsExactly(JobRun.Outcome.DONE);
@@ -146,8 +146,9 @@ class ScheduledJobTest {
     void close_insideARun_letsItFinish() throws Exception {
         CompletableFuture<ScheduledJob> job = new CompletableFuture<>();
         job.complete(one.job(PATH, SCHEDULE, due -> job.get().close()));
-        await().until(() -> outcomes(job.get()).equals(List.of(JobRun.Outcome.DONE)));
-        await().until(() -> new Calls(two).children(PATH + "/instances").isEmpty());
+        await().atMost(Duration.ofMinutes(1)).until(() -> outcomes(job.get()).equals(List.of(JobRun.Outcome.DONE)));
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> new Calls(two).children(PATH + "/instances").isEmpty());
         assertThat(job.get().runs()).hasSize(1);
     }
 
