@@ -7,6 +7,9 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -28,6 +31,8 @@ final class CandidateLifecycle
 
     /** {@code SpringApplication} registers this bean. Other contexts never publish {@link ApplicationReadyEvent}. */
     private static final String ARGUMENTS_BEAN = "springApplicationArguments";
+
+    private static final int SLOW_RUNNER_SECONDS = 30;
 
     private final ConfigurableApplicationContext context;
     private final StarterProperties properties;
@@ -75,6 +80,18 @@ final class CandidateLifecycle
                 || !context.getBeanFactory().containsSingleton(ARGUMENTS_BEAN)
                 || runnerUsesCandidacy()) {
             join();
+        } else {
+            CompletableFuture.delayedExecutor(SLOW_RUNNER_SECONDS, TimeUnit.SECONDS)
+                    .execute(this::warnIfNotReady);
+        }
+    }
+
+    private void warnIfNotReady() {
+        if (!isReady && isRunning && elections != null) {
+            LogFactory.getLog(getClass())
+                    .warn("This instance has not joined its elections, because a runner is still running after "
+                            + SLOW_RUNNER_SECONDS
+                            + " s. If it never returns, set matriarch.candidate.join-early=true.");
         }
     }
 

@@ -32,9 +32,9 @@ public @interface ScheduledOnce {
     /** A period such as {@code 5m} or {@code PT5M}. Runs are due at multiples of the period since 1970. Excludes {@link #cron}. */
     String every() default "";
 
-    /** Which times run late after they passed while no instance was running, or during a slow run. */
+    /** The policy for times that passed while no instance was running, or during a slow run. */
     MissedRuns missedRuns() default MissedRuns.RECENT;
 
-    /** How many times a run is repeated if its instance died or lost leadership, from 0 to 10. The method must then be idempotent. */
+    /** The number of retries, 0 to 10, of a run whose instance died or lost leadership. The method must then be idempotent. */
     int retryAbandoned() default 0;
 }

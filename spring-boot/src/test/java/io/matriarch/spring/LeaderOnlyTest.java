@@ -23,7 +23,7 @@ import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** Where guarded methods run, and what happens to them when leadership ends. */
+/** Tests where guarded methods run, and what happens to them when leadership ends. */
 class LeaderOnlyTest extends ApplicationFixture {
     @Test
     void runsOnTheLeaderOnly_withItsFencingToken() throws Exception {

@@ -22,7 +22,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.MapPropertySource;
 
-/** When an application joins and leaves its election, and which events it receives. */
+/** Tests when an application joins and leaves its election, and which events it receives. */
 class LifecycleTest extends ApplicationFixture {
     /** Initializes for as long as the test wants, after the session has connected. */
     static class Slow {
