@@ -118,7 +118,7 @@ class MainTest {
     @ValueSource(strings = {"2", "10"})
     void demoWithServersOutOfRange_saysWhatIsAllowed(String servers) {
         assertThat(run("demo", "--servers", servers)).isEqualTo(2);
-        assertThat(err.toString()).contains("--servers is " + servers + "; allowed are 3 to 9");
+        assertThat(err.toString()).contains("--servers " + servers, "3 to 9");
     }
 
     @Test

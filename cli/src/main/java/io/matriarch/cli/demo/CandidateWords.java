@@ -11,7 +11,7 @@ final class CandidateWords {
 
     static String of(CandidacyEvent event) {
         if (event instanceof CandidacyEvent.Connected e) {
-            return "is connected, session 0x" + Long.toHexString(e.sessionId());
+            return "connected with session 0x" + Long.toHexString(e.sessionId());
         } else if (event instanceof CandidacyEvent.Entered e) {
             return "created " + shortened(e.path());
         } else if (event instanceof CandidacyEvent.Waiting e) {
@@ -19,15 +19,15 @@ final class CandidateWords {
         } else if (event instanceof CandidacyEvent.Leading e) {
             return "LEADS; fencing token 0x" + Long.toHexString(e.leadership().fencingToken());
         } else if (event instanceof CandidacyEvent.SteppedDown e) {
-            return "leads no longer: " + e.reason();
+            return "stepped down: " + e.reason();
         } else if (event instanceof CandidacyEvent.Disconnected) {
-            return "lost its connection; the session lives on";
+            return "lost its connection; the session is still valid";
         } else if (event instanceof CandidacyEvent.SessionLost e) {
             return "lost its session 0x" + Long.toHexString(e.sessionId());
         } else if (event instanceof CandidacyEvent.Troubled e) {
-            return "has trouble: " + e.what();
+            return "reports a problem: " + e.what();
         }
-        return "left";
+        return "left the election";
     }
 
     /** Whether the event settles something. */

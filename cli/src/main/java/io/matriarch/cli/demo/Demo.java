@@ -60,7 +60,7 @@ final class Demo implements AutoCloseable {
         try {
             return runSteps();
         } catch (KeeperException e) {
-            throw broken("a client's request failed: " + e.getMessage());
+            throw broken("a client request failed: " + e.getMessage());
         } catch (ServerStartException e) {
             throw broken("a server cannot start: " + e.getMessage());
         }
@@ -99,37 +99,37 @@ final class Demo implements AutoCloseable {
 
     private Summary.ServerElection electServer() throws StepFailedException, InterruptedException {
         int quorum = servers / 2 + 1;
-        step("Servers start one after another and elect a leader", 20_000);
+        step("Servers start one by one and elect a leader", 20_000);
         for (long sid = 1; sid < quorum; sid++) {
             long starting = sid;
             note("starts server " + sid);
             ensemble.server(sid).start();
-            await("server " + sid + " looks for a leader", () -> happenings.server(starting).lookingSinceNanos != 0);
+            await("server " + sid + " starts an election", () -> happenings.server(starting).lookingSinceNanos != 0);
         }
-        note("starts server " + quorum + ": with it a quorum of " + servers + " is up");
+        note("starts server " + quorum + ", which completes a quorum (" + quorum + " of " + servers + ")");
         ensemble.server(quorum).start();
         long leader = awaitLeader("server " + quorum + " leads", 0, quorum);
         ServerView view = happenings.server(leader);
-        check("the one with the highest id leads, as all histories are empty", leader == quorum);
+        check("the server with the highest id leads, because all logs are empty", leader == quorum);
         double millis = millisBetween(happenings.server(quorum).lookingSinceNanos, view.establishedNanos);
         cameTrue("server " + leader + " leads epoch " + view.ledEpoch + ", " + roundMillis(millis)
-                + " after it began to look");
+                + " after it started the election");
         for (long sid = quorum + 1L; sid <= servers; sid++) {
             long joining = sid;
             note("starts server " + sid);
             ensemble.server(sid).start();
             await("server " + sid + " joins the leader", () -> isFollowing(joining, leader));
         }
-        check("the leader is still the same", isSame(leader, happenings.leader()));
-        cameTrue(range(quorum + 1, servers) + " joined without another election: a leader that stands is kept");
+        check("the leader has not changed", isSame(leader, happenings.leader()));
+        cameTrue(range(quorum + 1, servers) + " joined the existing leader without a new election");
         return new Summary.ServerElection(leader, view.ledEpoch, millis);
     }
 
     // --- 2: candidates elect a leader --------------------------------------------------------------------------------
 
     private void electCandidate(long leader) throws StepFailedException, InterruptedException {
-        step("Candidates elect a leader on the tree, over the Apache ZooKeeper client", 20_000);
-        note("each creates an EPHEMERAL_SEQUENTIAL znode under " + ELECTION_PATH + "; the smallest leads");
+        step("Candidates (ZooKeeper clients) elect a leader among themselves", 20_000);
+        note("each creates an ephemeral sequential znode in " + ELECTION_PATH + "; the lowest leads");
         for (int i = 0; i < candidateCount; i++) {
             String name = candidateName(i);
             // The second will lead when the leading server stops: it shall be connected to just that one.
@@ -137,12 +137,12 @@ final class Demo implements AutoCloseable {
             serverOf.put(name, server);
             candidates.put(name, startCandidate(name, server));
             // One after another, so that the order of their names is that of their znodes.
-            await("candidate " + name + " has its znode", () -> happenings.candidate(name).path != null);
+            await("candidate " + name + " has created its znode", () -> happenings.candidate(name).path != null);
         }
-        awaitOrder("each watches only the one before it");
+        awaitOrder("each candidate watches only its predecessor");
         List<String> names = List.copyOf(candidates.keySet());
-        cameTrue("candidate " + names.get(0) + " leads, and each of " + range(names, 1)
-                + " watches only the one before it");
+        cameTrue("candidate " + names.get(0) + " leads; each of " + range(names, 1)
+                + " watches only its predecessor");
     }
 
     private Candidacy startCandidate(String name, long server) {
@@ -158,17 +158,17 @@ final class Demo implements AutoCloseable {
     // --- 3: candidates leave -----------------------------------------------------------------------------------------
 
     private void endCandidateInTheMiddle() throws StepFailedException, InterruptedException {
-        step("A candidate in the middle leaves, then the leading one", 20_000);
+        step("A waiting candidate leaves, then the leading candidate leaves", 20_000);
         List<String> names = List.copyOf(candidates.keySet());
         int middle = names.size() / 2;
         end(names.get(middle));
-        awaitOrder("its successor watches the one before it");
+        awaitOrder("the next candidate watches its new predecessor");
         String before = names.get(middle - 1);
         cameTrue(
                 middle + 1 < names.size()
                         ? "candidate " + names.get(middle + 1) + " now watches " + before + "; " + names.get(0)
-                                + " leads on and was not woken"
-                        : before + " is now the last");
+                                + " still leads and was not notified"
+                        : before + " is now last in the queue");
     }
 
     private record Handover(String from, String to, double millis) {}
@@ -180,12 +180,12 @@ final class Demo implements AutoCloseable {
         String to = candidates.keySet().iterator().next();
         awaitOrder("candidate " + to + " leads");
         double millis = millisBetween(endedNanos, happenings.candidate(to).leadingSinceNanos);
-        cameTrue("candidate " + to + " leads, " + roundMillis(millis) + " after " + from + " began to leave");
+        cameTrue("candidate " + to + " leads, " + roundMillis(millis) + " after " + from + " started to leave");
         return new Handover(from, to, millis);
     }
 
     private void end(String name) throws StepFailedException, InterruptedException {
-        note("ends candidate " + name);
+        note("stops candidate " + name);
         Candidacy ended = candidates.remove(name);
         if (ended != null) {
             ended.close();
@@ -199,7 +199,7 @@ final class Demo implements AutoCloseable {
 
     private Failover loseServer(long oldLeader)
             throws StepFailedException, InterruptedException, IOException, KeeperException {
-        step("The leading server stops without warning, and comes back", 60_000);
+        step("The leading server is killed and restarted", 60_000);
         long witness = oldLeader == 1 ? 2 : 1;
         try (Onlooker onlooker = new Onlooker(ensemble.server(witness).connectString(), SESSION_TIMEOUT_MILLIS)) {
             onlooker.createParent(NOTE_PATH);
@@ -207,7 +207,7 @@ final class Demo implements AutoCloseable {
             note("a client wrote " + NOTES + " znodes through server " + witness);
 
             long oldEpoch = happenings.server(oldLeader).ledEpoch;
-            note("stops server " + oldLeader + ": its connections break, nothing is said or tidied up");
+            note("kills server " + oldLeader + ": its connections close without a clean shutdown");
             long stoppedNanos = System.nanoTime();
             ensemble.kill(oldLeader);
             happenings.stopped(oldLeader);
@@ -217,13 +217,13 @@ final class Demo implements AutoCloseable {
             ServerView view = happenings.server(leader);
             double millis = millisBetween(stoppedNanos, view.establishedNanos);
             cameTrue("server " + leader + " leads epoch " + view.ledEpoch + ", " + roundMillis(millis)
-                    + " after the stop; the first write was done after " + roundMillis(firstWriteMillis));
+                    + " after the kill; first write after " + roundMillis(firstWriteMillis));
 
-            await("every candidate is connected again", () -> isEveryCandidateConnected(oldLeader));
+            await("every candidate has reconnected", () -> isEveryCandidateConnected(oldLeader));
             checkCandidatesUnmoved();
             String leading = candidates.keySet().iterator().next();
-            cameTrue("no session was lost, and candidate " + leading
-                    + ", whose server it was, still leads: it never stepped down");
+            cameTrue("no session was lost; candidate " + leading
+                    + " reconnected and never stepped down");
 
             onlooker.create(NOTE_PATH + "/while-down-", NOTES);
             int znodes = bringBack(oldLeader, leader, onlooker);
@@ -248,14 +248,14 @@ final class Demo implements AutoCloseable {
         for (String name : candidates.keySet()) {
             CandidateView view = happenings.candidate(name);
             check("candidate " + name + " kept its session", view.sessionsLost == 0);
-            check("candidate " + name + " stays what it was", view.isLeading == name.equals(leading));
+            check("candidate " + name + " kept its role", view.isLeading == name.equals(leading));
         }
         check("candidate " + leading + " never stepped down", happenings.candidate(leading).timesSteppedDown == 0);
     }
 
     private int bringBack(long sid, long leader, Onlooker onlooker)
             throws StepFailedException, InterruptedException, IOException, KeeperException {
-        note("wrote " + NOTES + " more znodes while server " + sid + " was down; starts it again");
+        note("wrote " + NOTES + " more znodes while server " + sid + " was down; restarts it");
         ensemble.server(sid).start();
         await("server " + sid + " follows server " + leader, () -> isFollowing(sid, leader));
         try (Onlooker returned = new Onlooker(ensemble.server(sid).connectString(), SESSION_TIMEOUT_MILLIS)) {
@@ -264,7 +264,7 @@ final class Demo implements AutoCloseable {
             Map<String, Stat> expected = onlooker.tree();
             Map<String, Stat> found = returned.tree();
             check(difference(expected, found), expected.equals(found));
-            cameTrue("server " + sid + " follows, and has all " + found.size() + " znodes, equal to the last field");
+            cameTrue("server " + sid + " follows and has all " + found.size() + " znodes with identical metadata");
             return found.size();
         }
     }
@@ -277,7 +277,7 @@ final class Demo implements AutoCloseable {
             }
         });
         found.keySet().stream().filter(path -> !expected.containsKey(path)).forEach(wrong::add);
-        return "the returned server has every znode; different are " + wrong;
+        return "the restarted server has every znode, but these differ: " + wrong;
     }
 
     // --- what the steps are made of ----------------------------------------------------------------------------------
@@ -292,7 +292,7 @@ final class Demo implements AutoCloseable {
 
     private void await(String what, BooleanSupplier condition) throws StepFailedException, InterruptedException {
         if (!happenings.await(stepDeadlineNanos, condition)) {
-            throw broken("not within the bound: " + what);
+            throw broken("timed out waiting until " + what);
         }
     }
 

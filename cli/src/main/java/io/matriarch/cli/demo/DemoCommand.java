@@ -27,17 +27,19 @@ import picocli.CommandLine.Spec;
         name = "demo",
         mixinStandardHelpOptions = true,
         description = {
-            "Watch servers elect a leader, candidates elect one on them, and both survive the leading server's loss.%n",
-            "Everything runs in this one process, with real TCP on 127.0.0.1 and real files in a temporary directory. "
-                    + "Each step has a bound; if one does not come true, it is named and the exit code is 1.%n"
+            "Demonstrate both leader elections and a failover.%n",
+            "Servers elect a leader, clients (candidates) elect a leader among themselves, and then the leading"
+                    + " server is killed. Everything runs in one process, with TCP on 127.0.0.1 and files in a"
+                    + " temporary directory. Each step has a timeout. If a step fails, the demo names it and exits"
+                    + " with code 1.%n"
         },
         footerHeading = "%nExamples:%n",
         footer = {
             "  matriarch demo                              three servers, four candidates",
-            "  matriarch demo --servers 5 --candidates 8   a larger herd",
-            "  matriarch demo --election-algorithm 1       votes over UDP, as long ago",
-            "  matriarch demo --json | jq .event           for programs",
-            "  matriarch demo --keep /tmp/herd             look at the files afterwards",
+            "  matriarch demo --servers 5 --candidates 8   a larger ensemble",
+            "  matriarch demo --election-algorithm 1       legacy election over UDP",
+            "  matriarch demo --json | jq .event           machine-readable output",
+            "  matriarch demo --keep /tmp/herd             keep the data directories",
         })
 public final class DemoCommand implements Callable<Integer> {
     private static final int MIN_SERVERS = 3;
@@ -56,14 +58,15 @@ public final class DemoCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--servers", paramLabel = "N", defaultValue = "3", description = "Servers, 3 to 9; default 3.")
+    @Option(names = "--servers", paramLabel = "N", defaultValue = "3", description = "Number of servers, 3 to 9."
+            + " Default: 3.")
     private int servers;
 
     @Option(
             names = "--candidates",
             paramLabel = "N",
             defaultValue = "4",
-            description = "Candidates, 3 to 50; default 4.")
+            description = "Number of candidates, 3 to 50. Default: 4.")
     private int candidates;
 
     @Option(
@@ -71,21 +74,22 @@ public final class DemoCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "3",
             description = {
-                "How the servers elect, as electionAlg in zoo.cfg: 0 and 1 are those of ZooKeeper 3.4, over UDP;",
-                "2 needs a host for each server, which the demo does not have. Default 3."
+                "The electionAlg of the servers: 0, 1 or 3. Default: 3.",
+                "0 and 1 are the UDP algorithms of ZooKeeper 3.4. 2 is not available because it needs one host per"
+                        + " server."
             })
     private int algorithm;
 
     @Option(
             names = "--keep",
             paramLabel = "DIR",
-            description = "Keep the servers' files in this directory; it must be empty or new.")
+            description = "Keep the server files in this directory, which must be empty or new.")
     private @Nullable Path keep;
 
-    @Option(names = "--plain", description = "No colours. There are none anyway unless this is a terminal.")
+    @Option(names = "--plain", description = "Disable colors. Colors are used only on a terminal.")
     private boolean isPlain;
 
-    @Option(names = "--json", description = "One JSON object per line.")
+    @Option(names = "--json", description = "Print one JSON object per line.")
     private boolean isJson;
 
     private volatile boolean isSignalled;
@@ -98,7 +102,7 @@ public final class DemoCommand implements Callable<Integer> {
                 .filter(one -> one.number() == algorithm && one != ElectionAlgorithm.CHALLENGED_DATAGRAMS)
                 .findFirst()
                 .orElseThrow(() -> new ParameterException(
-                        spec.commandLine(), "--election-algorithm is " + algorithm + "; allowed are 0, 1 and 3"));
+                        spec.commandLine(), "Invalid --election-algorithm " + algorithm + ": expected 0, 1 or 3."));
         // The story is told below; the lines that servers and clients log belong to other occasions.
         System.setProperty("matriarch.log.level", "OFF");
         FilesOfDemo files = keep == null ? FilesOfDemo.temporary() : FilesOfDemo.kept(emptyDirectory(keep));
@@ -139,7 +143,7 @@ public final class DemoCommand implements Callable<Integer> {
         runner.start();
         while (!outcome.isDone()) {
             if (demo.isOverdue()) {
-                happenings.tell(demo.broken("it is stuck beyond its bound").event());
+                happenings.tell(demo.broken("the step is still blocked after its timeout").event());
                 return ExitCode.SOFTWARE;
             }
             runner.join(LOOK_MILLIS);
@@ -169,7 +173,7 @@ public final class DemoCommand implements Callable<Integer> {
             failure = e;
         } catch (IOException | RuntimeException e) {
             // Whatever it was, it broke the step that was running.
-            failure = demo.broken("unexpectedly: " + e);
+            failure = demo.broken("unexpected error: " + e);
         }
         if (isSignalled) {
             return INTERRUPTED; // a call that was interrupted may fail in any way
@@ -191,19 +195,19 @@ public final class DemoCommand implements Callable<Integer> {
     private void requireBetween(String option, int value, int min, int max) {
         if (value < min || value > max) {
             throw new ParameterException(
-                    spec.commandLine(), option + " is " + value + "; allowed are " + min + " to " + max);
+                    spec.commandLine(), "Invalid " + option + " " + value + ": expected " + min + " to " + max + ".");
         }
     }
 
     private Path emptyDirectory(Path wanted) throws IOException {
         if (Files.exists(wanted) && !Files.isDirectory(wanted)) {
-            throw new ParameterException(spec.commandLine(), "--keep " + wanted + " is a file; a directory is wanted");
+            throw new ParameterException(spec.commandLine(), "--keep " + wanted + " is a file: expected a directory.");
         }
         Files.createDirectories(wanted);
         try (var entries = Files.list(wanted)) {
             if (entries.findAny().isPresent()) {
                 throw new ParameterException(
-                        spec.commandLine(), "--keep " + wanted + " is not empty; the demo begins with empty servers");
+                        spec.commandLine(), "--keep " + wanted + " is not empty: use an empty or new directory.");
             }
         }
         return wanted.toAbsolutePath();

@@ -146,7 +146,7 @@ final class Happenings implements AutoCloseable {
         try {
             // A reader that does not read must not keep the process.
             boolean isTold = narration.awaitTermination(NARRATION_BOUND_SECONDS, TimeUnit.SECONDS);
-            assert isTold : "nobody reads the narration";
+            assert isTold : "the demo output is not being read";
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -68,7 +68,7 @@ final class JsonNarrator implements Narrator {
         try {
             out.println(mapper.writeValueAsString(line));
         } catch (JsonProcessingException e) {
-            throw new UncheckedIOException("a tree of plain values cannot be written as JSON", e);
+            throw new UncheckedIOException("cannot write the event as JSON", e);
         }
         out.flush();
     }

@@ -45,11 +45,11 @@ final class TextNarrator implements Narrator {
             Ink weight = CandidateWords.isTurningPoint(e.event()) ? Ink.BOLD : Ink.NONE;
             line(nanos, Ink.CANDIDATE, "candidate " + e.name(), weight, CandidateWords.of(e.event()));
         } else if (event instanceof DemoEvent.CameTrue e) {
-            line(nanos, Ink.GOOD, "true", Ink.GOOD, e.what());
+            line(nanos, Ink.GOOD, "ok", Ink.GOOD, e.what());
         } else if (event instanceof DemoEvent.StepFailed e) {
-            line(nanos, Ink.BAD, "NOT TRUE", Ink.BAD, e.what());
+            line(nanos, Ink.BAD, "FAILED", Ink.BAD, e.what());
             out.println();
-            out.println(ink(Ink.BAD, "Step " + e.number() + " did not come true: " + e.title()));
+            out.println(ink(Ink.BAD, "Step " + e.number() + " failed: " + e.title()));
         } else if (event instanceof DemoEvent.Finished e) {
             finished(e.summary());
         }
@@ -58,9 +58,10 @@ final class TextNarrator implements Narrator {
 
     private void opened(DemoEvent.Opened e) {
         out.println(ink(Ink.BOLD, e.version()));
-        say(e.servers() + " servers elect a leader, and " + e.candidates() + " candidates elect one on them.");
-        say("One process, real TCP on 127.0.0.1, real files in " + e.directory() + ".");
-        say("A vote is (epoch, zxid, server id) of the server voted for: the newest history wins.");
+        say(e.servers() + " servers elect a leader. Then " + e.candidates() + " clients (candidates) elect a leader"
+                + " among themselves.");
+        say("Everything runs in one process, with TCP on 127.0.0.1 and files in " + e.directory() + ".");
+        say("A vote is (epoch, zxid, server id), compared in that order. The highest vote wins.");
     }
 
     private void say(String text) {
@@ -81,27 +82,28 @@ final class TextNarrator implements Narrator {
         out.println();
         out.println(ink(Ink.BOLD, "Summary"));
         row(
-                "servers, first election",
+                "first server election",
                 s.first().millis(),
                 "server " + s.first().leader() + " leads epoch " + s.first().epoch());
         row(
-                "servers, after the leader stopped",
+                "server failover",
                 s.failover().millis(),
                 "server " + s.failover().leader() + " leads epoch "
                         + s.failover().epoch());
-        row("  until the first write was done", s.firstWriteMillis(), "acknowledged by a quorum's disks");
+        row("  until the first write", s.firstWriteMillis(), "fsynced on a quorum");
         row(
-                "candidates, after the leader left",
+                "candidate failover",
                 s.handoverMillis(),
-                s.newLeadingCandidate() + " leads after " + s.oldLeadingCandidate());
+                s.newLeadingCandidate() + " takes over from " + s.oldLeadingCandidate());
         Wrapping.behind(
                         "  ",
-                        s.sessionsKept() + " of " + s.sessionsKept() + " sessions lived on; all " + s.znodes()
-                                + " znodes are on the server that came back.",
+                        s.sessionsKept() + " of " + s.sessionsKept() + " sessions survived. The restarted server has"
+                                + " all " + s.znodes()
+                                + " znodes.",
                         width)
                 .forEach(out::println);
         out.println(ink(
-                Ink.GOOD, String.format(Locale.ROOT, "  Every step came true, in %.1f s.", s.totalMillis() / 1000)));
+                Ink.GOOD, String.format(Locale.ROOT, "  All steps passed in %.1f s.", s.totalMillis() / 1000)));
     }
 
     private void row(String what, double millis, String result) {

@@ -40,12 +40,12 @@ class DemoTest {
                         "3  A candidate",
                         "4  The leading server",
                         "server 2 leads epoch 1",
-                        "server 3 joined without another election",
+                        "server 3 joined the existing leader",
                         "candidate A leads",
                         "candidate D now watches B",
                         "no session was lost",
-                        "server 2 follows, and has all",
-                        "Every step came true");
+                        "server 2 follows and has all",
+                        "All steps passed");
         assertThat(kept.resolve("server2")).isDirectory();
     }
 
@@ -57,12 +57,12 @@ class DemoTest {
         saboteur.setDaemon(true);
         saboteur.start();
         assertThat(run("--keep", kept.toString())).isEqualTo(1);
-        assertThat(out.toString()).contains("NOT TRUE", "Step 1 did not come true: Servers start one after another");
+        assertThat(out.toString()).contains("FAILED", "Step 1 failed: Servers start");
     }
 
     /** As Ctrl-C does, in the middle of a step, and when all is told while the servers end. */
     @ParameterizedTest
-    @ValueSource(strings = {"2  Candidates elect", "Every step came true"})
+    @ValueSource(strings = {"2  Candidates", "All steps passed"})
     void aSignal_leavesNothingBehind(String moment) throws Exception {
         Path temporary = Files.createDirectory(directory.resolve("tmp"));
         Process demo = new ProcessBuilder(
@@ -88,7 +88,7 @@ class DemoTest {
         }
         assertThat(demo.waitFor(30, TimeUnit.SECONDS)).isTrue();
         assertThat(demo.exitValue()).as("by the signal").isGreaterThan(128);
-        assertThat(told.toString()).doesNotContain("NOT TRUE", "Exception", "did not come true");
+        assertThat(told.toString()).doesNotContain("FAILED", "Exception", " failed: ");
         assertThat(temporary).isEmptyDirectory();
     }
 
