@@ -150,7 +150,7 @@ public final class FastElectionAttempt implements ElectionAttempt {
             return;
         }
         if (isLongSaid && decision == null && countsVotes() && verifier.isQuorum(heard::looks)) {
-            begin(now, "a quorum was heard in this round and does not agree");
+            begin(now, "a quorum has voted in this round without reaching agreement");
         } else {
             announcements.repeatTo(voter -> heard.backs(voter, preferred));
         }
@@ -178,7 +178,7 @@ public final class FastElectionAttempt implements ElectionAttempt {
     /** This server can be followed from now on, or cannot any more. */
     void candidacyChanged(Now now) {
         if (preferred.leader().equals(self) && !candidates.isSelf()) {
-            abandon(now, "nobody could follow this server");
+            abandon(now, "other servers cannot connect to this server as leader");
         } else {
             evaluate(now);
         }
@@ -206,7 +206,7 @@ public final class FastElectionAttempt implements ElectionAttempt {
         if (decision != null
                 && decision.rule() == DecisionRule.LEADER_WORD
                 && decision.leader().equals(from)) {
-            drop(decision, "it looks itself");
+            drop(decision, "that server is looking for a leader again");
         }
         if (ownVote.zxid().equals(Zxid.NONE) || received.vote().zxid().equals(Zxid.NONE)) {
             return; // a distrusted history neither counts votes nor is counted (ELECTION-3.10)
@@ -219,8 +219,8 @@ public final class FastElectionAttempt implements ElectionAttempt {
             if (isAboveHistory || !candidates.isSelf()) {
                 election.setRound(received.round());
                 String why = isAboveHistory
-                        ? " holds an old vote of ours, above our history"
-                        : " votes for this server, which nobody could follow";
+                        ? " holds a stale vote for this server that is ahead of its current history"
+                        : " votes for this server, which currently cannot lead";
                 abandon(now, "server " + from + why);
                 return;
             }
@@ -349,7 +349,7 @@ public final class FastElectionAttempt implements ElectionAttempt {
         boolean isReplaced = settledVotes.isForsaken(decided.leader())
                 && verifier.isQuorum(voter -> heard.looks(voter) && heard.backs(voter, preferred));
         if (isReplaced) {
-            drop(decided, "a quorum looks and votes for server " + preferred.leader());
+            drop(decided, "a quorum now votes for server " + preferred.leader());
         }
     }
 

@@ -51,8 +51,8 @@ final class DesignatedLeader implements Role {
         } else if (zab.membership().isVoter()) {
             next = new Next.Become(new Leading(zab, election, decision(), List.of(), preparation.learners()), reason);
         } else {
-            preparation.abandon("this server has no vote");
-            next = new Next.Look("named as leader without a vote");
+            preparation.abandon("this server is not a voter");
+            next = new Next.Look("this server was designated as leader but is not a voter");
         }
     }
 
@@ -75,7 +75,7 @@ final class DesignatedLeader implements Role {
 
     @Override
     public void learnerLinkUp(LinkId link, String address) {
-        zab.out().emit(new Effect.CloseLink(link, "this server does not lead"));
+        zab.out().emit(new Effect.CloseLink(link, "this server is not the leader"));
     }
 
     @Override
@@ -93,7 +93,7 @@ final class DesignatedLeader implements Role {
         LeaderConnector current = connector;
         if (current != null && current.isOverdue(now)) {
             election.reachability().triedToJoin(now, leader, current.triedMillis(), 0, current.trouble());
-            next = new Next.Look("server " + leader + " was named as leader and could not be joined");
+            next = new Next.Look("server " + leader + " was designated as leader but could not be joined");
         } else if (current != null) {
             current.timePassed(now);
         }

@@ -56,7 +56,7 @@ final class EarlyLearners implements LinkOwner {
 
     void add(LinkId link, String address) {
         if (!isListening) {
-            close(link, "this server does not lead");
+            close(link, "this server is not the leader");
         } else if (links.size() < MAX_LEARNERS) {
             links.put(link, new Early(address, null));
         } else {
@@ -79,7 +79,7 @@ final class EarlyLearners implements LinkOwner {
             links.put(link, new Early(early.address(), packet));
         } else {
             links.remove(link);
-            close(link, "said more than FOLLOWERINFO before it was answered");
+            close(link, "the learner sent more than FOLLOWERINFO before receiving LEADERINFO");
         }
     }
 

@@ -97,7 +97,7 @@ final class Following implements Role {
 
     @Override
     public void learnerLinkUp(LinkId link, String address) {
-        zab.out().emit(new Effect.CloseLink(link, "this server follows another one"));
+        zab.out().emit(new Effect.CloseLink(link, "this server is not the leader"));
     }
 
     /** An observer came to the port for observers. */

@@ -38,7 +38,7 @@ final class HandOverPreparation {
         NextLeader present = next;
         boolean isWanted = announced != null && !zab.now().isAtOrAfter(announced.untilNanos());
         if (present != null && !(isWanted && present.equals(announced))) {
-            abandon("server " + present.sid() + " does not lead next");
+            abandon("server " + present.sid() + " is no longer the next leader");
         }
         if (announced == null || !isWanted) {
             return;

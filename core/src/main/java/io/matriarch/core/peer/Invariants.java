@@ -15,11 +15,11 @@ final class Invariants {
         }
         if (history.lastLogged().epoch() > epochs.accepted()) {
             throw new IllegalStateException(
-                    "logged " + history.lastLogged() + " without having accepted its epoch, only " + epochs.accepted());
+                    "logged " + history.lastLogged() + ", but acceptedEpoch is only " + epochs.accepted());
         }
         if (history.lastCommitted().isAfter(history.lastLogged())) {
             throw new IllegalStateException(
-                    "committed " + history.lastCommitted() + " without having logged it, only " + history.lastLogged());
+                    "committed " + history.lastCommitted() + ", but the log ends at " + history.lastLogged());
         }
     }
 }

@@ -29,7 +29,7 @@ final class LeaderConnector implements LinkOwner {
     private final LearnerMasters masters;
     private final ServerId leader;
     private long sinceNanos;
-    private String trouble = "its quorum port does not answer";
+    private String trouble = "its quorum port does not respond";
     private long giveUpNanos;
     private long withLeaderNanos;
 
@@ -91,7 +91,7 @@ final class LeaderConnector implements LinkOwner {
 
     /** Why the last try failed, for people. */
     String trouble() {
-        return isConnected ? "its quorum port accepts connections and does not answer" : trouble;
+        return isConnected ? "its quorum port accepts connections but does not respond" : trouble;
     }
 
     ServerId leader() {

@@ -292,7 +292,7 @@ public final class Peer {
             if (ownerOf(event.link()) instanceof LeaderConnector connector) {
                 connector.linkUp(event.link());
             } else {
-                out.emit(new Effect.CloseLink(event.link(), "not wanted any more"));
+                out.emit(new Effect.CloseLink(event.link(), "the connection is no longer needed"));
             }
         }
 
@@ -308,7 +308,7 @@ public final class Peer {
             if (role() instanceof Following following) {
                 following.observerLinkUp(event.link(), event.address());
             } else {
-                out.emit(new Effect.CloseLink(event.link(), "this server serves no observers now"));
+                out.emit(new Effect.CloseLink(event.link(), "this server is not accepting observers"));
             }
         }
 

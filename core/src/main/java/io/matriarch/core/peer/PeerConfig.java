@@ -140,7 +140,7 @@ public final class PeerConfig {
     /** @param oracle what it says, if it is asked at all, where there are two participants */
     Membership membership(Oracle oracle) {
         if (!reconfig.isEnabled() && committed.member(self) == null) {
-            throw new IllegalArgumentException("server " + self + " is not among the members "
+            throw new IllegalArgumentException("server " + self + " is not one of the members "
                     + committed.members().keySet());
         }
         return new Membership(

@@ -77,13 +77,13 @@ final class Restoration {
 
     /** {@code tree} is taken over; one that was brought before and is not in place yet is forgotten. */
     void begin(ZabRole role, DataTree tree) {
-        abandon("another one was brought");
+        abandon("a newer restore request replaced this one");
         if (installing != null) {
-            refuse("another one is being restored");
+            refuse("another restore is in progress");
         } else if (!(role instanceof Leader leader) || !leader.isServing()) {
-            refuse("this server does not lead");
+            refuse("this server is not the leader");
         } else if (tree.newest().epoch() >= Epochs.LAST - 1) {
-            refuse("it has seen epoch " + tree.newest().epoch() + ", and there is none behind that");
+            refuse("the snapshot contains epoch " + tree.newest().epoch() + ", and no higher epoch is available");
         } else {
             RestoredTree.expireSessions(tree);
             write(leader.epoch(), tree);
@@ -126,7 +126,7 @@ final class Restoration {
     private void writeNext(Incoming current) {
         SnapshotPiece piece = current.view.next(zab.history().config().pieceBytes());
         if (piece == null) {
-            throw new IllegalStateException("nothing follows the end of a snapshot");
+            throw new IllegalStateException("read past the end of a snapshot");
         }
         current.isEndGiven = piece instanceof SnapshotPiece.End;
         zab.out().emit(new Effect.WriteSnapshot(current.snapshotId, current.view.zxid(), piece));
@@ -144,7 +144,7 @@ final class Restoration {
             return;
         }
         if (!(role instanceof Leader leader) || !leader.isServing() || leader.exitReason() != null) {
-            abandon("this server leads no more");
+            abandon("this server is no longer the leader");
         } else if (current.isWritten && current.view.zxid().epoch() != leader.epoch()) {
             current.view.close();
             zab.out().emit(new Effect.AbandonSnapshot(current.snapshotId));
@@ -207,7 +207,7 @@ final class Restoration {
     /** Once it is durable: an election that began before could end while this server still waits for its disk. */
     private void replaceIfDue(Incoming current, ZabRole role) {
         if (!(role instanceof Leader leader)) {
-            throw new IllegalStateException("another database was put on the disk, and not into memory");
+            throw new IllegalStateException("a restored database was installed on disk but not in memory");
         }
         if (current.isInstalled || leader.exitReason() != null) {
             installing = null;
@@ -233,7 +233,7 @@ final class Restoration {
         } else if (marker.isAfter(restore)) {
             reportUnknown("another restore, or a write to /zookeeper, followed at " + marker);
         } else {
-            refuse("another server was elected before it had this database, and gave this one its own");
+            refuse("a server without the restored database was elected, and its data replaced the restore");
         }
     }
 }

@@ -77,7 +77,7 @@ final class RoleChanges {
                 become(become.role(), become.reason());
             }
         }
-        throw new IllegalStateException("server " + zab.self() + " does not settle in a role: " + role.endStep());
+        throw new IllegalStateException("server " + zab.self() + " keeps changing roles: " + role.endStep());
     }
 
     private Looking looking(String trigger, long delayMillis) {

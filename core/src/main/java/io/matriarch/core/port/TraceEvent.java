@@ -115,7 +115,7 @@ public sealed interface TraceEvent {
         HIGHER_EPOCH("higher epoch"),
         HIGHER_ZXID("same epoch, higher zxid"),
         HIGHER_SERVER_ID("same epoch and zxid, higher server id"),
-        NEW_ROUND("newer round, own vote again"),
+        NEW_ROUND("newer round, vote reset"),
         ESTABLISHED_LEADER("joins an established leader");
 
         private final String words;
@@ -131,11 +131,11 @@ public sealed interface TraceEvent {
 
     /** What ended the wait for further votes (ELECTION-3.7, ELECTION-F1 to ELECTION-F3, ELECTION-3.8). */
     enum DecisionRule {
-        ALL_HEARD("every voter was heard, none can do better", " (ELECTION-F1)"),
-        REST_DOWN("the voters not heard are known to be down", " (ELECTION-F2)"),
+        ALL_HEARD("all voters responded and none has a better vote", " (ELECTION-F1)"),
+        REST_DOWN("the remaining voters are known to be down", " (ELECTION-F2)"),
         WAIT_OVER("the final wait passed without a better vote", " (ELECTION-F3)"),
-        LEADER_WORD("the leader and a quorum said so", ""),
-        DESIGNATED("the leader before it named it, with the configuration", "");
+        LEADER_WORD("the leader and a quorum confirmed it", ""),
+        DESIGNATED("the previous leader designated it", "");
 
         private final String words;
         private final String clause;
@@ -160,9 +160,8 @@ public sealed interface TraceEvent {
         @Override
         public String sentence() {
             return from == PeerState.LEADING
-                    ? "leads no more: " + reason
-                    : "is " + to.name().toLowerCase(Locale.ROOT) + " now, and was "
-                            + from.name().toLowerCase(Locale.ROOT) + ": " + reason;
+                    ? "is no longer the leader: " + reason
+                    : "changes state from " + from.name().toLowerCase(Locale.ROOT) + " to " + to.name().toLowerCase(Locale.ROOT) + ": " + reason;
         }
     }
 
@@ -176,7 +175,7 @@ public sealed interface TraceEvent {
     record VoteReceived(ServerId from, PeerState state, Vote vote) implements AtDebug {
         @Override
         public String sentence() {
-            return "hears from server " + from + ", " + state.name().toLowerCase(Locale.ROOT) + ", a vote for "
+            return "receives from server " + from + " (" + state.name().toLowerCase(Locale.ROOT) + ") a vote for "
                     + vote.words();
         }
     }
@@ -184,7 +183,7 @@ public sealed interface TraceEvent {
     record VoteChanged(Vote from, Vote to, VoteRule rule, ServerId because) implements AtDebug {
         @Override
         public String sentence() {
-            return "votes for " + to.words() + " now, as server " + because + " does: " + rule.words();
+            return "changes its vote to " + to.words() + " because of server " + because + ": " + rule.words();
         }
     }
 
@@ -192,7 +191,7 @@ public sealed interface TraceEvent {
     record PeerKnownDown(ServerId peer) implements AtDebug {
         @Override
         public String sentence() {
-            return "is refused by server " + peer + ": no process listens there";
+            return "considers server " + peer + " down: connection refused";
         }
     }
 
@@ -217,7 +216,7 @@ public sealed interface TraceEvent {
     record DecisionDropped(Vote vote, String reason) implements TraceEvent {
         @Override
         public String sentence() {
-            return "gives up server " + vote.leader() + " as leader, in round " + vote.round() + ": " + reason;
+            return "stops supporting server " + vote.leader() + " in round " + vote.round() + ": " + reason;
         }
     }
 
@@ -237,9 +236,8 @@ public sealed interface TraceEvent {
 
         @Override
         public String sentence() {
-            return "could not follow server " + leader + ", which was elected, for " + triedMillis + " ms: " + problem
-                    + "; votes for others in the next " + rounds
-                    + " rounds. Check that its quorum port, the first one of its server line, can be reached from here";
+            return "could not follow server " + leader + ", the elected leader, within " + triedMillis + " ms: " + problem + "; it votes for other servers in the next " + rounds
+                    + " rounds. Check that the leader's quorum port (the first port in its server.N line)" + " is reachable from this server";
         }
     }
 
@@ -247,7 +245,7 @@ public sealed interface TraceEvent {
     record VotePassedOver(Vote vote) implements AtDebug {
         @Override
         public String sentence() {
-            return "passes over a vote for " + vote.words() + ", which could not be followed lately";
+            return "ignores a vote for " + vote.words() + ": that server was recently unreachable as leader";
         }
     }
 
@@ -260,9 +258,9 @@ public sealed interface TraceEvent {
 
         @Override
         public String sentence() {
-            return "was elected, and no quorum connected to it within " + waitedMillis
-                    + " ms; votes for others in the next " + rounds
-                    + " rounds. Check that its quorum port, the first one of its server line, can be reached from the others";
+            return "was elected, but no quorum connected to it within " + waitedMillis
+                    + " ms; it votes for other servers in the next " + rounds
+                    + " rounds. Check that its quorum port (the first port in its server.N line)" + " is reachable from the other servers";
         }
     }
 
@@ -281,7 +279,7 @@ public sealed interface TraceEvent {
         public String sentence() {
             return isCandidate
                     ? "can lead again: its quorum port is free"
-                    : "does not stand for leader while this lasts: " + problem;
+                    : "does not stand for leader while its quorum port is unavailable: " + problem;
         }
     }
 
@@ -304,7 +302,7 @@ public sealed interface TraceEvent {
     record LeaderEstablished(long epoch, Zxid history, long millisSinceElection) implements TraceEvent {
         @Override
         public String sentence() {
-            return "leads epoch " + epoch + " from " + history + " on, " + millisSinceElection
+            return "leads epoch " + epoch + " starting at " + history + ", " + millisSinceElection
                     + " ms after its election";
         }
     }
@@ -313,7 +311,7 @@ public sealed interface TraceEvent {
     record LeaderLost(ServerId leader, long millisSinceHeard, String reason) implements TraceEvent {
         @Override
         public String sentence() {
-            return "loses its leader, server " + leader + ", heard of " + millisSinceHeard + " ms before: " + why();
+            return "loses its leader, server " + leader + ", last contact " + millisSinceHeard + " ms ago: " + why();
         }
 
         /** The reason, without naming the leader again. */
@@ -327,7 +325,7 @@ public sealed interface TraceEvent {
     record FirstCommit(long epoch, Zxid zxid) implements AtDebug {
         @Override
         public String sentence() {
-            return "sees the first transaction of epoch " + epoch + " committed, " + zxid;
+            return "commits the first transaction of epoch " + epoch + ", " + zxid;
         }
     }
 
@@ -335,7 +333,7 @@ public sealed interface TraceEvent {
     record EpochRolledOver(long epoch, Zxid history, long millis) implements TraceEvent {
         @Override
         public String sentence() {
-            return "leads on into epoch " + epoch + " without an election, from " + history + " on, after " + millis
+            return "rolls over to epoch " + epoch + " without an election, starting at " + history + ", after " + millis
                     + " ms";
         }
     }
@@ -344,14 +342,14 @@ public sealed interface TraceEvent {
     record LeadHandedOver(ServerId successor, Zxid last) implements TraceEvent {
         @Override
         public String sentence() {
-            return "hands over to server " + successor + ", with all up to " + last + " committed";
+            return "hands over to server " + successor + "; all transactions up to " + last + " are committed";
         }
     }
 
     record LearnerSynced(ServerId learner, String how, Zxid upTo) implements OfZab {
         @Override
         public String sentence() {
-            return "has server " + learner + " up to date at " + upTo + ", by " + how.toUpperCase(Locale.ROOT);
+            return "has synchronized server " + learner + " up to " + upTo + " using " + how.toUpperCase(Locale.ROOT);
         }
     }
 
@@ -359,7 +357,7 @@ public sealed interface TraceEvent {
     record ConfigurationAgreed(long version, int members) implements OfZab {
         @Override
         public String sentence() {
-            return "has the agreed configuration " + new Zxid(version) + " of " + members
+            return "has committed configuration " + new Zxid(version) + " with " + members
                     + (members == 1 ? " server" : " servers");
         }
     }
@@ -381,7 +379,7 @@ public sealed interface TraceEvent {
     record SessionClosed(long sessionId, String reason) implements OfSession, AtDebug {
         @Override
         public String sentence() {
-            return "ends session 0x" + Long.toHexString(sessionId) + ": " + reason;
+            return "closes session 0x" + Long.toHexString(sessionId) + ": " + reason;
         }
     }
 
@@ -389,7 +387,7 @@ public sealed interface TraceEvent {
     record SessionMadeGlobal(long sessionId) implements OfSession, AtDebug {
         @Override
         public String sentence() {
-            return "makes session 0x" + Long.toHexString(sessionId) + " known to all servers";
+            return "upgrades local session 0x" + Long.toHexString(sessionId) + " to a global session";
         }
     }
 
@@ -403,8 +401,7 @@ public sealed interface TraceEvent {
         @Override
         public String sentence() {
             return "refuses a write of session 0x" + Long.toHexString(sessionId) + " (operation " + opcode
-                    + "): its transaction would have " + sizeBytes + " bytes or more, and " + limitBytes
-                    + " are allowed; write less at a time, or raise jute.maxbuffer on all servers and clients";
+                    + "): the transaction would be at least " + sizeBytes + " bytes, and the limit is " + limitBytes + "; send smaller writes, or raise jute.maxbuffer on all servers and clients";
         }
     }
 
@@ -420,8 +417,8 @@ public sealed interface TraceEvent {
             implements OfSession, AtWarn {
         @Override
         public String sentence() {
-            return "sees " + path + " go beyond its " + (isHard ? "hard" : "soft") + " quota: " + usage + " " + unit
-                    + ", and " + limit + " are allowed; delete something there, or raise the quota with setquota";
+            return "detects a write that takes " + path + " beyond its " + (isHard ? "hard" : "soft") + " quota: " + usage + " " + unit
+                    + ", and the limit is " + limit + "; delete data under that path, or raise the quota with setquota";
         }
     }
 
@@ -430,15 +427,15 @@ public sealed interface TraceEvent {
         @Override
         public String sentence() {
             return isReadOnly
-                    ? "has no quorum, and serves clients that may read only"
-                    : "serves clients that may read only no more";
+                    ? "has no quorum and enters read-only mode"
+                    : "leaves read-only mode";
         }
     }
 
     record SnapshotTaken(Zxid zxid, boolean isFinished) implements OfStorage {
         @Override
         public String sentence() {
-            return (isFinished ? "has written" : "begins") + " a snapshot at " + zxid;
+            return (isFinished ? "has written" : "starts") + " a snapshot at " + zxid;
         }
     }
 
@@ -446,7 +443,7 @@ public sealed interface TraceEvent {
     record DatabaseRestored(Zxid zxid) implements OfStorage {
         @Override
         public String sentence() {
-            return "serves the database that an operator restored, from " + zxid + " on";
+            return "serves the restored database, starting at " + zxid;
         }
     }
 
@@ -454,7 +451,7 @@ public sealed interface TraceEvent {
     record DatabaseNotRestored(String reason) implements OfStorage, AtWarn {
         @Override
         public String sentence() {
-            return "did not restore the database that an operator brought: " + reason;
+            return "did not restore the database: " + reason;
         }
     }
 
@@ -470,7 +467,7 @@ public sealed interface TraceEvent {
     record DigestMismatch(Zxid zxid, String consequence) implements OfStorage, AtWarn {
         @Override
         public String sentence() {
-            return "has another tree after " + zxid + " than the leader had, and is " + consequence;
+            return "has another tree after " + zxid + " than the leader (digest mismatch), and is " + consequence;
         }
     }
 

@@ -50,7 +50,7 @@ final class ConfigurationText {
         try {
             return new Configuration(read.version, read.members, read.quorumGroups());
         } catch (IllegalArgumentException e) {
-            throw new MalformedException("a configuration in which nobody can decide: " + e.getMessage());
+            throw new MalformedException("no quorum is possible in this configuration: " + e.getMessage());
         }
     }
 
@@ -68,7 +68,7 @@ final class ConfigurationText {
     private void line(String line) {
         int equals = line.indexOf('=');
         if (equals < 0) {
-            throw new MalformedException("'" + line + "' is no key=value");
+            throw new MalformedException("'" + line + "' is not of the form key=value");
         }
         String key = line.substring(0, equals).strip();
         String value = line.substring(equals + 1).strip();
@@ -77,7 +77,7 @@ final class ConfigurationText {
         } else if (key.startsWith(SERVER)) {
             ServerId sid = sidOf(key.substring(SERVER.length()));
             if (members.putIfAbsent(sid, Member.parse(sid, value)) != null) {
-                throw new MalformedException("server " + sid + " stands there twice");
+                throw new MalformedException("server " + sid + " is listed twice");
             }
         } else if (key.startsWith(GROUP)) {
             Set<ServerId> sids = new TreeSet<>();
@@ -88,7 +88,7 @@ final class ConfigurationText {
         } else if (key.startsWith(WEIGHT)) {
             weights.put(sidOf(key.substring(WEIGHT.length())), numberOf(value));
         } else {
-            throw new MalformedException("'" + key + "' is no server, group, weight or version");
+            throw new MalformedException("'" + key + "' is not a server, group, weight or version key");
         }
     }
 
@@ -132,7 +132,7 @@ final class ConfigurationText {
         try {
             return Long.parseLong(text, 16);
         } catch (NumberFormatException e) {
-            throw new MalformedException("version '" + text + "' must be a number in hexadecimal digits");
+            throw new MalformedException("version '" + text + "' must be a hexadecimal number");
         }
     }
 }

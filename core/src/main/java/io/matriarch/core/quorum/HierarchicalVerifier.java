@@ -30,7 +30,7 @@ public final class HierarchicalVerifier implements QuorumVerifier {
             }
         }
         if (!isQuorum(sid -> true)) {
-            throw new IllegalArgumentException("all voters together are no quorum of the groups " + groups);
+            throw new IllegalArgumentException("the voters cannot form a quorum of the groups " + groups);
         }
     }
 

@@ -21,8 +21,8 @@ public record HeartbeatConfig(int minMillis, int maxMillis) {
     /** Refuses bounds that contradict each other. */
     public HeartbeatConfig {
         if (maxMillis != 0 && (minMillis < BEATS || maxMillis < minMillis)) {
-            throw new IllegalArgumentException("the least bound, " + minMillis + " ms, must be at least " + BEATS
-                    + " ms and not above the greatest, " + maxMillis + " ms");
+            throw new IllegalArgumentException("the minimum heartbeat timeout, " + minMillis + " ms, must be at least " + BEATS
+                    + " ms and not above the maximum, " + maxMillis + " ms");
         }
     }
 

@@ -29,7 +29,7 @@ public record ObserverConfig(
     /** Throws IllegalArgumentException if a number is out of its range. */
     public ObserverConfig {
         if (heldBackBytes < 0 || reconnectDelayMillis < 0 || electionDelayMillis < 0) {
-            throw new IllegalArgumentException("sizes and delays of observers must not be negative");
+            throw new IllegalArgumentException("observer sizes and delays must not be negative");
         }
         if (maxSnapSyncs < 1 || maxDiffSyncs < 1) {
             throw new IllegalArgumentException("at least one synchronization at a time must be allowed");

@@ -54,7 +54,7 @@ public record ReplicationConfig(
         }
         if (maxTxnBytes < MIN_TXN_BYTES) {
             throw new IllegalArgumentException(
-                    "transactions need " + MIN_TXN_BYTES + " bytes at least, not " + maxTxnBytes);
+                    "the transaction size limit must be at least " + MIN_TXN_BYTES + " bytes, not " + maxTxnBytes);
         }
     }
 

@@ -20,7 +20,7 @@ public record Standing(int priority, boolean stands) {
     /** Refuses a priority out of its range. */
     public Standing {
         if (priority < 0 || priority > MAX_PRIORITY) {
-            throw new IllegalArgumentException("priority " + priority + " is not from 0 to " + MAX_PRIORITY);
+            throw new IllegalArgumentException("priority " + priority + " is outside the range 0 to " + MAX_PRIORITY);
         }
     }
 

@@ -43,9 +43,9 @@ final class Hearing {
         election.out()
                 .trace(new TraceEvent.Warning(
                         TraceEvent.Topic.ELECTION,
-                        "server " + server + " votes and has read no vote for " + DEAF_MILLIS / 1_000
+                        "server " + server + " sends votes but has not responded to any for " + DEAF_MILLIS / 1_000
                                 + " s: with electionAlg=2 the threads of ZooKeeper 3.4 can block each other for minutes."
-                                + " If no leader comes, stop all servers and start them again"));
+                                + " If no leader" + " is elected, stop all servers and start them again"));
     }
 
     boolean isSilent(Now now, ServerId server) {

@@ -176,7 +176,7 @@ final class VoteExchange implements ElectionAttempt {
         } else if (heard.round() > 0) {
             sending.tellNow(now, from);
         } else if (decision == null && current.leader().equals(from)) {
-            abandon(now, "server " + from + " does not stand for leader");
+            abandon(now, "server " + from + " is not a candidate");
         }
     }
 
@@ -189,7 +189,7 @@ final class VoteExchange implements ElectionAttempt {
             if (decided != null && decided.leader().equals(from)) {
                 election.out()
                         .trace(new TraceEvent.DecisionDropped(
-                                decided.vote().inRound(decided.round()), "it looks itself"));
+                                decided.vote().inRound(decided.round()), "that server is looking for a leader again"));
                 decision = null;
             }
         }
@@ -227,9 +227,9 @@ final class VoteExchange implements ElectionAttempt {
         }
         Vote current = proposal;
         if (decision == null && current != null && hearing.isSilent(now, current.leader())) {
-            abandon(now, "server " + current.leader() + " is silent");
+            abandon(now, "server " + current.leader() + " does not respond");
         } else if (decision == null && now.isAtOrAfter(roundEndNanos()) && verifier.isQuorum(this::isHeard)) {
-            abandon(now, "a quorum was heard in this round and no leader found");
+            abandon(now, "a quorum has voted in this round without electing a leader");
         }
         evaluate(now);
         sending.timePassed(now);
@@ -265,7 +265,7 @@ final class VoteExchange implements ElectionAttempt {
         Vote current = proposal;
         Vote first = first(now);
         if (current != null && current.leader().equals(self) && candidates.first() == null) {
-            abandon(now, "nobody could follow this server");
+            abandon(now, "other servers cannot connect to this server as leader");
             return;
         }
         if (proposal == null && first != null) {

@@ -79,7 +79,7 @@ final class DiskWatch {
         deadlineNanos = now.plusMillis(LinkHeartbeats.intervalMillis(limits));
         if (!isToLookAgain && membership.ofCommitted().isQuorum(sid -> couldTakePart(sid, now))) {
             exit.because("the disk has not answered for " + now.millisSince(sinceNanos)
-                    + " ms, and a quorum of the other servers does not wait for theirs");
+                    + " ms, and a quorum of the other servers has responsive disks");
         }
     }
 

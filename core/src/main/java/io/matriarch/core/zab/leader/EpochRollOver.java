@@ -111,7 +111,7 @@ public final class EpochRollOver {
         this.deadlineNanos = clock.now().plusMillis(zab.limits().initMillis());
         discovery.postpone();
         proposer.hold();
-        links.dropAllBut(EpochRollOver::mayStay, "the leader goes into epoch " + epoch);
+        links.dropAllBut(EpochRollOver::mayStay, "the leader rolls over to epoch " + epoch);
     }
 
     /**
@@ -145,7 +145,7 @@ public final class EpochRollOver {
         }
         boolean isLate = clock.now().isAtOrAfter(deadlineNanos);
         if (phase != Phase.QUORUM_HAS_IT && isLate) {
-            exit.because("no quorum followed into epoch " + epoch + " in time");
+            exit.because("no quorum rolled over to epoch " + epoch + " in time");
         } else if (phase == Phase.QUORUM_HAS_IT && (isLate || haveAllAnswered())) {
             enterNextEpoch();
         }
@@ -232,7 +232,7 @@ public final class EpochRollOver {
         links.dropAllBut(
                 link -> link.isNew()
                         || (link.state() instanceof ActiveLearner learner && learner.rollOver == Step.TAKEN),
-                "did not follow into epoch " + epoch);
+                "did not roll over to epoch " + epoch);
         for (ActiveLearner learner : links.active()) {
             learner.rollOver = Step.NONE;
             learner.link.send(PacketType.UPTODATE, -1, null);

@@ -170,7 +170,7 @@ public final class HandOver {
             tell();
         }
         if (phase == Phase.DRAINING && clock.now().isAtOrAfter(deadlineNanos)) {
-            giveUp("the last proposals were not committed, and logged there, within " + atMost(DRAIN_MILLIS) + " ms");
+            giveUp("the outstanding proposals were not committed and logged by the target server within " + atMost(DRAIN_MILLIS) + " ms");
         }
     }
 
@@ -198,7 +198,7 @@ public final class HandOver {
         wish.requester().answered(true, "server " + next + " takes over from server " + self);
         out.trace(new TraceEvent.LeadHandedOver(next, last));
         successors.tell(next, LeadTransfer.go(next), Successors::follows);
-        clientService.handOver(clock.now(), "server " + next + " leads from now on");
+        clientService.handOver(clock.now(), "server " + next + " is the new leader");
     }
 
     private void leave(ServerId next) {

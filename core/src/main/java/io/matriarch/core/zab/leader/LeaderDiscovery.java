@@ -61,7 +61,7 @@ final class LeaderDiscovery {
         }
         long promised = new Zxid(packet.zxid()).epoch();
         if (promised >= Epochs.LAST) {
-            throw new MalformedException("promised epoch " + promised + " leaves none to lead");
+            throw new MalformedException("acceptedEpoch " + promised + " leaves no higher epoch to use");
         }
         link.introduce(packet, membership.committed().version());
         if (!EnsembleIds.admit(history.identity(), links, link) || !links.mayEnter(link, packet)) {
@@ -77,7 +77,7 @@ final class LeaderDiscovery {
             support.addIfVoter(link);
         } else if (support.isVoter(link) && promised > (isPostponed ? epoch + 1 : epoch)) {
             // ZAB-R4: it can never join this epoch. An election costs less than being one server short for good.
-            exit.because(link.who() + " promised epoch " + promised + ", above ours, " + epoch);
+            exit.because(link.who() + " has acceptedEpoch " + promised + ", above the leader's epoch " + epoch);
         } else {
             offerWhenStored(List.of(link));
         }

@@ -65,15 +65,14 @@ final class LeaderSynchronization {
             links.drop(
                     link,
                     link.who()
-                            + " is of ZooKeeper 3.4, and would lose the containers and znodes with a time to live that"
-                            + " there are; delete them, or replace that server");
+                            + " runs ZooKeeper 3.4, which would lose the existing container and TTL znodes;" + " delete them, or upgrade that server");
             return;
         }
         Zxid upTo = upTo();
         SyncPlan plan = planFor(link, learner, upTo);
         boolean takesSnapshot = plan instanceof SyncPlan.Snap;
         if (link.isObserver && isCrowded(takesSnapshot)) {
-            links.drop(link, "too many learners are synchronized; " + link.who() + " must come again");
+            links.drop(link, "too many learners are synchronizing; " + link.who() + " must retry");
             return;
         }
         history.recentCommits().pin();
@@ -226,7 +225,7 @@ final class LeaderSynchronization {
     private void sendPiece(LearnerLink link, LearnerState.Synchronizing sync, FrozenTree snapshot) {
         SnapshotPiece piece = snapshot.next(history.config().pieceBytes());
         if (piece == null) {
-            throw new IllegalStateException("nothing follows the end of a snapshot");
+            throw new IllegalStateException("read past the end of a snapshot");
         }
         out.emit(new Effect.SendSnapshotPiece(link.id, piece));
         if (piece instanceof SnapshotPiece.End) {
@@ -263,7 +262,7 @@ final class LeaderSynchronization {
     private boolean dropIfLost(LearnerLink link, LearnerState.Synchronizing sync) {
         boolean hasLost = hasLost(sync);
         if (hasLost) {
-            links.drop(link, "the log moved on too far while " + link.who() + " was synchronized");
+            links.drop(link, "the log advanced too far while " + link.who() + " was synchronizing");
         }
         return hasLost;
     }

@@ -60,7 +60,7 @@ final class LearnerLink {
             throw new MalformedException("protocol version " + info.protocolVersion() + " is older than 3.4");
         }
         if (info.configVersion() > ourVersion) {
-            throw new MalformedException("configuration version " + new Zxid(info.configVersion()) + ", above ours, "
+            throw new MalformedException("configuration version " + new Zxid(info.configVersion()) + " is newer than this server's version "
                     + new Zxid(ourVersion));
         }
         sid = info.sid();
@@ -123,7 +123,7 @@ final class LearnerLink {
         boolean owesAck = state instanceof ActiveLearner learner && learner.owesAck;
         long owedMillis = owesAck ? now.millisSince(((ActiveLearner) state).owesSinceNanos) : 0;
         return owedMillis > limits.syncMillis()
-                ? who() + " has logged nothing for " + owedMillis + " ms; its disk may hang"
+                ? who() + " has logged nothing for " + owedMillis + " ms; its disk may be stalled"
                 : null;
     }
 

@@ -234,7 +234,7 @@ final class LearnerLinks {
         for (LearnerLink other : copy()) {
             if (other != link && other.sid.equals(link.sid)) {
                 boolean isOlder = other.id.value() < link.id.value();
-                drop(isOlder ? other : link, link.who() + " connected anew");
+                drop(isOlder ? other : link, link.who() + " opened a newer connection");
             }
         }
         return has(link);
@@ -282,7 +282,7 @@ final class LearnerLinks {
             try {
                 dispatch(link, packet);
             } catch (MalformedException e) {
-                drop(link, link.who() + " sent what cannot be: " + e.getMessage());
+                drop(link, link.who() + " sent an invalid packet: " + e.getMessage());
             }
         }
     }
@@ -305,7 +305,7 @@ final class LearnerLinks {
         } else if (state instanceof ActiveLearner learner) {
             server.received(learner, packet);
         } else {
-            throw new MalformedException(PacketType.name(packet.type()) + " while nothing was asked");
+            throw new MalformedException(PacketType.name(packet.type()) + " was not expected");
         }
     }
 

@@ -57,7 +57,7 @@ final class Namesakes {
         }
         mayWarnNanos = now.plusMillis(WARNING_INTERVAL_MILLIS);
         return "two servers call themselves server " + link.sid + ", one at " + first.address + " and one at "
-                + link.address + "; stop the wrong one, and give it its own number in dataDir/myid";
+                + link.address + "; stop the misconfigured one and give it a unique server id in dataDir/myid";
     }
 
     /** Something changed: what they said is heard again. */

@@ -112,7 +112,7 @@ public final class ObserverMaster implements LinkOwner, LearnerLinks.Server {
     @Override
     public void greeted(LearnerLink link, QuorumPacket packet) {
         if (packet.type() != PacketType.OBSERVERINFO) {
-            throw new MalformedException(PacketType.name(packet.type()) + " on the port for observers");
+            throw new MalformedException(PacketType.name(packet.type()) + " on the observer master port");
         }
         link.introduce(packet, zab.membership().committed().version());
         if (EnsembleIds.admit(zab.history().identity(), links, link) && links.isNewest(link)) {
@@ -182,7 +182,7 @@ public final class ObserverMaster implements LinkOwner, LearnerLinks.Server {
             if (link.state() instanceof LearnerState.Synchronizing sync) {
                 long heldBackBytes = zab.history().appliedBytes() - sync.appliedBytesBefore;
                 if (heldBackBytes > zab.observers().heldBackBytes()) {
-                    links.drop(link, heldBackBytes + " bytes were committed while " + link.who() + " was synchronized");
+                    links.drop(link, heldBackBytes + " bytes were committed while " + link.who() + " was synchronizing");
                 }
             }
         }
@@ -264,7 +264,7 @@ public final class ObserverMaster implements LinkOwner, LearnerLinks.Server {
 
     private boolean hasRoomFor(LearnerLink link) {
         if (forwarding.isFull()) {
-            links.drop(link, "more than " + Forwarding.MAX_QUESTIONS + " questions of observers wait for the leader");
+            links.drop(link, "more than " + Forwarding.MAX_QUESTIONS + " observer requests are waiting for the leader");
             return false;
         }
         return true;

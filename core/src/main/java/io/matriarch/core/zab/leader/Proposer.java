@@ -142,7 +142,7 @@ final class Proposer {
             return;
         }
         if (isEpochUsedUp()) {
-            exit.because("epoch " + lastProposed.epoch() + " has no transaction ids left; a new epoch is needed");
+            exit.because("epoch " + lastProposed.epoch() + " has no zxids left; a new epoch is needed");
             return;
         }
         Zxid zxid = lastProposed.next();

@@ -40,7 +40,7 @@ final class Succession {
     /** Has another server lead; the requester is told what becomes of it, at once if it cannot be. */
     void transfer(HandOver.Wish wish) {
         String refusal = proposer.isHolding() || handOver != null || commitment.successor() != null
-                ? "the lead is being passed on already"
+                ? "a leadership transfer is already in progress"
                 : successors.refusal(wish.server(), wish.isLeaving());
         if (refusal != null) {
             wish.requester().answered(false, refusal);

@@ -54,29 +54,28 @@ record Successors(Membership membership, LearnerLinks links) {
     String refusal(@Nullable ServerId server, boolean isLeaving) {
         ServerId self = membership.self();
         if (self.equals(server)) {
-            return "server " + server + " leads already";
+            return "server " + server + " is already the leader";
         }
         if (server != null && !membership.active().isVoter(server)) {
-            return "server " + server + " is no participant";
+            return "server " + server + " is not a participant";
         }
         if (membership.isPending()) {
             return "a reconfiguration is pending";
         }
         if (server != null && links.follower(server) == null) {
-            return "server " + server + " does not follow, or is not up to date";
+            return "server " + server + " is not connected to the leader, or is not up to date";
         }
         if (ableToLead(server).findAny().isEmpty()) {
             return server == null
-                    ? "no server that is up to date can take the lead"
+                    ? "no up-to-date server can become the leader"
                     : "server " + server
-                            + " cannot take the lead: it is Apache's or of an older release, has no weight, or does not"
-                            + " stand";
+                            + " cannot become the leader: it runs ZooKeeper or an older Matriarch release," + " has weight 0, or is configured not to lead";
         }
         boolean isQuorum = membership.active().isQuorum(sid -> {
             ActiveLearner follower = links.follower(sid);
             return sid.equals(self) ? !isLeaving : follower != null && follows(follower);
         });
-        return isQuorum ? null : "the servers of ours that follow would be no quorum";
+        return isQuorum ? null : "the followers that support leadership transfer would not form a quorum";
     }
 
     /** Tells {@code first}, and then the {@code others}: its port is to be open when they come. */

@@ -121,7 +121,7 @@ final class VoterSupport {
 
     /** What to say when there will be no quorum. */
     String whyHopeless() {
-        return "voters " + lost + " support another server or are down; no quorum is left for us";
+        return "voters " + lost + " support another server or are down; the remaining voters are not a quorum";
     }
 
     /** Whether some voter is on its way, as far as we know. */

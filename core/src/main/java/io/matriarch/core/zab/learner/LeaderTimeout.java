@@ -99,7 +99,7 @@ public final class LeaderTimeout {
             deadlineNanos = boundNanos();
         }
         if (machine.isGone(now)) {
-            judge("and its machine does not answer", exit);
+            judge("and its host does not respond", exit);
         }
     }
 
@@ -111,7 +111,7 @@ public final class LeaderTimeout {
             deadlineNanos = now.plusMillis(Math.max(1, patienceMillis / HeartbeatConfig.BEATS));
             return;
         }
-        judge("more than its bound of " + boundMillis() + " ms", exit);
+        judge("exceeding the timeout of " + boundMillis() + " ms", exit);
     }
 
     /** The leader's machine was asked and is there; {@code isRefused} says that the leader is not. */

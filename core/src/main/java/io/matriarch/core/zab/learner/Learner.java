@@ -157,12 +157,12 @@ public final class Learner implements ZabRole {
     @Override
     public void transfer(@Nullable ServerId server, boolean isLeaving, TransferRequester requester) {
         if (server == null) {
-            requester.answered(false, "this server does not lead");
+            requester.answered(false, "this server is not the leader");
         } else if (isServing() && synchronization.isKnownThere(Capabilities.TRANSFERS) && !exit.isDue()) {
             transfers.ask(server, requester);
         } else {
             requester.answered(
-                    false, end + " cannot be asked: it is Apache's or of an older release, or not followed yet");
+                    false, end + " cannot transfer leadership: it runs ZooKeeper or an older Matriarch release," + " or this server is still synchronizing");
         }
     }
 
@@ -186,7 +186,7 @@ public final class Learner implements ZabRole {
         try {
             dispatch(packet);
         } catch (MalformedException e) {
-            exit.because(end + " sent what cannot be: " + e.getMessage());
+            exit.because(end + " sent an invalid packet: " + e.getMessage());
         }
     }
 
@@ -196,7 +196,7 @@ public final class Learner implements ZabRole {
         try {
             synchronization.snapshotPieceReceived(piece);
         } catch (MalformedException e) {
-            exit.because(end + " sent a bad snapshot: " + e.getMessage());
+            exit.because(end + " sent an invalid snapshot: " + e.getMessage());
         }
     }
 
@@ -301,7 +301,7 @@ public final class Learner implements ZabRole {
         heldBytes += data == null ? 0 : data.length();
         if (heldPackets.size() == MAX_PACKETS_DURING_RELOAD
                 || heldBytes > zab.history().memory().budget().transactionBufferBytes()) {
-            exit.because(end + " sent too much while the database was rebuilt");
+            exit.because(end + " sent too much data while the database was reloading");
         } else {
             heldPackets.addLast(packet);
         }

@@ -59,7 +59,7 @@ final class LearnerRollOver {
 
     private void promise(long offered, RoleExit exit) {
         if (offered <= epochs.accepted()) {
-            exit.because("the leader offers epoch " + offered + ", but " + epochs.accepted() + " is promised");
+            exit.because("the leader offers epoch " + offered + ", but acceptedEpoch is " + epochs.accepted());
             return;
         }
         coming = offered;

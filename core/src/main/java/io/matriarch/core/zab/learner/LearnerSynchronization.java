@@ -162,7 +162,7 @@ final class LearnerSynchronization {
             phase = Phase.SYNCHRONIZATION;
             takeOver();
         } else {
-            exit.because("the log cannot be read any more after it was cut");
+            exit.because("the log is unreadable after truncation");
         }
     }
 
@@ -188,7 +188,7 @@ final class LearnerSynchronization {
             return;
         }
         if (epoch < epochs.accepted()) {
-            exit.because(end + " offers epoch " + epoch + ", but " + epochs.accepted() + " is promised");
+            exit.because(end + " offers epoch " + epoch + ", but acceptedEpoch is " + epochs.accepted());
             return;
         }
         if (isKnownThere(Capabilities.LIMITS_TREE)) {
@@ -214,7 +214,7 @@ final class LearnerSynchronization {
                 boolean isWhole = packet.type() == PacketType.DIFF;
                 if (end.isObserverMaster() && !isWhole && history.isCommittedAbove(new Zxid(packet.zxid()))) {
                     // Compat: Apache's follower cuts what it has not heard of yet; our clients have seen it.
-                    exit.because(end + " is behind what is known to be committed");
+                    exit.because(end + " is behind this server's last committed zxid");
                     return;
                 }
                 buffer.begin(packet);
@@ -244,7 +244,7 @@ final class LearnerSynchronization {
         if (retained == null && cut != null && isLonger) {
             if (!history.canTruncate(cut)) {
                 history.distrust();
-                exit.because("told to cut the log to " + cut + ", below our oldest snapshot; a snapshot is needed");
+                exit.because("cannot truncate the log to " + cut + ", below the oldest snapshot; a snapshot is needed");
                 return;
             }
             if (history.truncate(cut)) {

@@ -55,7 +55,7 @@ final class SynchronizationBuffer {
             case PacketType.TRUNC -> {
                 truncateTo = new Zxid(packet.zxid());
                 if (truncateTo.isAfter(last)) {
-                    throw new MalformedException("told to cut the log to " + truncateTo + ", but it ends at " + last);
+                    throw new MalformedException("asked to truncate the log to " + truncateTo + ", but it ends at " + last);
                 }
                 last = truncateTo;
             }
@@ -72,7 +72,7 @@ final class SynchronizationBuffer {
     /** The tree is written to disk as it arrives, beside the old one. */
     void snapshotPiece(SnapshotPiece piece) {
         if (loader == null || snapshotZxid == null) {
-            throw new MalformedException("a piece of a snapshot that was not announced");
+            throw new MalformedException("snapshot data without a preceding SNAP");
         }
         loader.accept(piece);
         SnapshotPiece stored = piece;

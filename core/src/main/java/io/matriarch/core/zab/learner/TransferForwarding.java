@@ -35,7 +35,7 @@ final class TransferForwarding {
 
     void ask(ServerId server, TransferRequester requester) {
         if (open.size() == MAX_OPEN) {
-            requester.answered(false, "too many such wishes are under way");
+            requester.answered(false, "too many leadership transfer requests are pending");
             return;
         }
         open.put(++asked, requester);
@@ -78,7 +78,7 @@ final class TransferForwarding {
 
     /** The link ends: what has no answer gets none from this leader. */
     void leave(String reason) {
-        open.values().forEach(requester -> requester.answered(false, "no answer came from the leader: " + reason));
+        open.values().forEach(requester -> requester.answered(false, "no response from the leader: " + reason));
         open.clear();
     }
 }

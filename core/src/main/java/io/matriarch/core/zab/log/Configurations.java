@@ -131,7 +131,7 @@ public final class Configurations {
     /** Reads a configuration that a leader sent. Throws MalformedException if it is none. */
     public static Configuration parse(@Nullable Bytes text) {
         if (text == null) {
-            throw new MalformedException("a reconfiguration without a text");
+            throw new MalformedException("a reconfiguration without configuration text");
         }
         return Configuration.parse(text.asUtf8());
     }

@@ -57,7 +57,7 @@ public final class Epochs {
 
     public void accept(long epoch) {
         if (epoch < accepted) {
-            throw new IllegalStateException("acceptedEpoch would fall from " + accepted + " to " + epoch);
+            throw new IllegalStateException("acceptedEpoch would decrease from " + accepted + " to " + epoch);
         }
         keptFor = null;
         if (epoch > accepted) {

@@ -186,7 +186,7 @@ public final class History {
     /** Logs a proposal; it is durable when the gate says so. Where the disk is behind, it is kept in memory like those before. */
     public void append(Proposal proposal) {
         if (!proposal.zxid().isAfter(lastLogged)) {
-            throw new IllegalStateException("append " + proposal.zxid() + " behind " + lastLogged);
+            throw new IllegalStateException("cannot append " + proposal.zxid() + " after " + lastLogged);
         }
         configurations.logged(proposal.txn());
         if (!isDiskBehind) {
@@ -256,7 +256,7 @@ public final class History {
     public boolean canTruncate(Zxid to) {
         if (isCommittedAbove(to)) {
             throw new IllegalStateException(
-                    "told to cut the log to " + to + ", but " + lastCommitted + " is committed");
+                    "asked to truncate the log to " + to + ", but " + lastCommitted + " is committed");
         }
         return !isDiskBehind && !base.isAfter(to);
     }
@@ -274,7 +274,7 @@ public final class History {
      */
     public boolean truncate(Zxid to) {
         if (!canTruncate(to)) {
-            throw new IllegalStateException("told to cut the log to " + to + " below the snapshot " + base);
+            throw new IllegalStateException("asked to truncate the log to " + to + " below the snapshot " + base);
         }
         gate.truncate(to);
         forgetAbove(to);

@@ -35,13 +35,13 @@ public record Proposal(LogEntry entry, Txn txn) {
     /** Throws MalformedException if the bytes are no transaction, too many for a log, or carry another zxid. */
     public static Proposal decode(Zxid zxid, Bytes payload) {
         if (payload.length() > LogFormat.MAX_PAYLOAD_BYTES) {
-            throw new MalformedException("transaction " + zxid + " of " + payload.length() + " bytes; a log takes "
+            throw new MalformedException("transaction " + zxid + " of " + payload.length() + " bytes; the log's limit is "
                     + LogFormat.MAX_PAYLOAD_BYTES);
         }
         Txn txn = Txn.decode(payload);
         if (!txn.header().zxid().equals(zxid)) {
             throw new MalformedException(
-                    "proposal " + zxid + " holds a transaction " + txn.header().zxid());
+                    "proposal " + zxid + " contains transaction " + txn.header().zxid());
         }
         return new Proposal(new LogEntry(zxid, payload), txn);
     }

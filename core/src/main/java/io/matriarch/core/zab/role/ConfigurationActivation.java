@@ -44,11 +44,11 @@ public final class ConfigurationActivation {
         ServerId next = designated != null ? designated : before.keepsAsVoter(leader, now) ? leader : null;
         String version = "configuration " + new Zxid(now.version());
         if (next == null) {
-            exit.because(version + " does not name server " + leader + " as a voter at the same place");
+            exit.because(version + " does not list server " + leader + " as a voter at the same address");
         } else if (!next.equals(leader)) {
-            exit.toward(next, version + " gives the lead to server " + next);
+            exit.toward(next, version + " transfers leadership to server " + next);
         } else if (before.isObserver(membership.self()) != now.isObserver(membership.self())) {
-            exit.toward(next, version + " gives us another role");
+            exit.toward(next, version + " changes this server's role");
         }
     }
 
@@ -75,7 +75,7 @@ public final class ConfigurationActivation {
                 .trace(new TraceEvent.ConfigurationAgreed(
                         now.version(), now.members().size()));
         if (!before.keepsAsVoter(zab.self(), now)) {
-            exit.because("configuration " + new Zxid(now.version()) + " does not name us as a voter at the same place");
+            exit.because("configuration " + new Zxid(now.version()) + " does not list this server as a voter at the same address");
         }
     }
 }

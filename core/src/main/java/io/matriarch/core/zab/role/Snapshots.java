@@ -117,7 +117,7 @@ public final class Snapshots {
     private void writeNext(Running current) {
         SnapshotPiece piece = current.view.next(history.config().pieceBytes());
         if (piece == null) {
-            throw new IllegalStateException("nothing follows the end of a snapshot");
+            throw new IllegalStateException("read past the end of a snapshot");
         }
         current.isEndWritten = piece instanceof SnapshotPiece.End;
         out.emit(new Effect.WriteSnapshot(current.id, current.zxid, piece));

@@ -37,7 +37,7 @@ public interface ZabRole extends LinkOwner {
      * @param requester told what becomes of it, perhaps before this returns
      */
     default void transfer(@Nullable ServerId server, boolean isLeaving, TransferRequester requester) {
-        requester.answered(false, "this server neither leads nor follows");
+        requester.answered(false, "this server has no leader");
     }
 
     /** Who is to lead soon, as it was announced last; null if nobody is announced. */
