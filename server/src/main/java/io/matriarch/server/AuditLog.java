@@ -71,7 +71,7 @@ final class AuditLog {
         if (isKept && !LOG.isInfoEnabled()) {
             LoggerFactory.getLogger(AuditLog.class)
                     .warn(
-                            "the audit log lacks what succeeds: set the level of {} to INFO in logback.xml",
+                            "the audit log omits successful operations: set the level of {} to INFO in logback.xml",
                             LogKeys.AUDIT_LOGGER);
         }
         ofServer("serverStart", isDone ? "success" : "failure");

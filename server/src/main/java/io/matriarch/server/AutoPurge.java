@@ -72,8 +72,8 @@ final class AutoPurge {
             Purge.Plan plan = purge.plan();
             for (String broken : plan.broken()) {
                 LOG.warn(
-                        "server {}: snapshot {} cannot be read and does not count among those that are kept; see it"
-                                + " with 'matriarch snapshot'",
+                        "server {}: snapshot {} cannot be read and does not count as a retained snapshot;"
+                                + " inspect it with 'matriarch snapshot'",
                         self,
                         broken);
             }
@@ -82,7 +82,7 @@ final class AutoPurge {
             }
         } catch (IOException | StorageException e) {
             LOG.warn(
-                    "server {}: old snapshots and logs could not be removed and are tried again later: {}",
+                    "server {}: cannot purge old snapshots and logs, will retry later: {}",
                     self,
                     e.toString());
         }
@@ -92,12 +92,12 @@ final class AutoPurge {
         try {
             int count = purge.perform(plan);
             LOG.info(
-                    "server {} has removed {} old snapshots and logs, and keeps {} snapshots",
+                    "server {} purged {} old snapshot and log files and retains {} snapshots",
                     self,
                     count,
                     plan.kept().size());
         } catch (IOException e) {
-            throw new UncheckedIOException("old snapshots and logs could not be removed: " + e, e);
+            throw new UncheckedIOException("cannot purge old snapshots and logs: " + e, e);
         }
     }
 }

@@ -33,9 +33,9 @@ final class CoreGauges {
     /** What only a leader has: sizes of what it proposed. */
     static List<Family> of(Sizes proposals) {
         CoreGauges gauges = new CoreGauges();
-        gauges.add("last_proposal_size", "bytes of the last write", proposals.last());
-        gauges.add("min_proposal_size", "bytes of the smallest write", proposals.min());
-        gauges.add("max_proposal_size", "bytes of the largest write", proposals.max());
+        gauges.add("last_proposal_size", "size of the last proposal, in bytes", proposals.last());
+        gauges.add("min_proposal_size", "size of the smallest proposal, in bytes", proposals.min());
+        gauges.add("max_proposal_size", "size of the largest proposal, in bytes", proposals.max());
         return gauges.families;
     }
 
@@ -49,7 +49,7 @@ final class CoreGauges {
             gauges.leader(figures.leader());
         }
         if (figures.syncedObservers() != null) {
-            gauges.add("synced_observers", "observers that follow this server in full", figures.syncedObservers());
+            gauges.add("synced_observers", "observers that are in sync with this server", figures.syncedObservers());
         }
         return gauges.families;
     }
@@ -61,13 +61,13 @@ final class CoreGauges {
     private void traffic(ServerFigures.Traffic traffic) {
         add(
                 "avg_latency",
-                "mean time from a request's arrival to its answer, in ms",
+                "average request latency, in ms",
                 Math.round(traffic.averageLatency() * 1e4) / 1e4);
-        add("max_latency", "longest time from a request's arrival to its answer, in ms", traffic.maxLatency());
-        add("min_latency", "shortest time from a request's arrival to its answer, in ms", traffic.minLatency());
-        add("packets_received", "requests of clients", traffic.received());
-        add("packets_sent", "replies and watch events to clients", traffic.sent());
-        add("outstanding_requests", "requests that are not answered yet", traffic.outstanding());
+        add("max_latency", "maximum request latency, in ms", traffic.maxLatency());
+        add("min_latency", "minimum request latency, in ms", traffic.minLatency());
+        add("packets_received", "requests received from clients", traffic.received());
+        add("packets_sent", "responses and watch events sent to clients", traffic.sent());
+        add("outstanding_requests", "client requests in flight", traffic.outstanding());
     }
 
     private void count(String name, String help, long value) {
@@ -77,42 +77,43 @@ final class CoreGauges {
     private void throttled(ThrottleFigures figures) {
         count(
                 "matriarch_paused_connections",
-                "times that a client was not read from because of globalOutstandingLimit",
+                "times that reads from a client were paused by globalOutstandingLimit",
                 figures.pauses());
         count(
                 "request_throttle_wait_count",
-                "writes that waited because of request_throttle_max_requests",
+                "writes delayed by request_throttle_max_requests",
                 figures.waits());
-        count("throttled_ops", "requests refused because of throttled_op_wait_time", figures.refused());
-        count("stale_requests_dropped", "requests that were of no use any more at their turn", figures.stale());
+        count("throttled_ops", "requests rejected because of throttled_op_wait_time", figures.refused());
+        count("stale_requests_dropped", "stale requests dropped before processing", figures.stale());
         count("large_requests_rejected", "connections closed because of largeRequestMaxBytes", figures.largeRefused());
     }
 
     private void database(ServerFigures figures) {
-        add("znode_count", "znodes, and one", figures.nodeCount());
-        add("watch_count", "watches that clients have set here", figures.watchCount());
+        add("znode_count", "number of znodes plus one, as ZooKeeper counts them", figures.nodeCount());
+        add("watch_count", "watches registered on this server", figures.watchCount());
         add("ephemerals_count", "ephemeral znodes", figures.ephemeralCount());
-        add("approximate_data_size", "bytes of all paths and data", figures.approximateDataBytes());
-        add("global_sessions", "sessions that all servers know", figures.sessionCount());
-        add("local_sessions", "sessions that only this server knows", figures.localSessionCount());
+        add("approximate_data_size", "total size of all znode paths and data, in bytes",
+                figures.approximateDataBytes());
+        add("global_sessions", "sessions replicated to all servers", figures.sessionCount());
+        add("local_sessions", "local sessions on this server", figures.localSessionCount());
         families.add(Family.counter(
                 "digest_mismatches_count",
-                "transactions after which the tree was not the leader's",
+                "transactions after which the tree digest differed from the leader's",
                 figures.digestMismatches()));
         // Compat: of 3.4; later releases tell it only over HTTP.
         families.add(Family.counter(
                 "fsync_threshold_exceed_count",
-                "forces of the log that took longer than fsync.warningthresholdms",
+                "transaction log fsyncs that took longer than fsync.warningthresholdms",
                 figures.slowForces()));
     }
 
     private void leader(ServerFigures.Leader leader) {
-        add("learners", "servers connected to this leader", leader.learners());
+        add("learners", "followers and observers connected to this leader", leader.learners());
         // Compat: the name of 3.4 and 3.5, which old dashboards read.
-        add("followers", "the same as learners", leader.learners());
-        add("synced_followers", "voters that follow this leader in full", leader.syncedFollowers());
-        add("synced_observers", "observers that follow this server in full", leader.syncedObservers());
-        add("outstanding_proposals", "writes that are logged and not committed", leader.outstandingProposals());
-        add("pending_syncs", "syncs that are not answered yet", leader.pendingSyncs());
+        add("followers", "alias of learners", leader.learners());
+        add("synced_followers", "followers that are in sync with this leader", leader.syncedFollowers());
+        add("synced_observers", "observers that are in sync with this server", leader.syncedObservers());
+        add("outstanding_proposals", "proposals that are not yet committed", leader.outstandingProposals());
+        add("pending_syncs", "sync requests in flight", leader.pendingSyncs());
     }
 }

@@ -45,7 +45,7 @@ public final class DirectoryLocks implements AutoCloseable {
         if (busy != null) {
             throw new ServerStartException(
                     "another server uses " + busy + " (it holds " + FILE_NAME
-                            + "); stop that one, or give this one a directory of its own",
+                            + "); stop that server, or configure a different directory",
                     HaltReason.EXIT_DATA_DIRECTORY);
         }
         return locks;
@@ -103,8 +103,8 @@ public final class DirectoryLocks implements AutoCloseable {
                 .isPresent();
         if (isApache) {
             throw new ServerStartException(
-                    "an Apache ZooKeeper server, process " + text + " of " + file + ", uses " + dataDir
-                            + "; stop it and wait until it is gone",
+                    "an Apache ZooKeeper server (process " + text + ", according to " + file + ") uses " + dataDir
+                            + "; stop it and wait for it to exit",
                     HaltReason.EXIT_DATA_DIRECTORY);
         }
     }
@@ -122,7 +122,7 @@ public final class DirectoryLocks implements AutoCloseable {
             return !isTaken(channel);
         } catch (IOException e) {
             throw new ServerStartException(
-                    "cannot lock " + file + ": " + e + "; the server must be able to write its data directory",
+                    "cannot lock " + file + ": " + e + "; the server needs write access to its data directory",
                     HaltReason.EXIT_DATA_DIRECTORY,
                     e);
         }

@@ -39,9 +39,9 @@ final class DiskAlarm {
             dueSeconds = 2 * seconds;
             told.accept(new TraceEvent.Warning(
                     TraceEvent.Topic.STORAGE,
-                    "the disk has not answered for " + seconds + " s: the log in " + directory
-                            + " cannot be forced, and this server acknowledges no write until it is; look at that"
-                            + " disk, and restart the server elsewhere if it does not come back"));
+                    "the disk has not answered for " + seconds + " s: an fsync of the transaction log in " + directory
+                            + " is blocked, and this server acknowledges no writes until it completes; check"
+                            + " the disk, and move the server if the disk does not recover"));
         }
     }
 }

@@ -37,26 +37,26 @@ final class DiskMeter {
     DiskMeter(Metrics metrics, BooleanSupplier leads) {
         this.leads = leads;
         expiries = metrics.counter(
-                "stale_sessions_expired", "sessions that this server ended since their clients were silent");
-        forces = metrics.latency("fsynctime", Detail.TAIL, "time to force the log to the disk, in ms");
+                "stale_sessions_expired", "sessions that this server expired");
+        forces = metrics.latency("fsynctime", Detail.TAIL, "fsync latency of the transaction log, in ms");
         queueing = metrics.latency(
                 "sync_processor_queue_time_ms",
                 Detail.TAIL,
-                "time that the oldest write of a batch waited for the disk");
+                "time that the oldest write of a batch was queued, in ms");
         batchForces = metrics.latency(
                 "sync_processor_queue_flush_time_ms",
                 Detail.TAIL,
-                "time to force a batch of writes to the disk, in ms");
+                "fsync latency of a batch of writes, in ms");
         queueingAndForce = metrics.latency(
                 "sync_processor_queue_and_flush_time_ms",
                 Detail.TAIL,
-                "time until the oldest write of a batch was on the disk");
+                "time until the oldest write of a batch was durable, in ms");
         writing = metrics.latency(
-                "sync_process_time", Detail.MEDIAN, "time to append a batch to the log before it is forced, in ms");
-        batches = metrics.summary("sync_processor_batch_size", Detail.MEDIAN, "writes that share one force of the log");
-        writes = metrics.tally("sync_processor_request_queued", "writes given to the disk");
+                "sync_process_time", Detail.MEDIAN, "time to append a batch to the log before the fsync, in ms");
+        batches = metrics.summary("sync_processor_batch_size", Detail.MEDIAN, "writes per fsync of the log");
+        writes = metrics.tally("sync_processor_request_queued", "writes appended to the transaction log");
         writtenBytes = metrics.summaries(
-                "write_per_namespace", Detail.MEDIAN, "bytes of path and data of the writes below a top-level znode");
+                "write_per_namespace", Detail.MEDIAN, "bytes of path and data written, by top-level znode");
     }
 
     /** Sizes of transactions as they stand in the log. */

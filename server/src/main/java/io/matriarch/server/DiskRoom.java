@@ -66,12 +66,12 @@ final class DiskRoom {
         metrics.family(
                 "matriarch_disk_free_bytes",
                 Family.Type.GAUGE,
-                "room left for snapshots (data) and the log",
+                "free disk space for snapshots (key=data) and the transaction log (key=log), in bytes",
                 () -> room.samples(DiskUsage::availableBytes));
         metrics.family(
                 "matriarch_disk_size_bytes",
                 Family.Type.GAUGE,
-                "size of the disks of both",
+                "size of the disks for snapshots (key=data) and the transaction log (key=log), in bytes",
                 () -> room.samples(DiskUsage::sizeBytes));
         loop.scheduleWithFixedDelay(room::measureInBackground, INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
         return room;

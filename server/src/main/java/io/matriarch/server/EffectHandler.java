@@ -179,7 +179,7 @@ final class EffectHandler implements Effect.Handler {
     @Override
     public void on(Effect.ConnectToLeader effect) {
         if (ensemble == null) {
-            events.add(new Event.LinkDown(effect.link(), "server " + effect.leader() + " is no member"));
+            events.add(new Event.LinkDown(effect.link(), "server " + effect.leader() + " is not a member"));
         } else {
             ensemble.quorumPort().connect(effect.link(), effect.leader());
         }
@@ -202,7 +202,7 @@ final class EffectHandler implements Effect.Handler {
     @Override
     public void on(Effect.ConnectToObserverMaster effect) {
         if (ensemble == null) {
-            events.add(new Event.LinkDown(effect.link(), "server " + effect.master() + " is no member"));
+            events.add(new Event.LinkDown(effect.link(), "server " + effect.master() + " is not a member"));
         } else {
             ensemble.quorumPort().connectToObserverMaster(effect.link(), effect.master());
         }

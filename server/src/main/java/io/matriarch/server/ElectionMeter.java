@@ -48,33 +48,35 @@ final class ElectionMeter implements TraceListener {
         this.self = self;
         this.clock = clock;
         this.unavailableNanos = clock.getAsLong();
-        rounds = metrics.counter("looking_count", "times that this server began to look for a leader");
+        rounds = metrics.counter("looking_count", "elections that this server started");
         needless =
-                metrics.counter("matriarch_needless_elections", "elections after which the same server led as before");
-        byDiff = metrics.counter("diff_count", "learners that this leader sent what they missed");
-        bySnapshot = metrics.counter("snap_count", "learners that this leader sent its whole database");
-        election = metrics.latency("election_time", Detail.MEDIAN, "time to find a leader, in ms");
+                metrics.counter("matriarch_needless_elections", "elections that re-elected the previous leader");
+        byDiff = metrics.counter("diff_count", "learners that this leader synchronized with DIFF or TRUNC");
+        bySnapshot = metrics.counter("snap_count", "learners that this leader synchronized with a snapshot");
+        election = metrics.latency("election_time", Detail.MEDIAN, "time to elect a leader, in ms");
         unavailable =
-                metrics.latency("unavailable_time", Detail.MEDIAN, "time without service around an election, in ms");
+                metrics.latency("unavailable_time", Detail.MEDIAN, "downtime during an election, in ms");
         leaderUnavailable = metrics.latency(
                 "leader_unavailable_time",
                 Detail.MEDIAN,
-                "time without service around an election that this server won, in ms");
+                "downtime during an election that this server won, in ms");
         followerSync = metrics.latency(
                 "follower_sync_time",
                 Detail.MEDIAN,
-                "time in which this follower took over the leader's history, in ms");
+                "time for this follower to synchronize with the leader, in ms");
         observerSync = metrics.latency(
                 "observer_sync_time",
                 Detail.MEDIAN,
-                "time in which this observer took over the leader's history, in ms");
+                "time for this observer to synchronize with the leader, in ms");
         phases = metrics.latencies(
                 "matriarch_election_phase_ms",
                 Detail.MEDIAN,
-                "time from the last sign of a leader to service under the next, by phase");
-        metrics.gauge("leader_uptime", "time since this server leads, in ms", () -> millisSince(leadingNanos));
+                "time from the last message of the old leader until clients are served again, by phase, in ms");
+        metrics.gauge("leader_uptime", "time since this server became the leader, in ms",
+                () -> millisSince(leadingNanos));
         metrics.gauge(
-                "uptime", "time since this server serves in its present role, in ms", () -> millisSince(servingNanos));
+                "uptime", "time since this server started serving in its current role, in ms",
+                        () -> millisSince(servingNanos));
     }
 
     private @Nullable Long millisSince(long nanos) {

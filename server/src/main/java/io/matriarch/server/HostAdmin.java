@@ -122,7 +122,7 @@ final class HostAdmin implements AskedServer, AskedServer.Now {
 
     @Override
     public PeerInspection inspection() {
-        return Objects.requireNonNull(answers.inspection(), "there is no core yet");
+        return Objects.requireNonNull(answers.inspection(), "the core has not started yet");
     }
 
     @Override
@@ -150,15 +150,15 @@ final class HostAdmin implements AskedServer, AskedServer.Now {
     @Override
     public String obstacle() {
         String reason = waiting == null ? null : waiting.reason();
-        return reason == null ? "starts" : reason;
+        return reason == null ? "is starting" : reason;
     }
 
     @Override
     public CompletableFuture<Zxid> snapshot() {
-        PeerStatus status = Objects.requireNonNull(answers.status(), "there is no core yet");
+        PeerStatus status = Objects.requireNonNull(answers.status(), "the core has not started yet");
         if (status.role() == PeerState.OBSERVING && !config.observers().core().isLogging()) {
             return CompletableFuture.failedFuture(new IllegalStateException(
-                    "this observer keeps no database on its disk (syncEnabled=false); ask another server"));
+                    "this observer does not store the database on disk (syncEnabled=false); use another server"));
         }
         return snapshots.ask(status);
     }
@@ -170,7 +170,7 @@ final class HostAdmin implements AskedServer, AskedServer.Now {
 
     @Override
     public void endSession(long sessionId) {
-        LOG.info("server {}: an operator ends session 0x{}", config.self(), Long.toHexString(sessionId));
+        LOG.info("server {}: an operator closes session 0x{}", config.self(), Long.toHexString(sessionId));
         events.add(new Event.SessionEndRequested(sessionId));
     }
 

@@ -90,7 +90,7 @@ final class HostFigures implements MeasuredServer {
         families.addAll(TreeMemoryMetrics.families(inspection.get()));
         if (!now.isStandalone()) {
             int voters = now.configuration().participants().size();
-            families.add(Family.gauge("quorum_size", "voters of the ensemble", voters));
+            families.add(Family.gauge("quorum_size", "number of voters in the ensemble", voters));
         }
         if (figures.leader() != null) {
             families.addAll(CoreGauges.of(meters.disk().proposals()));

@@ -51,13 +51,13 @@ final class LoadTimes implements RecoverySink {
 
     /** Makes figures of it. */
     void publish(Metrics metrics) {
-        metrics.latency("dbinittime", Detail.MEDIAN, "time to load the database at the start, in ms")
+        metrics.latency("dbinittime", Detail.MEDIAN, "time to load the database at startup, in ms")
                 .addNanos(finishedNanos - begunNanos);
-        metrics.latency("startup_snap_load_time", Detail.MEDIAN, "time to load the snapshot at the start, in ms")
+        metrics.latency("startup_snap_load_time", Detail.MEDIAN, "time to load the snapshot at startup, in ms")
                 .addNanos(snapshotLoadedNanos - snapshotNanos);
-        metrics.latency("startup_txns_load_time", Detail.MEDIAN, "time to replay the log at the start, in ms")
+        metrics.latency("startup_txns_load_time", Detail.MEDIAN, "time to replay the log at startup, in ms")
                 .addNanos(finishedNanos - snapshotLoadedNanos);
-        metrics.summary("startup_txns_loaded", Detail.MEDIAN, "transactions replayed from the log at the start")
+        metrics.summary("startup_txns_loaded", Detail.MEDIAN, "transactions replayed from the log at startup")
                 .add(entries);
     }
 }

@@ -222,11 +222,11 @@ public final class MatriarchServer implements AutoCloseable {
                 throw refused;
             }
             throw new ServerStartException(
-                    "the server failed while it started: " + e.getCause(), HaltReason.EXIT_UNEXPECTED, e.getCause());
+                    "the server failed during startup: " + e.getCause(), HaltReason.EXIT_UNEXPECTED, e.getCause());
         } catch (TimeoutException e) {
             giveUp();
             throw new ServerStartException(
-                    "the client port could not be bound in " + START_SECONDS + " s", HaltReason.EXIT_UNEXPECTED, e);
+                    "the client port could not be bound within " + START_SECONDS + " s", HaltReason.EXIT_UNEXPECTED, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             giveUp();
@@ -235,7 +235,7 @@ public final class MatriarchServer implements AutoCloseable {
     }
 
     private void giveUp() {
-        host.post(() -> host.halt(HaltReason.stopped("the start failed")));
+        host.post(() -> host.halt(HaltReason.stopped("startup failed")));
         host.halted().join();
     }
 
@@ -255,7 +255,7 @@ public final class MatriarchServer implements AutoCloseable {
                 .map(address -> "; client port " + new HostPort(address.host(), clientPort()))
                 .orElse(clientPorts.secure() < 0 ? "; no client port" : ""));
         if (clientPorts.secure() >= 0) {
-            text.append("; client port for TLS ").append(clientPorts.secure());
+            text.append("; TLS client port ").append(clientPorts.secure());
         }
         text.append("; data in ")
                 .append(config.dataDir())
@@ -309,7 +309,7 @@ public final class MatriarchServer implements AutoCloseable {
         if (status instanceof PeerStatus known) {
             return known;
         }
-        throw new IllegalStateException("server " + config.self() + " does not run any more");
+        throw new IllegalStateException("server " + config.self() + " has stopped");
     }
 
     /** The digest of the tree at one instant (DISK-9). */

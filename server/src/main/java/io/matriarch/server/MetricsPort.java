@@ -21,10 +21,11 @@ final class MetricsPort implements HttpHandler {
     public CompletableFuture<HttpAnswer> answer(HttpRequest request) {
         MeasuredServer measured = server;
         if (!request.path().equals("/metrics")) {
-            return CompletableFuture.completedFuture(HttpAnswer.text(404, "there is nothing here but /metrics\n"));
+            return CompletableFuture.completedFuture(HttpAnswer.text(404,
+                    "not found; this port serves only /metrics\n"));
         }
         return measured == null
-                ? CompletableFuture.completedFuture(HttpAnswer.text(503, "this server starts\n"))
+                ? CompletableFuture.completedFuture(HttpAnswer.text(503, "this server is starting\n"))
                 : measured.readings()
                         .thenApply(
                                 readings -> HttpAnswer.of(200, PrometheusText.CONTENT_TYPE, readings.prometheusPage()));

@@ -65,7 +65,7 @@ final class OperatorPorts {
             QuorumTls tls = settings.tls();
             gate = tls == null ? Gate.OPEN : new OperatorTls(new TlsContext(tls), inClearText::incrementAndGet);
         } catch (TlsException e) {
-            LOG.warn("server {} has no admin port: {}", config.self(), e.getMessage());
+            LOG.warn("server {} cannot open the admin port: {}", config.self(), e.getMessage());
             return CompletableFuture.completedFuture(-1);
         }
         HttpPort port = new HttpPort("admin port", settings.host(), settings.port(), settings.idleMillis(), gate);
@@ -75,7 +75,7 @@ final class OperatorPorts {
                 return -1;
             }
             LOG.info(
-                    "server {} answers operators at {}://{}{}",
+                    "server {} serves the admin API at {}://{}{}",
                     config.self(),
                     settings.tls() == null ? "http" : "https",
                     new HostPort(settings.host(), bound.getPort()),
@@ -90,13 +90,13 @@ final class OperatorPorts {
         opening.listen(port, metrics).handle((bound, failure) -> {
             if (failure == null) {
                 LOG.info(
-                        "server {} has figures for Prometheus at http://{}/metrics",
+                        "server {} serves Prometheus metrics at http://{}/metrics",
                         config.self(),
                         new HostPort(settings.host(), bound.getPort()));
             } else {
                 LOG.warn(
-                        "server {} {}; clients are served all the same. Give each server of a machine a"
-                                + " metricsProvider.httpPort of its own",
+                        "server {} {}; clients are not affected. Set a different metricsProvider.httpPort for"
+                                + " each server on this host",
                         config.self(),
                         failure.getMessage());
             }
@@ -107,8 +107,8 @@ final class OperatorPorts {
     /** Where several members share a machine, only one of them can have the port that nobody chose: nothing is wrong then. */
     private void tellOfMissing(AdminSettings settings, String why) {
         String text =
-                why + "; clients are served all the same. Give each server of a machine an admin.serverPort of its"
-                        + " own, or set admin.enableServer=false";
+                why + "; clients are not affected. Set a different admin.serverPort for each server on this"
+                        + " host, or set admin.enableServer=false";
         if (!settings.isChosen() && sharesMachine()) {
             LOG.info("server {} {}", config.self(), text);
         } else {
@@ -138,7 +138,7 @@ final class OperatorPorts {
             figures.family(
                     "insecure_admin_count",
                     Family.Type.COUNTER,
-                    "connections to the admin port in clear text, where it offers TLS",
+                    "plaintext connections to an admin port that also accepts TLS",
                     () -> List.of(new Family.Sample(Map.of(), new Family.Amount(inClearText.get()))));
         }
     }

@@ -49,7 +49,7 @@ final class OracleFile {
                 loop.execute(() -> answer.accept(isYes));
             });
         } catch (RejectedExecutionException e) {
-            LOG.trace("the server stops", e);
+            LOG.trace("the server is stopping", e);
         }
     }
 
@@ -65,7 +65,8 @@ final class OracleFile {
         } catch (IOException e) {
             String trouble = e.toString();
             if (!trouble.equals(lastTrouble)) {
-                LOG.warn("server {}: the oracle file {} cannot be read, which counts as no: {}", self, file, trouble);
+                LOG.warn("server {}: the oracle file {} cannot be read, so this server may not continue alone: {}",
+                        self, file, trouble);
             }
             lastTrouble = trouble;
             return false;

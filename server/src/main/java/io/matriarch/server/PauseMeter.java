@@ -26,7 +26,8 @@ final class PauseMeter {
     /** Until {@code loop} ends. */
     static void measure(Metrics metrics, EventLoop loop) {
         new PauseMeter(
-                        metrics.latency("jvm_pause_time_ms", Detail.TAIL, "how long this process stood still, in ms"),
+                        metrics.latency("jvm_pause_time_ms", Detail.TAIL,
+                                "duration of process pauses, such as garbage collection, in ms"),
                         loop)
                 .sleep();
     }

@@ -12,11 +12,11 @@ final class ProcessGauges {
         if (files != null) {
             metrics.gauge(
                     "open_file_descriptor_count",
-                    "files and connections that this process has open",
+                    "open file descriptors, including sockets",
                     files.open()::getAsLong);
             metrics.gauge(
                     "max_file_descriptor_count",
-                    "files and connections that this process may open (ulimit -n)",
+                    "limit on open file descriptors (ulimit -n)",
                     files.most()::getAsLong);
         }
     }

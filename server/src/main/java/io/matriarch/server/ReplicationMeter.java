@@ -67,21 +67,25 @@ final class ReplicationMeter implements TraceListener {
     }
 
     ReplicationMeter(Metrics metrics) {
-        proposals = metrics.tally("proposal_count", "writes that this leader proposed");
-        commits = metrics.tally("commit_count", "writes that this leader committed");
-        proposalsReceived = metrics.tally("learner_proposal_received_count", "writes that the leader proposed");
-        commitsReceived = metrics.tally("learner_commit_received_count", "writes that the leader committed");
-        revalidations = metrics.counter("revalidate_count", "sessions that other servers asked this leader for");
+        proposals = metrics.tally("proposal_count", "proposals sent by this leader");
+        commits = metrics.tally("commit_count", "proposals committed by this leader");
+        proposalsReceived = metrics.tally("learner_proposal_received_count", "proposals received from the leader");
+        commitsReceived = metrics.tally("learner_commit_received_count", "commits received from the leader");
+        revalidations = metrics.counter("revalidate_count", "session revalidation requests received by this leader");
         quorumAcks =
-                metrics.latency("quorum_ack_latency", Detail.TAIL, "time until a quorum had a proposal on disk, in ms");
+                metrics.latency("quorum_ack_latency", Detail.TAIL,
+                        "time until a quorum acknowledged a proposal, in ms");
         acks = metrics.latencies(
-                "ack_latency", Detail.TAIL, "time until a server had a proposal on disk, by its id, in ms");
+                "ack_latency", Detail.TAIL, "time until a server acknowledged a proposal, by server id, in ms");
         proposing = metrics.latency(
-                "proposal_latency", Detail.TAIL, "time from a write at the leader to its proposal here, in ms");
+                "proposal_latency", Detail.TAIL,
+                        "time from a write at the leader until this server received the proposal, in ms");
         committing = metrics.latency(
-                "commit_propagation_latency", Detail.TAIL, "time from a write at the leader to its commit here, in ms");
+                "commit_propagation_latency", Detail.TAIL,
+                        "time from a write at the leader until this server received the commit, in ms");
         propagating = metrics.latency(
-                "propagation_latency", Detail.TAIL, "time from a write at the leader until it can be read here, in ms");
+                "propagation_latency", Detail.TAIL,
+                        "time from a write at the leader until it is readable on this server, in ms");
     }
 
     @Override

@@ -173,7 +173,7 @@ final class ServerHost implements CoreLoop.Owner {
         try {
             transport.loop().execute(task);
         } catch (RejectedExecutionException e) {
-            LOG.trace("the event loop has ended", e);
+            LOG.trace("the event loop has stopped", e);
         }
     }
 
@@ -381,7 +381,7 @@ final class ServerHost implements CoreLoop.Owner {
     public void defect(Throwable failure) {
         LOG.error("server {}: the core failed", config.self(), failure);
         halt(HaltReason.failed(
-                "a defect of the server: " + failure + "; please report it with the lines above",
+                "internal error: " + failure + "; please report this bug with the log lines above",
                 HaltReason.EXIT_UNEXPECTED));
     }
 

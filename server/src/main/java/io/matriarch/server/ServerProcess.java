@@ -56,7 +56,7 @@ public final class ServerProcess {
         try {
             Files.write(Path.of(file), new byte[0]);
         } catch (IOException e) {
-            LOG.warn("has started, but cannot make the file that {} names: {}", STARTED_FILE, e.toString());
+            LOG.warn("the server is running, but cannot create the file named by {}: {}", STARTED_FILE, e.toString());
         }
     }
 
@@ -64,7 +64,7 @@ public final class ServerProcess {
         try {
             Runtime.getRuntime().addShutdownHook(new Thread(server::close, "matriarch-shutdown"));
         } catch (IllegalStateException e) {
-            LOG.debug("told to end while starting", e);
+            LOG.debug("shutdown requested during startup", e);
             server.close();
         }
     }

@@ -151,7 +151,7 @@ final class StorageThread {
         } catch (StorageException e) {
             fail(String.valueOf(e.getMessage()));
         } catch (RuntimeException e) {
-            fail("the storage thread failed: " + e + "; this is a defect of the server: please report it");
+            fail("the storage thread failed: " + e + "; this is a bug, please report it");
         }
         closeFiles();
     }
@@ -167,7 +167,7 @@ final class StorageThread {
         try {
             chore.run();
         } catch (UncheckedIOException e) {
-            warn(e.getMessage() + "; nothing that was promised depends on it");
+            warn(e.getMessage() + "; no acknowledged write is affected");
         }
     }
 
@@ -192,7 +192,7 @@ final class StorageThread {
                 try {
                     lock.wait();
                 } catch (InterruptedException e) {
-                    throw new IllegalStateException("nobody may interrupt the storage thread", e);
+                    throw new IllegalStateException("the storage thread must not be interrupted", e);
                 }
             }
             if (incoming.isEmpty()) {
@@ -278,7 +278,7 @@ final class StorageThread {
     /** While a force lasts no write is acknowledged; beyond some ticks a server loses its leader or its followers. */
     private void tellOfSlowForce(long millis) {
         warn("forcing the log took " + millis + " ms, more than fsync.warningthresholdms=" + slowForceMillis
-                + ": the disk is slow or shared; give dataLogDir a disk of its own");
+                + ": fsync is slow, and every write waits for it; put dataLogDir on a dedicated disk");
     }
 
     private void warn(String text) {
@@ -321,7 +321,7 @@ final class StorageThread {
         } else if (effect instanceof Effect.AbandonSnapshot abandon) {
             lane.abandonSnapshot(abandon.snapshotId());
         } else {
-            throw new IllegalArgumentException("no storage effect: " + effect);
+            throw new IllegalArgumentException("not a storage effect: " + effect);
         }
     }
 

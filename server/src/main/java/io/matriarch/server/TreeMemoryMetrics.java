@@ -35,11 +35,11 @@ final class TreeMemoryMetrics {
                 limits.rejected(Shortage.TREE)));
         families.add(Family.counter(
                 "matriarch_proposal_memory_rejections",
-                "writes rejected because too much was uncommitted",
+                "writes rejected because uncommitted proposals used too much memory",
                 limits.rejected(Shortage.PROPOSALS)));
         families.add(Family.counter(
                 "matriarch_session_limit_rejections",
-                "sessions rejected because the heap allows no more",
+                "sessions rejected because the session limit for this heap size was reached",
                 limits.rejected(Shortage.SESSIONS)));
         return families;
     }

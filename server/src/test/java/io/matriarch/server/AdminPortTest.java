@@ -132,7 +132,7 @@ class AdminPortTest {
         assertThat(get(client, url + "/livez").statusCode()).isEqualTo(200);
         assertThat(get(client, url + "/commands/ruok").body()).contains("\"error\" : null");
         String answer = "";
-        while (!answer.contains("has not answered for")) {
+        while (!answer.contains("has not responded for")) {
             answer = get(client, url + "/readyz").body();
         }
         started.resume();

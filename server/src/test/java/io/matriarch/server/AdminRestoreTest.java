@@ -303,7 +303,7 @@ class AdminRestoreTest {
         HttpResponse<String> refusal = restore(follower, backup);
         assertThat(refusal.statusCode()).isEqualTo(409);
         assertThat(refusal.body())
-                .contains("ask the leader, server " + leader.config().self() + " at 127.0.0.1");
+                .contains("the leader, server " + leader.config().self() + " at 127.0.0.1");
         HttpResponse<String> answer = restore(leader, backup);
 
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
@@ -323,7 +323,7 @@ class AdminRestoreTest {
         for (byte[] wrong : List.of(new byte[0], "hello".getBytes(StandardCharsets.UTF_8), cut)) {
             HttpResponse<String> answer = restore(server, wrong);
             assertThat(answer.statusCode()).isEqualTo(500);
-            assertThat(answer.body()).contains("what was sent is no whole snapshot: ");
+            assertThat(answer.body()).contains("not a complete snapshot: ");
         }
         assertThat(has(server, "/n")).isTrue();
         assertNoUploadIsLeft();
@@ -350,7 +350,7 @@ class AdminRestoreTest {
             out.flush();
             HttpResponse<String> second = restore(server, backup);
             assertThat(second.statusCode()).isEqualTo(409);
-            assertThat(second.body()).contains("another database is being restored");
+            assertThat(second.body()).contains("another restore is in progress");
         }
         HttpResponse<String> third = restore(server, backup);
         for (int tries = 0; third.statusCode() == 409 && tries < 1000; tries++) { // until the server has noticed

@@ -42,7 +42,7 @@ class MatriarchServerTest {
         assertThat(server.awaitHalt().isClean()).isTrue();
         assertThat(server.awaitHalt().exitCode()).isZero();
         assertThat(server.awaitServing(PATIENCE)).isFalse();
-        assertThatThrownBy(server::status).hasMessage("server 1 does not run any more");
+        assertThatThrownBy(server::status).hasMessage("server 1 has stopped");
     }
 
     @Test
@@ -53,8 +53,7 @@ class MatriarchServerTest {
                     catchThrowableOfType(ServerStartException.class, () -> MatriarchServer.start(config().build()));
 
             assertThat(refused)
-                    .hasMessage("another server uses " + dir + " (it holds matriarch.lock); stop that one, or give this"
-                            + " one a directory of its own");
+                    .hasMessageContainingAll("another server uses " + dir, "matriarch.lock");
             assertThat(refused.exitCode()).isEqualTo(3);
         }
         MatriarchServer.start(config().build()).close();

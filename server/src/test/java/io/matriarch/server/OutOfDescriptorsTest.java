@@ -59,7 +59,7 @@ class OutOfDescriptorsTest {
                 writer.ask(new Request.Create(OpCode.CREATE, "/n" + i, Bytes.EMPTY, Acl.OPEN, 0, 0));
             }
             assertThat(awaitLine(log, "refused a connection from 127.0.0.1"))
-                    .contains("this process may open " + LIMIT + " files and connections", "ulimit -n");
+                    .contains(LIMIT + " file descriptors", "ulimit -n");
             for (Socket socket : idle) {
                 socket.close();
             }

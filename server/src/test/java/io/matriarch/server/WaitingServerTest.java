@@ -183,9 +183,10 @@ class WaitingServerTest {
         hangingUp.start();
         List<MemberConfig> members = List.of(
                 at(1, ports.next(), silent.getLocalPort()), at(2, ports.next(), curt.getLocalPort()), ports.voter(3));
-        assertThat(start(3, members).reportWith("hangs up"))
-                .contains("server 1: " + address(members.get(0)) + " accepts connections and says nothing; ")
-                .contains("server 2: " + address(members.get(1)) + " accepts connections and hangs up at once; ");
+        assertThat(start(3, members).reportWith("closes them"))
+                .contains("server 1: " + address(members.get(0)) + " accepts connections but sends nothing; ")
+                .contains("server 2: " + address(members.get(1))
+                        + " accepts connections and closes them immediately; ");
     }
 
     private static void hangUpOnEverybody(ServerSocket socket) {
@@ -263,7 +264,7 @@ class WaitingServerTest {
         assertThat(start(1, List.of(one, two, ports.voter(3), ports.voter(4), ports.voter(5)))
                         .reportWith("own word"))
                 .contains("server 2: " + address(two)
-                        + " accepts connections and says nothing, and is server 3 by its own"
+                        + " accepts connections but sends nothing, and is server 3 by its own"
                         + " word; correct the server lines, or dataDir/myid there");
     }
 
@@ -272,8 +273,8 @@ class WaitingServerTest {
         MemberConfig one = ports.voter(1);
         MemberConfig other = ports.voter(1);
         String twice =
-                "server 2: the server at 127.0.0.1 calls itself server 1 too, as this one does; give each its own"
-                        + " number in dataDir/myid";
+                "server 2: the server at 127.0.0.1 has the same id as this server, 1; give each server a unique"
+                        + " id in dataDir/myid";
         Told left = start(1, List.of(one, at(2, other.quorumPort(), other.electionPort())));
         Told right = start(1, List.of(other, at(2, one.quorumPort(), one.electionPort())));
         assertThat(left.reportWith("too")).endsWith(twice);
@@ -295,8 +296,8 @@ class WaitingServerTest {
                 .contains("it speaks clear text; ");
         assertThat(clear.reportWith("TLS"))
                 .endsWith(
-                        "server 1: the server at 127.0.0.1 speaks TLS, and this one clear text; set sslQuorum alike on"
-                                + " both");
+                        "server 1: the server at 127.0.0.1 uses TLS, but this server uses plaintext; set"
+                                + " sslQuorum to the same value on both");
     }
 
     @Test

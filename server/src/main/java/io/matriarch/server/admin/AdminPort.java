@@ -75,7 +75,7 @@ public final class AdminPort implements HttpHandler {
 
     private static CompletableFuture<HttpAnswer> metrics(@Nullable AskedServer asked) {
         return asked == null
-                ? done(HttpAnswer.text(503, "this server starts\n"))
+                ? done(HttpAnswer.text(503, "this server is starting\n"))
                 : asked.measured()
                         .readings()
                         .thenApply(
@@ -88,7 +88,7 @@ public final class AdminPort implements HttpHandler {
             return done(HttpAnswer.of(200, "text/html;charset=utf-8", links()));
         }
         if (!request.path().startsWith(url + "/")) {
-            return done(HttpAnswer.text(404, "there is nothing here; " + url + " has the commands\n"));
+            return done(HttpAnswer.text(404, "not found; see " + url + " for the list of commands\n"));
         }
         String name = request.path().substring(url.length() + 1);
         Command command = Commands.named(name);
@@ -103,7 +103,7 @@ public final class AdminPort implements HttpHandler {
             return copies.answer(name, request, asked);
         }
         if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
-            return done(HttpAnswer.text(405, "the command " + name + " is asked for with GET\n")
+            return done(HttpAnswer.text(405, "the command " + name + " requires the GET method\n")
                     .with("Allow", "GET, HEAD"));
         }
         return LISTINGS.contains(command.names().get(0))
@@ -118,7 +118,8 @@ public final class AdminPort implements HttpHandler {
                             json(200, isAnswering ? Command.page(name, Map.of()) : Command.notServing(name)));
         }
         Map<String, Object> tooLate = Command.page(
-                name, Map.of(Command.ERROR, "the server is busy and did not answer in " + PATIENCE_SECONDS + " s"));
+                name, Map.of(Command.ERROR, "the server is busy and did not respond within " + PATIENCE_SECONDS
+                        + " s"));
         return command.answer(name, asked, request)
                 .completeOnTimeout(tooLate, PATIENCE_SECONDS, TimeUnit.SECONDS)
                 .thenApplyAsync(page -> json(200, page), BlockingWork.WRITER);

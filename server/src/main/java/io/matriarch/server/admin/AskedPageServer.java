@@ -58,10 +58,10 @@ final class AskedPageServer implements PageServer {
         return Command.ask(server, now -> {
             PeerStatus status = now.status();
             if (status == null) {
-                throw new IllegalStateException("this server starts");
+                throw new IllegalStateException("this server is starting");
             } else if (status.role() == PeerState.OBSERVING
                     && !now.config().observers().core().isLogging()) {
-                throw new IllegalStateException("this observer keeps no log");
+                throw new IllegalStateException("this observer keeps no transaction log");
             }
             return status.lastApplied();
         });
@@ -77,7 +77,7 @@ final class AskedPageServer implements PageServer {
                                 return history.read(
                                         path, from, upTo, acl -> permits(acl, Permission.READ, caller, address));
                             } catch (IOException e) {
-                                throw new UncheckedIOException("the log cannot be read", e);
+                                throw new UncheckedIOException("the transaction log cannot be read", e);
                             }
                         },
                         BlockingWork.READER);
@@ -88,7 +88,7 @@ final class AskedPageServer implements PageServer {
         try {
             return InetAddress.getByName(clients.host()).getHostAddress();
         } catch (UnknownHostException e) {
-            throw new UncheckedIOException(clients.host() + " has no address any more", e);
+            throw new UncheckedIOException(clients.host() + " no longer resolves to an address", e);
         }
     }
 

@@ -30,10 +30,12 @@ final class ConsolePage {
                 || console.password() != null
                 || request.remote().getAddress().isLoopbackAddress();
         if (!console.isEnabled()) {
-            return done(HttpAnswer.text(404, "there is no console here; console.enabled=true in zoo.cfg opens one\n"));
+            return done(HttpAnswer.text(404,
+                    "the console is disabled; set console.enabled=true in zoo.cfg to enable it\n"));
         } else if (!isSafe) {
             return done(HttpAnswer.text(
-                    403, "only this machine is answered in clear text, unless console.passwordPath is set\n"));
+                    403, "the console accepts plaintext requests only from localhost; set console.passwordPath"
+                            + " or enable TLS\n"));
         } else if (request.path().equals(PATH)) {
             return done(HttpAnswer.text(308, "").with("Location", PATH + "/"));
         }
@@ -41,7 +43,7 @@ final class ConsolePage {
         if (open != null) {
             return open.answer(request);
         } else if (server == null) {
-            return done(HttpAnswer.text(503, "this server starts\n"));
+            return done(HttpAnswer.text(503, "this server is starting\n"));
         }
         return Command.ask(server, now -> java.util.Optional.ofNullable(now.clientAddress()))
                 .thenCompose(address -> begin(server, address.orElse(null)).answer(request));
@@ -53,7 +55,8 @@ final class ConsolePage {
             Iterator<AdminPage> found = ServiceLoader.load(AdminPage.class).iterator();
             if (client == null || !found.hasNext()) {
                 return new Absent(
-                        client == null ? "clients reach this server by TLS only" : "this program has no console");
+                        client == null ? "the built-in console needs a plaintext client port, and this server"
+                                + " has none" : "this application does not include the console");
             }
             HostPort here = client.host().equals("0.0.0.0") ? new HostPort("127.0.0.1", client.port()) : client;
             open = found.next()
@@ -67,7 +70,7 @@ final class ConsolePage {
     private record Absent(String why) implements AdminPage.Open {
         @Override
         public CompletableFuture<HttpAnswer> answer(HttpRequest request) {
-            return done(HttpAnswer.text(501, why + "; 'matriarch console' opens one elsewhere\n"));
+            return done(HttpAnswer.text(501, why + "; run 'matriarch console' instead\n"));
         }
 
         @Override

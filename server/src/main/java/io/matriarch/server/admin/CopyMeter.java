@@ -14,14 +14,14 @@ final class CopyMeter {
     private final Latency restoreTimes;
 
     CopyMeter(Metrics metrics) {
-        snapshotErrors = metrics.counter("snapshot_error_count", "snapshots asked for by HTTP that failed");
+        snapshotErrors = metrics.counter("snapshot_error_count", "HTTP snapshot requests that failed");
         snapshotsTooSoon = metrics.counter(
-                "snapshot_rate_limited_count", "snapshots asked for by HTTP too soon after the one before");
-        restoreErrors = metrics.counter("restore_error_count", "databases sent by HTTP that were not put in place");
+                "snapshot_rate_limited_count", "HTTP snapshot requests rejected by the rate limit");
+        restoreErrors = metrics.counter("restore_error_count", "HTTP restore requests that failed");
         restoresTooSoon =
-                metrics.counter("restore_rate_limited_count", "databases sent by HTTP too soon after the one before");
+                metrics.counter("restore_rate_limited_count", "HTTP restore requests rejected by the rate limit");
         restoreTimes = metrics.latency(
-                "restore_time", Detail.MEDIAN, "from the request for another database until it is served, in ms");
+                "restore_time", Detail.MEDIAN, "time from a restore request until the restored data is served, in ms");
     }
 
     void failed(boolean isSnapshot) {

@@ -111,9 +111,9 @@ final class DatabaseCommands {
         AdminSettings.Limits limits = settings.limits();
         HttpAnswer refusal = null;
         if (!request.method().equals(isSnapshot ? "GET" : "POST")) {
-            refusal = error(405, name, "is asked for with " + (isSnapshot ? "GET" : "POST"));
+            refusal = error(405, name, "this command requires the method " + (isSnapshot ? "GET" : "POST"));
         } else if (!(isSnapshot ? limits.isSnapshotAllowed() : limits.isRestoreAllowed())) {
-            refusal = error(503, name, "is switched off by admin." + name + ".enabled");
+            refusal = error(503, name, "this command is disabled by admin." + name + ".enabled");
         } else if (isSnapshot && !snapshots.allows(System.nanoTime())) {
             tell(counts -> counts.tooSoon(true));
             refusal = tooSoon(name);
@@ -125,7 +125,7 @@ final class DatabaseCommands {
     }
 
     static HttpAnswer tooSoon(String name) {
-        return error(429, name, "was used a moment ago; see admin.rateLimiterIntervalInMS");
+        return error(429, name, "rate limit exceeded; retry later, or see admin.rateLimiterIntervalInMS");
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the inner future is what is waited for
@@ -139,8 +139,8 @@ final class DatabaseCommands {
                         BlockingWork.THREADS)
                 .exceptionally(failure -> {
                     tell(counts -> counts.failed(true));
-                    LOG.warn("no snapshot for an operator: {}", failure.getMessage());
-                    return error(500, "snapshot", "no snapshot could be taken; the log of the server tells why");
+                    LOG.warn("the snapshot command failed: {}", failure.getMessage());
+                    return error(500, "snapshot", "the snapshot failed; see the server log for the cause");
                 });
     }
 

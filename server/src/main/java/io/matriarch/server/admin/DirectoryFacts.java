@@ -61,7 +61,7 @@ public final class DirectoryFacts {
                 .filter(file ->
                         SNAPSHOT.matcher(file.getFileName().toString()).matches() && zxidOf(file) == zxid.value())
                 .findFirst()
-                .orElseThrow(() -> new IllegalStateException("the snapshot at " + zxid + " was removed meanwhile"));
+                .orElseThrow(() -> new IllegalStateException("the snapshot at " + zxid + " no longer exists"));
     }
 
     /** Bytes of the files that {@code dir} is configured for. */

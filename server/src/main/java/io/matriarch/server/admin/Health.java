@@ -20,7 +20,7 @@ final class Health {
     /** And for so long it will not come back by itself. */
     private static final int LIVE_SECONDS = 60;
 
-    private static final State STARTING = new State(false, false, false, "starts: it reads its database");
+    private static final State STARTING = new State(false, false, false, "is starting: loading its database");
 
     private volatile State last = STARTING;
     /** When the question was put that is not answered yet; 0 if there is none. */
@@ -40,14 +40,14 @@ final class Health {
         return state(server)
                 .thenApply(state -> silentSeconds() < LIVE_SECONDS
                         ? answer(200, "alive", state.text)
-                        : answer(503, "not alive", "has not answered for " + silentSeconds() + " s"));
+                        : answer(503, "not alive", "has not responded for " + silentSeconds() + " s"));
     }
 
     /** Whether clients should be sent here. */
     CompletableFuture<HttpAnswer> ready(@Nullable AskedServer server) {
         return state(server).thenApply(state -> {
             if (silentSeconds() >= READY_SECONDS) {
-                return answer(503, "not ready", "has not answered for " + silentSeconds() + " s");
+                return answer(503, "not ready", "has not responded for " + silentSeconds() + " s");
             }
             return state.isReady ? answer(200, "ready", state.text) : answer(503, "not ready", state.text);
         });
@@ -97,12 +97,12 @@ final class Health {
             return STARTING;
         }
         if (!status.isServing()) {
-            String readers = status.isReadOnly() ? "serves only readers without a quorum; " : "";
+            String readers = status.isReadOnly() ? "is read-only because it has no quorum; " : "";
             return new State(status.isReadOnly(), false, false, readers + now.obstacle());
         }
         boolean isLeading = status.role() == PeerState.LEADING;
         if (status.isStandalone()) {
-            return new State(true, true, true, "serves alone");
+            return new State(true, true, true, "is standalone");
         }
         return new State(
                 true, true, isLeading, isLeading ? "leads" : "is up to date; server " + status.leader() + " leads");

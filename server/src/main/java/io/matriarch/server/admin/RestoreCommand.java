@@ -61,7 +61,8 @@ final class RestoreCommand {
         ServerId leader = status.leader();
         Member member = leader == null ? null : status.configuration().member(leader);
         String where = member == null ? "the leader" : "the leader, server " + leader + " at " + hostOf(member);
-        return DatabaseCommands.error(409, NAME, "only the leader restores a database; ask " + where);
+        return DatabaseCommands.error(409, NAME, "only the leader can restore a database; send the request to "
+                + where);
     }
 
     private static String hostOf(Member member) {
@@ -78,7 +79,7 @@ final class RestoreCommand {
         long heapLimitBytes = heapLimitBytes(now.inspection());
         if (!isBusy.compareAndSet(false, true)) {
             return CompletableFuture.completedFuture(
-                    DatabaseCommands.error(409, NAME, "another database is being restored"));
+                    DatabaseCommands.error(409, NAME, "another restore is in progress"));
         }
         long beganNanos = System.nanoTime();
         if (!rateLimit.isReady(beganNanos)) {
@@ -170,7 +171,7 @@ final class RestoreCommand {
         }
         // The message of a plain IOException is often just a path.
         String why = status == 500 && cause instanceof IOException ? cause.toString() : cause.getMessage();
-        LOG.warn("no database was restored: {}", why);
+        LOG.warn("the restore command failed: {}", why);
         return error(status, "failed", String.valueOf(why));
     }
 

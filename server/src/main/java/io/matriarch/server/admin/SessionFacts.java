@@ -38,7 +38,7 @@ final class SessionFacts {
             Map<String, Object> fields = new LinkedHashMap<>();
             fields.put(field, byKey);
             if (leftOut > 0) {
-                fields.put(Command.ERROR, leftOut + " more entries are left out");
+                fields.put(Command.ERROR, leftOut + " more entries omitted");
             }
             return fields;
         }

@@ -63,7 +63,7 @@ final class UploadedSnapshot {
             Files.deleteIfExists(file);
         }
         if (scan.damage() != null) {
-            throw new MalformedException("what was sent is no whole snapshot: " + scan.damage());
+            throw new MalformedException("the upload is not a complete snapshot: " + scan.damage());
         }
         // A full disk stops the server. The uncompressed size counts, because the server may not compress.
         DiskReserve.require(upload.toAbsolutePath().getParent(), scan.goodBytes());

@@ -13,9 +13,9 @@ final class ClientComplaints {
 
     /** {@code client} takes nothing of what waits for it, and is hung up on; answers why, without {@code more}. */
     String unread(ClientLink client, long stalledMillis, int timeoutMillis, Outbox outbox, String more) {
-        String why = "has read nothing for " + stalledMillis + " ms, its timeout is " + timeoutMillis + " ms, and "
-                + outbox.backlogBytes() + " bytes wait for it";
-        port.warn(ClientWarnings.Kind.NOT_READING, who(client) + " " + why + "; its connection is closed" + more);
+        String why = "has read nothing for " + stalledMillis + " ms (session timeout " + timeoutMillis + " ms), and "
+                + outbox.backlogBytes() + " bytes are queued for it";
+        port.warn(ClientWarnings.Kind.NOT_READING, who(client) + " " + why + "; closing its connection" + more);
         return why;
     }
 
@@ -24,12 +24,11 @@ final class ClientComplaints {
         if (length > 0) {
             port.warn(
                     ClientWarnings.Kind.TOO_LARGE,
-                    who(client) + " sent a request of " + length + " bytes, and jute.maxbuffer allows "
-                            + port.maxFrameBytes() + "; its connection is closed. Write less at once, or raise"
+                    who(client) + " sent a request of " + length + " bytes, but jute.maxbuffer allows "
+                            + port.maxFrameBytes() + "; closing its connection. Send smaller requests, or raise"
                             + " -Djute.maxbuffer on every server and client");
         }
-        return "sent a frame of " + length + " bytes; at most jute.maxbuffer, " + port.maxFrameBytes()
-                + ", are allowed";
+        return "sent a frame of " + length + " bytes; the limit is jute.maxbuffer=" + port.maxFrameBytes();
     }
 
     private static String who(ClientLink client) {

@@ -221,7 +221,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
                 && framesReceived == 0
                 && nowNanos - sinceNanos >= TimeUnit.MILLISECONDS.toNanos(ClientPort.FIRST_BYTES_MILLIS)) {
             port.meter().silent.increment();
-            fail("said nothing in " + ClientPort.FIRST_BYTES_MILLIS + " ms");
+            fail("sent no handshake within " + ClientPort.FIRST_BYTES_MILLIS + " ms");
         }
         long stalledMillis = outbox.stalledMillis(nowNanos);
         boolean isStalled = stalledMillis > timeoutMillis;
@@ -304,7 +304,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     void opened() {
         sinceNanos = System.nanoTime();
         if (!port.admit(this)) {
-            fail("there is no room for it");
+            fail("a connection limit is reached");
         }
     }
 
@@ -358,7 +358,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
             unanswered++;
             Bytes frame = received.take(length);
             if (framesReceived == 1 && !port.admits(nowNanos, frame, ip)) {
-                fail("too many connections ask for a session");
+                fail("throttled: too many session requests");
                 return;
             }
             times().asked(nowNanos, frame);
@@ -375,7 +375,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         String protocol = FirstBytes.foreignProtocol(first);
         if (protocol != null) {
             port.warnOfStranger(ip, protocol);
-            fail("speaks another protocol");
+            fail("does not use the ZooKeeper protocol");
             return;
         }
         phase = Phase.FRAMES;

@@ -37,31 +37,31 @@ final class ClientMeter {
 
     ClientMeter(Metrics metrics) {
         security = new SecurityMeter(metrics);
-        reads = metrics.latency("readlatency", Detail.TAIL, "time from a read's arrival to its answer, in ms");
-        writes = metrics.latency("updatelatency", Detail.TAIL, "time from a write's arrival to its answer, in ms");
+        reads = metrics.latency("readlatency", Detail.TAIL, "latency of read requests, in ms");
+        writes = metrics.latency("updatelatency", Detail.TAIL, "latency of write requests, in ms");
         readBytes = metrics.summaries(
-                "read_per_namespace", Detail.MEDIAN, "bytes of path and answer of the reads below a top-level znode");
-        receivedBytes = metrics.tally("bytes_received_count", "bytes that clients sent");
-        answeredBytes = metrics.tally("response_bytes", "bytes of answers to clients");
-        watchBytes = metrics.tally("watch_bytes", "bytes of watch events to clients");
+                "read_per_namespace", Detail.MEDIAN, "bytes of path and response of reads, by top-level znode");
+        receivedBytes = metrics.tally("bytes_received_count", "bytes received from clients");
+        answeredBytes = metrics.tally("response_bytes", "bytes of responses sent to clients");
+        watchBytes = metrics.tally("watch_bytes", "bytes of watch events sent to clients");
         watches = Map.of(
-                WatchEvent.NODE_CREATED, watches(metrics, "node_created_watch_count", "created"),
-                WatchEvent.NODE_DELETED, watches(metrics, "node_deleted_watch_count", "deleted"),
-                WatchEvent.NODE_DATA_CHANGED, watches(metrics, "node_changed_watch_count", "changed"),
+                WatchEvent.NODE_CREATED, watches(metrics, "node_created_watch_count", "the creation of a znode"),
+                WatchEvent.NODE_DELETED, watches(metrics, "node_deleted_watch_count", "the deletion of a znode"),
+                WatchEvent.NODE_DATA_CHANGED, watches(metrics, "node_changed_watch_count", "a data change"),
                 WatchEvent.NODE_CHILDREN_CHANGED,
-                        watches(metrics, "node_children_watch_count", "given other children"));
-        handshakes = metrics.counter("connection_request_count", "connections that asked for a session");
-        returns = metrics.counter("connection_revalidate_count", "connections that asked to go on with a session");
-        refusals = metrics.counter("connection_rejected", "connections refused because too many were open");
-        drops = metrics.counter("connection_drop_count", "connections that ended with a session that was not closed");
-        silent = metrics.counter("sessionless_connections_expired", "connections closed because they said nothing");
-        metrics.gauge("last_client_response_size", "bytes of the last answer", answerSizes::last);
-        metrics.gauge("min_client_response_size", "bytes of the smallest answer", answerSizes::min);
-        metrics.gauge("max_client_response_size", "bytes of the largest answer", answerSizes::max);
+                        watches(metrics, "node_children_watch_count", "a change of children"));
+        handshakes = metrics.counter("connection_request_count", "connections that requested a session");
+        returns = metrics.counter("connection_revalidate_count", "connections that requested to resume a session");
+        refusals = metrics.counter("connection_rejected", "connections rejected by a connection limit or throttle");
+        drops = metrics.counter("connection_drop_count", "connections that dropped without closing their session");
+        silent = metrics.counter("sessionless_connections_expired", "connections closed because no handshake arrived");
+        metrics.gauge("last_client_response_size", "size of the last response, in bytes", answerSizes::last);
+        metrics.gauge("min_client_response_size", "size of the smallest response, in bytes", answerSizes::min);
+        metrics.gauge("max_client_response_size", "size of the largest response, in bytes", answerSizes::max);
     }
 
     private static Summary watches(Metrics metrics, String name, String how) {
-        return metrics.summary(name, Detail.MEDIAN, "watch events about one znode that was " + how);
+        return metrics.summary(name, Detail.MEDIAN, "watches triggered by " + how);
     }
 
     /** A watch event leaves, so long with its frame. Those about the same change follow one another. */

@@ -125,7 +125,7 @@ public final class ClientPort {
         this.meter = new ClientMeter(metrics);
         this.throttle = new HandshakeThrottle(
                 config.floods().handshakes(), config.sessionRules().hasLocal(), metrics, new Random());
-        metrics.gauge("num_alive_connections", "connections at the client port", connections::size);
+        metrics.gauge("num_alive_connections", "open client connections", connections::size);
         ClientTlsSettings settings = config.clientTls().orElse(null);
         this.isUnified = settings != null && settings.isUnified();
         this.tls = settings == null || keys == null
@@ -147,7 +147,7 @@ public final class ClientPort {
                 channel -> accept(channel, false),
                 isUnified ? null : this::accept);
         this.secure = new ClientSocket(
-                transport, events, "client port for TLS", backlog, channel -> accept(channel, true), null);
+                transport, events, "TLS client port", backlog, channel -> accept(channel, true), null);
         transport
                 .loop()
                 .scheduleWithFixedDelay(
@@ -258,7 +258,7 @@ public final class ClientPort {
         meter.refusals.increment();
         warn(
                 ClientWarnings.Kind.REFUSED,
-                "refused a connection from " + ip + ": connection_throttle_tokens are used up");
+                "refused a connection from " + ip + ": the rate limit connection_throttle_tokens is exceeded");
         return false;
     }
 
@@ -334,7 +334,7 @@ public final class ClientPort {
     }
 
     void warnOfStranger(String ip, String protocol) {
-        warn(ClientWarnings.Kind.STRANGER, "a caller from " + ip + " on the client port speaks " + protocol);
+        warn(ClientWarnings.Kind.STRANGER, "a connection from " + ip + " to the client port sent " + protocol);
     }
 
     void warn(ClientWarnings.Kind kind, String text) {

@@ -43,7 +43,7 @@ final class ClientWarnings {
         }
         pauses.put(kind, new Pause(now + PAUSE_NANOS, 0));
         String more =
-                pause == null || pause.leftOut == 0 ? "" : " (" + pause.leftOut + " more like it since the last one)";
+                pause == null || pause.leftOut == 0 ? "" : " (" + pause.leftOut + " similar warnings were suppressed)";
         events.trace(new TraceEvent.Warning(TraceEvent.Topic.SESSION, text + more));
     }
 }

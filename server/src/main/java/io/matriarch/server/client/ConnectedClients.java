@@ -44,18 +44,19 @@ final class ConnectedClients {
     String refusal(String ip) {
         Origin origin = origins.get(ip);
         if (config.maxClientConnections() > 0 && origin != null && origin.count >= config.maxClientConnections()) {
-            return "maxClientCnxns=" + config.maxClientConnections() + " of its address are open";
+            return "this address has reached the limit maxClientCnxns=" + config.maxClientConnections();
         }
         if (config.maxConnections() > 0 && links.size() >= config.maxConnections()) {
-            return "maxCnxns=" + config.maxConnections() + " are open";
+            return "the server has reached the limit maxCnxns=" + config.maxConnections();
         }
         if (heapBytes >= config.memory().connectionBytes()) {
-            return "the heap allows no more than the " + links.size() + " that are open; raise -Xmx";
+            return "the heap allows no more than the " + links.size() + " open connections; raise -Xmx";
         }
         if (!descriptors.hasRoom()) {
-            return "this process may open " + descriptors.limit() + " files and connections, and the last "
-                    + descriptors.kept() + " are kept for the log and other servers; raise the limit (ulimit -n), or"
-                    + " find out who keeps " + links.size() + " client connections open (cons)";
+            return "this process is limited to " + descriptors.limit() + " file descriptors, and the last "
+                    + descriptors.kept() + " are reserved for the log and other servers; raise the limit"
+                    + " (ulimit -n), or find out which clients keep " + links.size()
+                    + " client connections open (cons)";
         }
         return null;
     }

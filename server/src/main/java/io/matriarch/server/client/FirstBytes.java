@@ -22,11 +22,11 @@ final class FirstBytes {
     /** What a caller that is no ZooKeeper client seems to speak; null for what may be one. */
     static @Nullable String foreignProtocol(int first) {
         if (HTTP.contains(text(first))) {
-            return "HTTP; point it to the address of a ZooKeeper client instead, or this address out of its configuration";
+            return "an HTTP request; send HTTP requests to the admin port instead";
         }
         if (first >>> 16 == TLS_HANDSHAKE) {
-            return "TLS, and this port takes clear text; set client.portUnification=true, or let it connect to"
-                    + " secureClientPort";
+            return "a TLS handshake, but this port is plaintext; set client.portUnification=true, or connect"
+                    + " the client to secureClientPort";
         }
         return first == TELNET_INTERRUPT ? "a telnet interrupt" : null;
     }

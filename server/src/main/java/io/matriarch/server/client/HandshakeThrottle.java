@@ -25,9 +25,9 @@ final class HandshakeThrottle {
         this.random = random;
         this.tokens = limits.tokens();
         this.deficit = metrics.summary(
-                "connection_token_deficit", Detail.MEDIAN, "tokens that were taken when a connection got a session");
+                "connection_token_deficit", Detail.MEDIAN, "throttle tokens in use when a connection was admitted");
         metrics.gauge(
-                "connection_drop_probability", "how likely connections are closed because too many come", () -> chance);
+                "connection_drop_probability", "probability that the throttle drops a new connection", () -> chance);
     }
 
     /** Whether a connection may go on that wants a new session, or to go on with one. */

@@ -125,7 +125,7 @@ final class ElectionChannel extends ChannelInboundHandlerAdapter {
             notification = Notification.decode(body);
         } catch (MalformedException e) {
             // 2.2: a body that makes no sense is ignored, and the connection stays.
-            LOG.debug("server {} ignores a notification that makes no sense: {}", port.self(), e.getMessage());
+            LOG.debug("server {} ignores a malformed notification: {}", port.self(), e.getMessage());
             return;
         }
         port.received(id, notification);

@@ -140,20 +140,20 @@ final class ElectionLinks {
         if (unopened > 0) {
             for (Connection connection : List.copyOf(connections.values())) {
                 if (connection.peer == null && now - connection.openingDeadlineNanos >= 0) {
-                    drop(connection, "said nothing before the deadline");
+                    drop(connection, "sent no handshake before the deadline");
                 }
             }
         }
         for (PeerLink peer : List.copyOf(peers.all())) {
             if (peer.live != PeerLink.NONE && !peer.isMember() && now - endOfStrangerNanos(peer) >= 0) {
-                drop(required(peer.live), "a server outside the configuration, silent for too long");
+                drop(required(peer.live), "a server outside the configuration, idle for too long");
                 endUse(peer);
                 peer.pending = null;
                 peers.forgetIfIdleStranger(peer);
                 continue;
             }
             if (isAwaitingWord(peer) && now - endOfPatienceNanos(peer) >= 0) {
-                drop(required(peer.live), "silent for " + peer.patienceMillis + " ms while we look");
+                drop(required(peer.live), "silent for " + peer.patienceMillis + " ms during an election");
                 endUse(peer);
                 peer.patienceMillis = Math.min(2 * peer.patienceMillis, MAX_PATIENCE_MILLIS);
                 peer.nextDialNanos = now;
@@ -200,7 +200,7 @@ final class ElectionLinks {
         }
         ServerId sid = opening.sid();
         if (sid.equals(self)) {
-            drop(connection, "dialled with our own id " + self);
+            drop(connection, "connected with this server's own id " + self);
             return;
         }
         if (sid.value() == Long.MAX_VALUE) {
@@ -311,7 +311,7 @@ final class ElectionLinks {
 
     private void use(long now, Connection connection, PeerLink peer) {
         if (peer.dialling != PeerLink.NONE) {
-            drop(required(peer.dialling), "the peer called first");
+            drop(required(peer.dialling), "the peer connected first");
             peer.dialling = PeerLink.NONE;
         }
         if (peer.live != PeerLink.NONE) {
@@ -412,7 +412,7 @@ final class ElectionLinks {
     private void dropOldestUnopened(@Nullable String origin) {
         for (Connection connection : connections.values()) {
             if (connection.peer == null && (origin == null || connection.origin.equals(origin))) {
-                drop(connection, "made room for a newer connection before it said who it is");
+                drop(connection, "evicted by a newer connection before its handshake");
                 return;
             }
         }

@@ -202,7 +202,8 @@ public final class ElectionPort implements ElectionTransport {
         });
         Runnable speaksTls = () -> turnAway(
                 origin,
-                "the server at " + origin + " speaks TLS, and this one clear text; set sslQuorum alike on both");
+                "the server at " + origin
+                        + " uses TLS, but this server uses plaintext; set sslQuorum to the same value on both");
         Consumer<String> noTls = why -> turnAway(origin, why);
         Consumer<String> noSasl = why -> turnAway(origin, "no SASL with the server at " + origin + ": " + why);
         gates.tls()
@@ -230,8 +231,8 @@ public final class ElectionPort implements ElectionTransport {
         if (sid.equals(book.self())) {
             turnAway(
                     origin,
-                    "the server at " + origin + " calls itself server " + sid
-                            + " too, as this one does; give each its own number in dataDir/myid");
+                    "the server at " + origin + " has the same id as this server, " + sid
+                            + "; give each server a unique id in dataDir/myid");
         } else if (book.member(sid) != null) {
             contacts.with(sid).claims(opening.addresses());
             String twice = namesakes.called(System.nanoTime(), sid, new Namesakes.Origin(origin, opening.addresses()));
@@ -248,7 +249,7 @@ public final class ElectionPort implements ElectionTransport {
     void tellClosed(Channel channel, Throwable cause) {
         Throwable reason = cause instanceof DecoderException && cause.getCause() != null ? cause.getCause() : cause;
         LOG.debug(
-                "server {} closes the connection of {} to its election port: {}",
+                "server {} closes the connection from {} to its election port: {}",
                 self(),
                 RemoteAddress.of(channel),
                 reason.getMessage());

@@ -57,6 +57,6 @@ final class Namesakes {
         boolean isFirst = here.compareTo(there) < 0;
         return "two servers call themselves server " + member + ", one at " + (isFirst ? here : there) + " and one at "
                 + (isFirst ? there : here)
-                + "; stop the wrong one, and give it its own number in dataDir/myid";
+                + "; stop the misconfigured server and give it a unique id in dataDir/myid";
     }
 }

@@ -112,7 +112,7 @@ final class BodyToFile implements BodyTaker {
         if (failure != null) {
             end(failure);
         } else if (isCut) {
-            end(new EOFException("the body is no HTTP"));
+            end(new EOFException("the request body is malformed"));
         } else if (isLast) {
             written.complete(null);
         } else {
@@ -125,7 +125,7 @@ final class BodyToFile implements BodyTaker {
     @Override
     public void ended() {
         if (isHungry() && !channel.isActive()) {
-            end(new EOFException("the client ended before the body did"));
+            end(new EOFException("the client disconnected before the end of the request body"));
         }
     }
 

@@ -50,7 +50,7 @@ final class BodyToMemory implements BodyTaker {
             if (whole.isDone()) {
                 return;
             } else if (part.decoderResult().isFailure()) {
-                whole.completeExceptionally(new EOFException("the body is no HTTP"));
+                whole.completeExceptionally(new EOFException("the request body is malformed"));
             } else if (ensureCapacity((long) size + length)) {
                 content.readBytes(buffer, size, length);
                 size += length;
@@ -83,6 +83,6 @@ final class BodyToMemory implements BodyTaker {
 
     @Override
     public void ended() {
-        whole.completeExceptionally(new EOFException("the client ended before the body did"));
+        whole.completeExceptionally(new EOFException("the client disconnected before the end of the request body"));
     }
 }

@@ -23,7 +23,7 @@ public record HttpAnswer(
         @Nullable FileChannel file,
         @Nullable Consumer<HttpStream> stream) {
     /** There is nothing at this path. */
-    public static final HttpAnswer NOT_FOUND = text(404, "there is nothing here\n");
+    public static final HttpAnswer NOT_FOUND = text(404, "not found\n");
 
     /** Takes a copy of the headers. */
     public HttpAnswer {

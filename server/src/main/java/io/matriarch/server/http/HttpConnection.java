@@ -218,7 +218,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
                     bodyAfter(head, reservation),
                     reservation);
         } catch (IllegalArgumentException e) {
-            send(HttpAnswer.text(400, "the address cannot be read: " + e.getMessage() + "\n"), Next.REST_OF_BODY);
+            send(HttpAnswer.text(400, "invalid URL: " + e.getMessage() + "\n"), Next.REST_OF_BODY);
             return;
         }
         answer(request, reservation, next);
@@ -247,7 +247,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         try {
             channel.eventLoop().execute(task);
         } catch (RejectedExecutionException e) {
-            LOG.trace("the ports were closed meanwhile", e);
+            LOG.trace("the HTTP server has stopped", e);
         }
     }
 
@@ -258,8 +258,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         if (answer != null) {
             send(answer, next, request.method().equals("GET"));
         } else {
-            LOG.warn("no answer to {} {}", request.method(), request.path(), failure);
-            send(HttpAnswer.text(500, "the server failed to answer; its log tells why\n"), next);
+            LOG.warn("the HTTP request {} {} failed", request.method(), request.path(), failure);
+            send(HttpAnswer.text(500, "internal error; see the server log for the cause\n"), next);
         }
     }
 
@@ -268,14 +268,14 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             return null;
         }
         if (result.cause() instanceof TooLongHttpLineException) {
-            return HttpAnswer.text(414, "the address has more than " + MAX_LINE_BYTES + " bytes\n");
+            return HttpAnswer.text(414, "the URL is longer than " + MAX_LINE_BYTES + " bytes\n");
         }
         return result.cause() instanceof TooLongFrameException
                 ? HttpAnswer.text(
                         431,
                         "the headers have more than " + MAX_HEADER_BYTES + " bytes or " + LimitedHeaders.MAX_COUNT
                                 + " fields\n")
-                : HttpAnswer.text(400, "this is no HTTP request\n");
+                : HttpAnswer.text(400, "malformed HTTP request\n");
     }
 
     private void send(HttpAnswer answer, Next next) {

@@ -245,7 +245,8 @@ public final class ElectionJournal {
         try {
             if (!writer.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) {
                 LOG.warn(
-                        "server {}: the end of the election journal could not be written in {} s; 'explain' will lack it",
+                        "server {}: the last election journal entries could not be written within {} s;"
+                                + " 'matriarch explain' will not show them",
                         self,
                         CLOSE_SECONDS);
             }
@@ -291,8 +292,8 @@ public final class ElectionJournal {
         if (!hasWarned) {
             hasWarned = true;
             LOG.warn(
-                    "server {}: the election journal in {} cannot be {}: {}; 'explain' will lack what this server saw, and nothing"
-                            + " else depends on it",
+                    "server {}: the election journal in {} cannot be {}: {}; 'matriarch explain' will miss this"
+                            + " server's events, but the server is not affected",
                     self,
                     directory,
                     verb,

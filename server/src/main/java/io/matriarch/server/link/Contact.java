@@ -50,7 +50,8 @@ public final class Contact {
     public void hungUp(HostPort address) {
         isQuiet = false;
         obstacles.putIfAbsent(
-                address, new Obstacle(Obstacle.Kind.HUNG_UP, address + " accepts connections and hangs up at once"));
+                address, new Obstacle(Obstacle.Kind.HUNG_UP, address
+                        + " accepts connections and closes them immediately"));
     }
 
     /** There is a connection to {@code address}, on which nothing was heard yet. */
@@ -108,7 +109,7 @@ public final class Contact {
                     obstacles.values().stream().map(Obstacle::text).distinct().collect(Collectors.joining(" and "));
             return new Obstacle(kind, text);
         } else if (isQuiet && now - quietNanos > PATIENCE_NANOS) {
-            return new Obstacle(Obstacle.Kind.SILENT, named(dialled) + " accepts connections and says nothing");
+            return new Obstacle(Obstacle.Kind.SILENT, named(dialled) + " accepts connections but sends nothing");
         }
         return null;
     }

@@ -115,7 +115,7 @@ public final class DirectSocket implements Conduit, NioIoHandle {
 
     private Owner link() {
         if (owner == null) {
-            throw new IllegalStateException("a connection is read before it has begun");
+            throw new IllegalStateException("a connection was read before begin() was called");
         }
         return owner;
     }

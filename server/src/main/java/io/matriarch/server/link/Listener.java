@@ -191,7 +191,8 @@ public final class Listener {
             return;
         }
         if (unresolved++ == 0) {
-            warn("cannot listen on " + where() + " yet: " + why + "; trying until it is, check the name in zoo.cfg");
+            warn("cannot listen on " + where() + " yet: " + why
+                    + "; retrying until it resolves. Check the host name in zoo.cfg");
         }
         tryAgain(attempted, (long) spec.firstPauseMillis() << Math.min(unresolved, 10));
     }
@@ -208,7 +209,7 @@ public final class Listener {
             return;
         }
         if (Integer.bitCount(failures) == 1) {
-            warn("cannot listen on " + where() + " yet: " + why + "; trying again (attempt " + failures + ")");
+            warn("cannot listen on " + where() + " yet: " + why + "; retrying (attempt " + failures + ")");
         }
         tryAgain(attempted, (long) spec.firstPauseMillis() << Math.min(failures - 1, 10));
     }

@@ -101,7 +101,7 @@ public final class RepeatedWarnings {
             leftOut++;
             return;
         }
-        String others = leftOut == 0 ? "" : "; " + leftOut + " lines like it were left out";
+        String others = leftOut == 0 ? "" : "; " + leftOut + " similar warnings were suppressed";
         leftOut = 0;
         events.trace(new TraceEvent.Warning(topic, line + others));
     }

@@ -40,7 +40,7 @@ final class RoutedAddresses extends AddressResolverGroup<InetSocketAddress> {
 
             @Override
             protected void doResolveAll(InetSocketAddress wanted, Promise<List<InetSocketAddress>> promise) {
-                promise.tryFailure(new UnsupportedOperationException("a route leads to one address"));
+                promise.tryFailure(new UnsupportedOperationException("a route resolves to a single address"));
             }
         };
     }

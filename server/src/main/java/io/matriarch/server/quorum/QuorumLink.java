@@ -274,7 +274,7 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
         try {
             decodeAll();
         } catch (MalformedException e) {
-            fail("sent no packet: " + e.getMessage());
+            fail("sent a malformed packet: " + e.getMessage());
         }
     }
 

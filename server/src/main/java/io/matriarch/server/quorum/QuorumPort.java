@@ -124,7 +124,7 @@ public final class QuorumPort {
                 transport,
                 names,
                 events,
-                new Listeners.Style("port for observers", isOnAll, 0, 10),
+                new Listeners.Style("observer master port", isOnAll, 0, 10),
                 accepting(QuorumLink.Origin.OBSERVER),
                 why -> {});
         membersChanged();
@@ -251,7 +251,7 @@ public final class QuorumPort {
 
     private void connect(LinkId id, ServerId server, List<HostPort> addresses) {
         if (addresses.isEmpty()) {
-            events.add(new Event.LinkDown(id, "server " + server + " is no member"));
+            events.add(new Event.LinkDown(id, "server " + server + " is not a member"));
             return;
         }
         QuorumLink link = link(id, QuorumLink.Origin.DIALLED);

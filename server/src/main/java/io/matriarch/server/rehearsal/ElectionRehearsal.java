@@ -43,7 +43,7 @@ public final class ElectionRehearsal {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
-            LOG.debug("the rehearsal of elections broke off; no harm is done", e);
+            LOG.debug("the election warm-up failed; the server is not affected", e);
         }
     }
 
@@ -61,7 +61,7 @@ public final class ElectionRehearsal {
             ensemble.losesLeader();
             if (!ensemble.elects()) {
                 throw new IllegalStateException(
-                        "two servers of three have no leader after " + RehearsedEnsemble.MAX_STEPS + " steps");
+                        "two of three servers elected no leader within " + RehearsedEnsemble.MAX_STEPS + " steps");
             }
             led++;
         }

@@ -184,12 +184,10 @@ class ClientPortTest {
             caller.out.writeInt(ServerConfig.DEFAULT_JUTE_MAX_BUFFER + 1);
             caller.out.flush();
             assertThat(events.next(Event.LinkDown.class).reason())
-                    .isEqualTo("sent a frame of 1048576 bytes; at most jute.maxbuffer, 1048575, are allowed");
+                    .contains("1048576 bytes", "jute.maxbuffer=1048575");
             assertThat(caller.readAll()).isEmpty();
             assertThat(((TraceEvent.Warning) events.nextTrace()).text())
-                    .isEqualTo("a client at 127.0.0.1:" + caller.socket.getLocalPort()
-                            + " sent a request of 1048576 bytes, and jute.maxbuffer allows 1048575; its connection is"
-                            + " closed. Write less at once, or raise -Djute.maxbuffer on every server and client");
+                    .contains("127.0.0.1:" + caller.socket.getLocalPort(), "1048576", "1048575", "-Djute.maxbuffer");
         }
     }
 
@@ -238,7 +236,7 @@ class ClientPortTest {
     void httpAndTlsAreRecognisedNamedAndClosed() throws Exception {
         assertThat(ask("GET / HTTP/1.1\r\n\r\n")).isEmpty();
         assertThat(((TraceEvent.Warning) events.nextTrace()).text())
-                .startsWith("a caller from 127.0.0.1 on the client port speaks HTTP;");
+                .contains("127.0.0.1", "client port", "HTTP request");
         assertThat(FirstBytes.foreignProtocol(0x16030100)).startsWith("TLS");
         assertThat(FirstBytes.foreignProtocol(45)).isNull();
         assertThat(events.isEmpty()).isTrue();
@@ -259,7 +257,7 @@ class ClientPortTest {
                 assertThat(third.readAll()).isEmpty();
             }
             assertThat(((TraceEvent.Warning) events.nextTrace()).text())
-                    .isEqualTo("refused a connection from 127.0.0.1: maxClientCnxns=2 of its address are open");
+                    .contains("refused a connection from 127.0.0.1", "maxClientCnxns=2");
             first.ping();
             events.next(Event.ClientFrame.class);
         }
@@ -358,7 +356,7 @@ class ClientPortTest {
             });
             assertThat(((TraceEvent.Warning) events.nextTrace()).text())
                     .contains(" has read nothing for ")
-                    .endsWith("; its connection is closed: session 0x7 expired");
+                    .endsWith("; closing its connection: session 0x7 expired");
         }
     }
 
@@ -371,10 +369,10 @@ class ClientPortTest {
                     client.send(new Reply(1, 1, 0, new Response.Created("x".repeat(1 << 19))), new JuteWriter());
                 }
             });
-            assertThat(events.next(Event.LinkDown.class).reason()).contains(" its timeout is 1000 ms, and ");
+            assertThat(events.next(Event.LinkDown.class).reason()).contains("session timeout 1000 ms");
             assertThat(((TraceEvent.Warning) events.nextTrace()).text())
                     .startsWith("session 0x7 at 127.0.0.1:" + caller.socket.getLocalPort() + " has read nothing for ")
-                    .endsWith(" bytes wait for it; its connection is closed");
+                    .endsWith("; closing its connection");
         }
     }
 

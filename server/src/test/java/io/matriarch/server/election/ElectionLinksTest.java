@@ -39,7 +39,7 @@ class ElectionLinksTest {
 
         assertThat(links.commands())
                 .containsExactly(
-                        new LinkCommand.Close(asked, "the peer called first"),
+                        new LinkCommand.Close(asked, "the peer connected first"),
                         up(THREE),
                         new LinkCommand.Send(accepted, vote(1)));
     }
@@ -165,7 +165,8 @@ class ElectionLinksTest {
         long accepted = links.accepted(now, ORIGIN);
         links.opened(now, accepted, opening(TWO, ELSEWHERE));
 
-        assertThat(links.commands()).containsExactly(new LinkCommand.Close(accepted, "dialled with our own id 2"));
+        assertThat(links.commands()).containsExactly(new LinkCommand.Close(accepted,
+                "connected with this server's own id 2"));
     }
 
     @Test
@@ -251,7 +252,7 @@ class ElectionLinksTest {
 
         assertThat(links.commands())
                 .containsExactly(
-                        new LinkCommand.Close(silent, "a server outside the configuration, silent for too long"),
+                        new LinkCommand.Close(silent, "a server outside the configuration, idle for too long"),
                         new LinkCommand.Report(new Event.ElectionLinkDown(new ServerId(8))));
     }
 
@@ -304,7 +305,7 @@ class ElectionLinksTest {
 
         assertThat(links.commands())
                 .containsExactly(
-                        new LinkCommand.Close(oldest, "made room for a newer connection before it said who it is"));
+                        new LinkCommand.Close(oldest, "evicted by a newer connection before its handshake"));
     }
 
     @Test
@@ -316,7 +317,8 @@ class ElectionLinksTest {
         now += 1000 * MILLI;
         links.timePassed(now);
 
-        assertThat(links.commands()).containsExactly(new LinkCommand.Close(silent, "said nothing before the deadline"));
+        assertThat(links.commands()).containsExactly(new LinkCommand.Close(silent,
+                "sent no handshake before the deadline"));
     }
 
     @Test
@@ -330,7 +332,7 @@ class ElectionLinksTest {
 
         assertThat(links.commands())
                 .containsExactly(
-                        new LinkCommand.Close(oldest, "made room for a newer connection before it said who it is"));
+                        new LinkCommand.Close(oldest, "evicted by a newer connection before its handshake"));
     }
 
     @Test
@@ -447,7 +449,7 @@ class ElectionLinksTest {
         links.timePassed(now);
         assertThat(links.commands())
                 .containsExactly(
-                        new LinkCommand.Close(live, "silent for 3000 ms while we look"),
+                        new LinkCommand.Close(live, "silent for 3000 ms during an election"),
                         new LinkCommand.Report(new Event.ElectionLinkDown(THREE)),
                         new LinkCommand.Dial(3, THREE, List.of(AT_THREE)));
 
@@ -459,7 +461,7 @@ class ElectionLinksTest {
         assertThat(links.commands()).isEmpty();
         now += MILLI;
         links.timePassed(now);
-        assertThat(links.commands()).contains(new LinkCommand.Close(fresh, "silent for 6000 ms while we look"));
+        assertThat(links.commands()).contains(new LinkCommand.Close(fresh, "silent for 6000 ms during an election"));
     }
 
     @Test

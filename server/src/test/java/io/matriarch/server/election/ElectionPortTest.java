@@ -116,8 +116,8 @@ class ElectionPortTest {
         }
         assertThat(events.nextTrace().sentence())
                 .isEqualTo(
-                        "two servers call themselves server 3, one at 127.0.0.3 and one at 127.0.0.4; stop the wrong one,"
-                                + " and give it its own number in dataDir/myid");
+                        "two servers call themselves server 3, one at 127.0.0.3 and one at 127.0.0.4; stop the"
+                                + " misconfigured server and give it a unique id in dataDir/myid");
         for (Socket call : calls) {
             call.close();
         }

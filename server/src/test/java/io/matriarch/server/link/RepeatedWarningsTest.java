@@ -70,6 +70,6 @@ class RepeatedWarningsTest {
         nanos += 60_000_000_000L;
         ofClients.warn("trouble with the last one");
         assertThat(events.nextTrace().sentence())
-                .isEqualTo("trouble with the last one; 4970 lines like it were left out");
+                .isEqualTo("trouble with the last one; 4970 similar warnings were suppressed");
     }
 }

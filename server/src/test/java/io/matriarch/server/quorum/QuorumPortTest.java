@@ -157,7 +157,7 @@ class QuorumPortTest {
             out.writeLong(1);
             out.writeInt(Integer.MAX_VALUE);
             learner.getOutputStream().write(out.array(), 0, out.length());
-            assertThat(events.next(Event.LinkDown.class).reason()).startsWith("sent no packet: ");
+            assertThat(events.next(Event.LinkDown.class).reason()).startsWith("sent a malformed packet: ");
             assertThat(learner.getInputStream().readAllBytes()).isEmpty();
         }
     }
@@ -218,7 +218,7 @@ class QuorumPortTest {
                 .isEqualTo(new Event.LinkDown(new LinkId(-2), "host no-such-host.invalid is not known"));
         onLoop(() -> quorum.connect(new LinkId(-3), new ServerId(9)));
         assertThat(events.next(Event.LinkDown.class))
-                .isEqualTo(new Event.LinkDown(new LinkId(-3), "server 9 is no member"));
+                .isEqualTo(new Event.LinkDown(new LinkId(-3), "server 9 is not a member"));
     }
 
     /** ZAB-2.1: the learner tries all addresses, and takes the one that answers. */
