@@ -29,7 +29,7 @@ public final class CheckJson {
         try {
             return MAPPER.writeValueAsString(node);
         } catch (JsonProcessingException e) {
-            throw new UncheckedIOException("plain values cannot be written as JSON", e);
+            throw new UncheckedIOException("cannot serialize the check result as JSON", e);
         }
     }
 

@@ -35,7 +35,7 @@ public final class CheckText {
         headline(check);
         findings(check);
         table("In effect:", check.settings(Effect.USED));
-        table("Not set, so:", check.config().defaults());
+        table("Defaults:", check.config().defaults());
         places(check);
         out.flush();
     }
@@ -44,15 +44,15 @@ public final class CheckText {
         Path file = check.config().file();
         int exitCode = check.exitCode();
         if (exitCode != 0) {
-            wrapped("", "No server would start with " + file + ". It would end with exit code " + exitCode + ".");
+            wrapped("", "The server would not start with " + file + ". It would exit with code " + exitCode + ".");
             return;
         }
         ServerConfig config = check.config().config().orElseThrow();
         String who = config.isStandalone()
-                ? "a server that stands alone"
+                ? "a standalone server"
                 : "server " + config.self() + " of an ensemble of "
                         + config.members().size();
-        wrapped("", "A server would start with " + file + ": " + who + ".");
+        wrapped("", "The server would start with " + file + ": " + who + ".");
     }
 
     private void findings(ServerCheck check) {
@@ -60,7 +60,7 @@ public final class CheckText {
         String refusal = start == null ? null : start.refusal();
         List<ConfigLine> refused = check.settings(Effect.REFUSED);
         if (!refused.isEmpty() || !check.config().problems().isEmpty() || refusal != null) {
-            title("Stops the start:");
+            title("Errors:");
             refused.forEach(this::finding);
             check.config().problems().forEach(this::sentence);
             if (refusal != null) {
@@ -70,14 +70,14 @@ public final class CheckText {
         List<ConfigLine> doubtful = check.settings(Effect.DOUBTFUL);
         List<String> notices = start == null ? List.of() : start.notices();
         if (!doubtful.isEmpty() || !check.config().warnings().isEmpty() || !notices.isEmpty()) {
-            title("Look at this:");
+            title("Warnings:");
             doubtful.forEach(this::finding);
             check.config().warnings().forEach(this::sentence);
-            notices.forEach(notice -> sentence("the start will say: " + notice));
+            notices.forEach(notice -> sentence("at startup the server will log: " + notice));
         }
         List<ConfigLine> ignored = check.settings(Effect.IGNORED);
         if (!ignored.isEmpty()) {
-            title("Without effect here:");
+            title("Ignored settings:");
             ignored.forEach(this::finding);
         }
     }
@@ -102,12 +102,12 @@ public final class CheckText {
     /** A database in words. */
     public static String sizeOf(DryStart.Database database) {
         if (database.last().equals(NO_TRANSACTION)) {
-            return "empty: no transaction yet";
+            return "empty: no transactions yet";
         }
         return database.isTrusted()
                 ? database.znodes() + " znodes, last zxid " + database.last() + ": snapshot " + database.snapshot()
-                        + " and " + database.replayed() + " transactions above it"
-                : "none yet; a leader sends it";
+                        + " and " + database.replayed() + " transactions after it"
+                : "none yet; the leader will send it";
     }
 
     private static String versioned(Path directory) {

@@ -76,7 +76,7 @@ public record ServerCheck(ConfigCheck config, @Nullable DryStart start) {
         would.clientAddress().ifPresent(at -> ports.add(new Port(at.toString(), "clients")));
         AdminSettings admin = would.admin();
         if (admin.isEnabled()) {
-            ports.add(new Port(new HostPort(admin.host(), admin.port()).toString(), "operators, by HTTP"));
+            ports.add(new Port(new HostPort(admin.host(), admin.port()).toString(), "admin HTTP"));
         }
         MetricsSettings metrics = would.metrics();
         if (metrics.isPrometheus()) {
@@ -84,13 +84,14 @@ public record ServerCheck(ConfigCheck config, @Nullable DryStart start) {
         }
         MemberConfig own = would.ownEntry().orElse(null);
         if (own != null) {
-            own.electionAddresses().forEach(at -> ports.add(new Port(bound(would, at), "elections")));
+            own.electionAddresses().forEach(at -> ports.add(new Port(bound(would, at), "leader election")));
             own.quorumAddresses()
-                    .forEach(at -> ports.add(new Port(bound(would, at), "other servers, while this one leads")));
+                    .forEach(at -> ports.add(new Port(bound(would, at), "quorum port, while this server is the leader")));
             int observers = would.observers().masterPort();
             if (observers > 0 && own.isParticipant()) {
                 ports.add(new Port(
-                        bound(would, new HostPort(own.host(), observers)), "observers, while this server follows"));
+                        bound(would, new HostPort(own.host(), observers)), "observers, while this server is a"
+                                + " follower"));
             }
         }
         return ports;

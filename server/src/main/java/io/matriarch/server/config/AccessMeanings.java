@@ -12,54 +12,54 @@ final class AccessMeanings {
         meanings.put(
                 "DigestAuthenticationProvider.superDigest",
                 c -> c.superDigest().isPresent()
-                        ? "whoever has this user's password may do everything"
-                        : "no user may do everything");
+                        ? "a client with this user's password is a superuser"
+                        : "no digest superuser is configured");
         meanings.put(
                 "DigestAuthenticationProvider.enabled",
                 c -> c.clientAccess().rules().digestAlgorithm() == null
-                        ? "nobody has access by the scheme digest"
-                        : "clients may authenticate by password (scheme digest)");
+                        ? "the digest scheme is disabled"
+                        : "clients can authenticate with a password (digest scheme)");
         meanings.put(
                 "DigestAuthenticationProvider.digestAlg",
                 c -> c.clientAccess().rules().digestAlgorithm() == null
-                        ? "passwords do not count"
-                        : "passwords are compared by "
-                                + c.clientAccess().rules().digestAlgorithm() + "; set it alike on all servers");
+                        ? "has no effect: the digest scheme is disabled"
+                        : "passwords are hashed with "
+                                + c.clientAccess().rules().digestAlgorithm() + "; use the same value on all servers");
         meanings.put(
                 "ensembleAuthName",
                 c -> c.clientAccess().rules().ensembles() == null
                         ? "has no effect without authProvider.ensemble"
-                        : "clients that look for another ensemble are sent away");
-        meanings.put("authProvider.", c -> "access lists may be of this scheme");
+                        : "clients that request a different ensemble name are rejected");
+        meanings.put("authProvider.", c -> "ACLs can use this scheme");
         meanings.put("superUser", AccessMeanings::superUser);
         meanings.put("superUser.", AccessMeanings::superUser);
         meanings.put("SASLAuthenticationProvider.superPassword", c -> "the password of the SASL user super");
         meanings.put(
                 "console.enabled",
                 c -> c.admin().console().isEnabled()
-                        ? "people see the ensemble in a browser, at /console on the admin port"
-                        : "there is no page for people");
+                        ? "the web console is served at /console on the admin port"
+                        : "the web console is disabled");
         meanings.put(
                 "console.allowWrites",
                 c -> c.admin().console().mayWrite()
-                        ? "people may change znodes on that page, with credentials of their own"
-                        : "nothing can be changed on that page");
+                        ? "console users can change znodes with their own credentials"
+                        : "the web console is read-only");
         meanings.put(
                 "console.passwordPath",
                 c -> c.admin().console().password() != null
-                        ? "whoever knows this password sees that page"
-                        : "has no effect: there is no page for people");
+                        ? "the web console requires the password in this file"
+                        : "has no effect: the web console is disabled");
         meanings.put(
                 "sasl.serverconfig",
                 c -> c.clientAccess().sasl() != null
-                        ? "clients may log in by SASL as this section of the JAAS file says"
-                        : "clients cannot log in by SASL");
+                        ? "clients can authenticate with SASL, using this section of the JAAS file"
+                        : "SASL authentication of clients is disabled");
         meanings.put(
                 "allowSaslFailedClients",
                 c -> c.clientAccess().rules().keepsRefused()
-                        ? "a client whose login fails is served like one without a login"
-                        : "a client whose login fails is sent away");
-        meanings.put("letAnySaslUserDoX", c -> "an access list that names this id means every SASL user");
+                        ? "a client whose SASL authentication fails is served as an unauthenticated client"
+                        : "a client whose SASL authentication fails is disconnected");
+        meanings.put("letAnySaslUserDoX", c -> "an ACL entry with this id matches every SASL user");
         meanings.put("kerberos.removeHostFromPrincipal", AccessMeanings::names);
         meanings.put("kerberos.removeRealmFromPrincipal", AccessMeanings::names);
         meanings.put("security.auth_to_local", AccessMeanings::names);
@@ -71,21 +71,21 @@ final class AccessMeanings {
 
     private static String superUser(ServerConfig config) {
         return config.clientAccess().sasl() != null
-                ? "this SASL user may do everything"
-                : "has no effect: clients cannot log in by SASL";
+                ? "this SASL user is a superuser"
+                : "has no effect: SASL authentication of clients is disabled";
     }
 
     private static String names(ServerConfig config) {
         ClientSasl sasl = config.clientAccess().sasl();
         return sasl == null
-                ? "has no effect: clients cannot log in by SASL"
-                : "access lists know zk/host@REALM as " + sasl.names().idOf("zk/host@REALM", "REALM");
+                ? "has no effect: SASL authentication of clients is disabled"
+                : "the principal zk/host@REALM appears in ACLs as " + sasl.names().idOf("zk/host@REALM", "REALM");
     }
 
     private static String required(ServerConfig config) {
         return config.clientAccess().rules().required().isEmpty()
-                ? "clients need not authenticate"
-                : "clients must authenticate by "
+                ? "clients are not required to authenticate"
+                : "clients must authenticate with "
                         + String.join(
                                 " or ",
                                 new TreeSet<>(config.clientAccess().rules().required()));

@@ -63,9 +63,9 @@ final class AdminReader {
             if (password == null || !password.isEmpty()) {
                 return new AdminSettings.Console(true, isOn("console.allowWrites", false), password);
             }
-            settings.warn(PASSWORD, "is an empty file; there is no console without a password in it");
+            settings.warn(PASSWORD, "the file is empty; the console is disabled until the file contains a password");
         } catch (IOException | InvalidPathException e) {
-            settings.warn(PASSWORD, "cannot be read; there is no console without it");
+            settings.warn(PASSWORD, "cannot be read; the console is disabled");
         }
         return AdminSettings.Console.NONE;
     }
@@ -77,7 +77,7 @@ final class AdminReader {
         QuorumTls keys = new TlsReader(settings, QuorumTls.Use.SERVERS).read(isForced, !isForced, false);
         List<String> found =
                 settings.problems().subList(before, settings.problems().size());
-        found.forEach(problem -> settings.warnings().add(problem + "; there is no admin port without it"));
+        found.forEach(problem -> settings.warnings().add(problem + "; the admin port is disabled"));
         found.clear();
         return keys == null ? null : keys.forOperators(isOn("admin.needClientAuth", false));
     }
@@ -91,7 +91,7 @@ final class AdminReader {
         if (url.matches("(/[\\w.~-]+)+")) {
             return url;
         }
-        settings.warn("admin.commandURL", "must be a path such as /commands, which is used instead");
+        settings.warn("admin.commandURL", "must be a path such as /commands; using /commands");
         return AdminSettings.DEFAULT_URL;
     }
 
@@ -101,7 +101,7 @@ final class AdminReader {
             return text.equalsIgnoreCase("true");
         }
         if (!text.isEmpty()) {
-            settings.warn(key, "must be true or false, and counts as " + otherwise);
+            settings.warn(key, "must be true or false; using " + otherwise);
         }
         return otherwise;
     }
@@ -117,7 +117,7 @@ final class AdminReader {
         } catch (NumberFormatException e) {
             // Told below.
         }
-        settings.warn(key, "must be a whole number from 0 to " + most + "; " + otherwise + " is used instead");
+        settings.warn(key, "must be a whole number from 0 to " + most + "; using " + otherwise);
         return otherwise;
     }
 }

@@ -40,7 +40,7 @@ final class ApacheFlags {
                         .filter(line -> !line.strip().startsWith("#"))
                         .forEach(line -> check(file.toString(), line));
             } catch (IOException e) {
-                settings.warnings().add(file + ": cannot be read, though it may hold options for this server: " + e);
+                settings.warnings().add(file + ": cannot be read, so any JVM options in it were not checked: " + e);
             }
         }
         check("SERVER_JVMFLAGS", serverFlags == null ? "" : serverFlags);
@@ -63,9 +63,11 @@ final class ApacheFlags {
         String shown = where + ": -D" + name + "=" + Secrets.shown(name, value) + ": ";
         if (SecurityRules.isDuty(key, value)) {
             settings.problems()
-                    .add(shown + "is not read here, and whom it keeps out would be served; put it into JVMFLAGS");
+                    .add(shown + "Matriarch does not read options from here, so it would serve clients that this"
+                            + " setting rejects; move it to JVMFLAGS");
         } else if (ConfigKeys.isSupported(key) || PLAIN.matcher(name).matches()) {
-            settings.warnings().add(shown + "is not read here and has no effect; put it into JVMFLAGS");
+            settings.warnings().add(shown + "has no effect because Matriarch does not read options from here; move"
+                    + " it to JVMFLAGS");
         }
     }
 }

@@ -9,41 +9,41 @@ import org.jspecify.annotations.Nullable;
 final class ApacheKeys {
     /** Keys, then what they mean here; a key that ends in {@code *} stands for all that begin so. */
     private static final String TABLE = """
-            client.secure sasl.client sasl.client.* sasl.clientconfig clientCnxnSocket disableAutoWatchReset request.timeout server.principal server.realm = it is for clients
-            flushDelay maxWriteQueuePollTime maxBatchSize = the log is forced as soon as the disk is free, in batches of what waits
-            serializeLastProcessedZxid.enabled = snapshots always hold their last zxid
-            forceSnapshotSync = a snapshot is sent to a learner only if the log does not lead on from what it has
-            ssl.sslProvider = TLS is that of the JVM
-            serverCnxnFactory = there is one way to serve clients, with and without TLS
-            netty.* nio.* commitProcessor.* intBufferStartingSizeBytes = threads and buffers are chosen by this server itself
-            quorum.cnxn.* learner.* leader.closeSocketAsync = links between servers need no threads of their own
+            client.secure sasl.client sasl.client.* sasl.clientconfig clientCnxnSocket disableAutoWatchReset request.timeout server.principal server.realm = it is a client setting
+            flushDelay maxWriteQueuePollTime maxBatchSize = pending writes are batched and fsynced as soon as the disk is idle
+            serializeLastProcessedZxid.enabled = snapshots always include their last zxid
+            forceSnapshotSync = a learner receives a snapshot only if it cannot be synchronized from the log
+            ssl.sslProvider = Matriarch always uses the JVM's TLS provider
+            serverCnxnFactory = one connection implementation serves both TLS and plaintext clients
+            netty.* nio.* commitProcessor.* intBufferStartingSizeBytes = Matriarch sizes its threads and buffers automatically
+            quorum.cnxn.* learner.* leader.closeSocketAsync = connections between servers do not use dedicated threads
             leaderServes = a leader serves clients like any other server
-            request_throttle_stall_time = a write that waits for others goes on as soon as there is room
-            request_stale_connection_check = a request whose connection is gone before its turn is always dropped
-            request_throttle* = this server has no such setting for floods
-            maxResponseCacheSize maxGetChildrenResponseCacheSize = answers are made from the tree each time
-            clientTcpKeepAlive tcpKeepAlive = a silent connection is noticed by timeouts of this server's own
-            enableEagerACLCheck = writes are checked by the leader, with the same answer
-            jute.maxbuffer.extrasize = a transaction may always have twice as many bytes as a request
-            closeSessionTxn.enabled = the end of a session always names its ephemeral znodes
-            emulate353TTLNodes = times to live in the format of 3.5.3 are not read
-            watchManagerName maxInProcessingDeadWatchers bitHashCacheSize watcherClean* = there is one way to keep watches
-            connectToLearnerMasterLimit = initLimit is the time to connect, too
-            leaderConnectDelayDuringRetryMs = a learner dials its leader again at once, then after growing pauses
-            leader.ackLoggingFrequency messageTracker.* pathStats.* = this is not collected; -Dmatriarch.log.level=DEBUG tells more
+            request_throttle_stall_time = a throttled write continues as soon as there is capacity
+            request_stale_connection_check = a queued request is always dropped if its connection closes
+            request_throttle* = Matriarch has no such throttling setting
+            maxResponseCacheSize maxGetChildrenResponseCacheSize = Matriarch has no response cache
+            clientTcpKeepAlive tcpKeepAlive = Matriarch detects dead connections with its own timeouts
+            enableEagerACLCheck = the leader checks the ACLs of writes, with the same result
+            jute.maxbuffer.extrasize = the transaction size limit is always twice the request size limit
+            closeSessionTxn.enabled = a closeSession transaction always lists the session's ephemeral znodes
+            emulate353TTLNodes = the TTL format of ZooKeeper 3.5.3 is not supported
+            watchManagerName maxInProcessingDeadWatchers bitHashCacheSize watcherClean* = Matriarch has only one watch manager
+            connectToLearnerMasterLimit = initLimit is also the connection timeout
+            leaderConnectDelayDuringRetryMs = a learner reconnects to the leader immediately, then with backoff
+            leader.ackLoggingFrequency messageTracker.* pathStats.* = Matriarch does not collect this data; use -Dmatriarch.log.level=DEBUG for more detail
             multiAddress.* = every address of a server is tried
-            metricsProvider.* = figures are counted without threads and queues of their own
-            jvm.* = pauses of the JVM are not logged by themselves
-            fastleader.* = votes are sent again after pauses of this server's own
-            admin.httpVersion = the admin port speaks HTTP/1.1
-            jmx.* = levels of the log are no JMX beans
-            kerberos.* kinit requireKerberosConfig = the keys of the JAAS file are read as they are, without a ticket that must be renewed
-            quorum.auth.* = SASL between servers does not know it
-            readonlymode.* znode.container.* = it is an option of the JVM
-            leader.* observer.* observerMaster.* = this server has no such setting for leaders and observers
-            follower.* forward_learner_requests_to_commit_processor_disabled test.* testingonly.* = it is for tests of Apache's server
-            traceFile requestTraceFile = requests are not traced into a file
-            controllerPort configuration version = it is set by Apache's own programs
+            metricsProvider.* = metrics are collected without dedicated threads or queues
+            jvm.* = Matriarch has no JVM pause monitor
+            fastleader.* = Matriarch uses its own intervals for resending votes
+            admin.httpVersion = the admin port always uses HTTP/1.1
+            jmx.* = log levels are not exposed through JMX
+            kerberos.* kinit requireKerberosConfig = Matriarch uses the keytab from the JAAS file directly and needs no ticket renewal for clients
+            quorum.auth.* = SASL between servers does not support this setting
+            readonlymode.* znode.container.* = it is a JVM option
+            leader.* observer.* observerMaster.* = Matriarch has no such leader or observer setting
+            follower.* forward_learner_requests_to_commit_processor_disabled test.* testingonly.* = it is used only by ZooKeeper's tests
+            traceFile requestTraceFile = requests are not traced to a file
+            controllerPort configuration version = it is internal to ZooKeeper
             """;
 
     private static final Set<String> FOR_CLIENTS_TOO = Set.of(

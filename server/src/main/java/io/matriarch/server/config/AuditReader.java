@@ -18,8 +18,8 @@ final class AuditReader {
         if (isAudited && !logger.isEmpty() && !APACHES_LOGGERS.contains(logger)) {
             settings.add(
                     LOGGER_KEY,
-                    "classes written for Apache's server cannot be loaded here, and this one would record nothing; must be"
-                            + " absent: the audit log goes through Logback, to whatever appender logback.xml names");
+                    "Matriarch cannot load audit loggers written for ZooKeeper, so nothing would be recorded; remove"
+                            + " this key and configure an appender for the audit log in logback.xml");
         }
         return isAudited;
     }

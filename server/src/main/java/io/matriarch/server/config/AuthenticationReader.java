@@ -83,7 +83,8 @@ final class AuthenticationReader {
         }
         if (schemes.has(own.name())
                 || Set.of("world", "auth", "super", SASL, "x509", "ensemble").contains(own.name())) {
-            settings.add(key, "the scheme " + own.name() + " is there already; give the new one another name");
+            settings.add(key, "the scheme " + own.name() + " is already registered; give the new scheme a different"
+                    + " name");
             return;
         }
         schemes = schemes.with(own.name(), own.acl());
@@ -100,7 +101,8 @@ final class AuthenticationReader {
             MessageDigest.getInstance(name);
             return name;
         } catch (NoSuchAlgorithmException e) {
-            settings.add(ALGORITHM, "this Java knows no such digest; SHA1, SHA-256 and SHA-512 are always there");
+            settings.add(ALGORITHM, "this JVM does not support that digest algorithm; SHA1, SHA-256 and SHA-512 are"
+                    + " always available");
             return null;
         }
     }
@@ -116,11 +118,11 @@ final class AuthenticationReader {
         }
         Set<String> required = words(settings.textOr(ENFORCED_SCHEMES, ""));
         if (required.isEmpty()) {
-            settings.add(ENFORCED, "needs " + ENFORCED_SCHEMES + ", such as " + ENFORCED_SCHEMES + "=sasl,digest");
+            settings.add(ENFORCED, "requires " + ENFORCED_SCHEMES + ", such as " + ENFORCED_SCHEMES + "=sasl,digest");
         }
         required.forEach(scheme -> checkRequired(ENFORCED_SCHEMES, scheme));
         if (required.contains("ip")) {
-            settings.warn(ENFORCED_SCHEMES, "every client has an address, so that ip lets everybody in");
+            settings.warn(ENFORCED_SCHEMES, "the ip scheme admits every client, because every client has an address");
         }
         return required;
     }
@@ -129,13 +131,14 @@ final class AuthenticationReader {
         if (!schemes.has(scheme)) {
             String remedy = scheme.equals(SASL)
                     ? "add authProvider.sasl=" + APACHE_CLASSES + "SASLAuthenticationProvider"
-                    : "name one that is configured";
-            settings.add(key, "no client could authenticate by " + scheme + ", which is not there; " + remedy);
+                    : "use a scheme that is configured";
+            settings.add(key, "no client could authenticate with " + scheme + ", because that scheme is not"
+                    + " configured; " + remedy);
         } else if (scheme.equals(SASL) && values.clientSasl == null) {
             settings.add(
                     key,
-                    "no client could authenticate by sasl: start with -D" + JaasFile.OPTION
-                            + "=FILE that has a section Server");
+                    "no client could authenticate with sasl: start the server with -D" + JaasFile.OPTION
+                            + "=FILE, where FILE has a Server section");
         }
     }
 

@@ -56,8 +56,8 @@ final class ClientReader {
             } else if (!word.isEmpty()) {
                 settings.warn(
                         WORDS,
-                        "'" + word + "' is no four-letter word and allows nothing"
-                                + (remedy.isEmpty() ? "; words need commas between, and * allows all" : remedy));
+                        "'" + word + "' is not a four-letter word and is ignored"
+                                + (remedy.isEmpty() ? "; separate words with commas, or use * to allow all" : remedy));
             }
         }
     }
@@ -68,7 +68,7 @@ final class ClientReader {
             return new HostPort(host != null ? hostIn(host) : ANY_HOST, settings.number(portKey, 0));
         }
         if (host != null) {
-            settings.problems().add(host.problem("needs " + portKey + " beside it"));
+            settings.problems().add(host.problem("requires " + portKey + " to be set"));
         }
         return null;
     }
@@ -80,7 +80,8 @@ final class ClientReader {
             return null;
         }
         if (!settings.textOr("ssl.authProvider", "x509").equals("x509")) {
-            settings.add("ssl.authProvider", "must be x509 or absent: certificates are judged by ssl.trustStore alone");
+            settings.add("ssl.authProvider", "must be x509 or unset: certificates are validated only against"
+                    + " ssl.trustStore");
         }
         // Compat: Apache's server reads the files for each connection, whatever client.certReload says.
         QuorumTls keys = new TlsReader(settings, QuorumTls.Use.CLIENTS).read(true, isUnified, true);
@@ -102,8 +103,8 @@ final class ClientReader {
         }
         settings.warn(
                 setting.key(),
-                "an empty address is localhost: clients on other machines cannot connect; remove the line to listen on"
-                        + " all addresses");
+                "an empty address means localhost, so clients on other machines cannot connect; remove the line to"
+                        + " listen on all addresses");
         return InetAddress.getLoopbackAddress().getHostAddress();
     }
 

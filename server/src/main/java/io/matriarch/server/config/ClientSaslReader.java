@@ -33,7 +33,7 @@ final class ClientSaslReader {
             superUserKeys()
                     .forEach(key -> settings.warn(
                             key,
-                            "names nobody: clients cannot log in by SASL without a JAAS file that has a section "
+                            "has no effect: SASL authentication of clients requires a JAAS file with the section "
                                     + section()));
             return null;
         }

@@ -31,7 +31,7 @@ public final class ConfigException extends RuntimeException {
 
     private static String textOf(String what, List<String> problems) {
         StringBuilder text = new StringBuilder(what)
-                .append(" cannot be used, ")
+                .append(" is invalid, ")
                 .append(problems.size() == 1 ? "1 problem:" : problems.size() + " problems:");
         for (String problem : problems) {
             text.append(System.lineSeparator()).append("  ").append(problem);

@@ -80,15 +80,15 @@ final class ConfigLines {
             meaning = problem;
         } else if (isRead && counting != null && !counting.equals(setting)) {
             effect = Effect.IGNORED;
-            meaning = "line " + counting.line() + " of " + counting.file() + " has the same key and counts";
+            meaning = "line " + counting.line() + " of " + counting.file() + " sets the same key and takes precedence";
         } else if (warning != null) {
             effect = isRead ? Effect.DOUBTFUL : Effect.IGNORED;
             meaning = warning;
         } else if (ConfigKeys.isObsolete(key)) {
             effect = Effect.IGNORED;
-            meaning = "has no effect in any release of ZooKeeper either";
+            meaning = "has no effect, as in every ZooKeeper release";
         } else if (!isRead) {
-            meaning = "is what the server does anyway";
+            meaning = "matches the server's built-in behavior";
         } else {
             meaning = KeyMeanings.of(key, config);
         }
@@ -113,7 +113,7 @@ final class ConfigLines {
             meaning = problem;
         } else if (!key.isEmpty() && settings.isInFile(key)) {
             effect = Effect.IGNORED;
-            meaning = "the file has this key too, and counts";
+            meaning = "the configuration file also sets this key and takes precedence";
         } else if (warning != null) {
             effect = ConfigKeys.isSupported(key) ? Effect.DOUBTFUL : Effect.IGNORED;
             meaning = warning;
@@ -122,7 +122,7 @@ final class ConfigLines {
             meaning = KeyMeanings.of(key.isEmpty() ? name : key, config);
         } else if (ConfigKeys.isSupported(key)) {
             effect = Effect.IGNORED;
-            meaning = "is not asked for: it counts in the file only, or for what is switched off";
+            meaning = "is ignored: the key is read only from the file, or belongs to a disabled feature";
         } else {
             return null;
         }

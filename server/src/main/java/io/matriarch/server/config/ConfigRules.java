@@ -33,7 +33,8 @@ final class ConfigRules {
         new PortRules(values, complaints).check();
         for (String word : values.fourLetterWords) {
             if (!word.equals("*") && word.length() != 4) {
-                complaints.add("4lw.commands.whitelist", "'" + word + "' is no four-letter word; * allows all");
+                complaints.add("4lw.commands.whitelist", "'" + word + "' is not a four-letter word; use * to allow"
+                        + " all");
             }
         }
     }
@@ -57,14 +58,14 @@ final class ConfigRules {
 
     private static void checkPort(String key, @Nullable HostPort address, Complaints complaints) {
         if (address != null && (address.port() < 0 || address.port() > 65535)) {
-            complaints.add(key, "must be from 0 to 65535; 0 takes any free port");
+            complaints.add(key, "must be from 0 to 65535; 0 selects any free port");
         }
     }
 
     private static void checkTicks(String key, int ticks, int tickMillis, Complaints complaints) {
         int most = Integer.MAX_VALUE / tickMillis;
         if (ticks < 1 || ticks > most) {
-            complaints.add(key, "must be from 1 to " + most + ", a number of ticks of " + tickMillis + " ms");
+            complaints.add(key, "must be from 1 to " + most + ", in ticks of " + tickMillis + " ms");
         }
     }
 

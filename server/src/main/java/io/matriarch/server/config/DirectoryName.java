@@ -24,23 +24,23 @@ final class DirectoryName {
     private static final Map<Pattern, String> NEVER_MEANT = new LinkedHashMap<>();
 
     static {
-        never("^[\"'].*|.*[\"']$|.*[\\u2018-\\u201F].*", "quotes would be part of the name; write it without them");
-        never("^~.*", "~ would be part of the name; write the whole path");
+        never("^[\"'].*|.*[\"']$|.*[\\u2018-\\u201F].*", "the quotes would become part of the path; remove them");
+        never("^~.*", "~ is not expanded; use an absolute path");
         never(
                 ".*\\$[A-Za-z_{(].*|.*%[A-Za-z_]+%.*|.*`.*|.*\\{\\{.*|^<.*>$|^@.*@$",
-                "variables are not replaced in this file; write the whole path");
-        never(".*\\s(#|//|;).*", "a comment needs a line of its own; it would be part of the name");
-        never(".*[;,]$", "the last character would be part of the name; leave it out");
-        never("^file:.*", "file: would be part of the name; write the path alone");
+                "variables are not expanded in this file; use an absolute path");
+        never(".*\\s(#|//|;).*", "the comment would become part of the path; put it on a separate line");
+        never(".*[;,]$", "the last character would become part of the path; remove it");
+        never("^file:.*", "file: would become part of the path; remove that prefix");
         never(
                 IS_WINDOWS ? "^[A-Za-z]:[^\\\\/].*" : "^[A-Za-z]:.*",
                 IS_WINDOWS
-                        ? "a backslash vanishes in this file; write / or \\\\ in its place"
-                        : "a drive letter means nothing on this system; write a path that begins with /");
+                        ? "a single backslash is an escape character in this file; use / or \\\\ instead"
+                        : "drive letters are not valid on this system; use a path that starts with /");
         never(
                 IS_WINDOWS ? ".*[\\x00-\\x1F].*" : ".*[\\x00-\\x1F\\\\].*",
-                "a backslash is an escape in this file; write / between the parts of a path");
-        never(".*[\\u00A0\\u200B-\\u200F\\uFEFF].*", "there is an invisible character in it; type the path anew");
+                "a backslash is an escape character in this file; use / as the path separator");
+        never(".*[\\u00A0\\u200B-\\u200F\\uFEFF].*", "the path contains an invisible character; retype it");
     }
 
     private final Settings settings;
@@ -67,8 +67,8 @@ final class DirectoryName {
             if (remedy != null) {
                 settings.warn(
                         key,
-                        "is taken to the letter, because there is a database in " + literal.toAbsolutePath()
-                                + "; move it to a plain path while the server is stopped");
+                        "is used literally, because a database already exists in " + literal.toAbsolutePath()
+                                + "; stop the server and move the database to a path without special characters");
             }
             return literal;
         }
@@ -79,7 +79,7 @@ final class DirectoryName {
         try {
             return Path.of(text);
         } catch (InvalidPathException e) {
-            settings.add(key, "must be a path of this system: " + e.getReason());
+            settings.add(key, "is not a valid path: " + e.getReason());
             return null;
         }
     }

@@ -29,7 +29,7 @@ final class DirectoryRules {
             return;
         }
         if (dataDir == null) {
-            complaints.add("dataDir", "is missing; must name the directory of snapshots and logs");
+            complaints.add("dataDir", "is missing; set it to the directory for snapshots and transaction logs");
         } else {
             check("dataDir", dataDir);
         }
@@ -54,8 +54,9 @@ final class DirectoryRules {
             complaints.addDirectory(
                     key,
                     isThere
-                            ? "this process may not read and write it; give it to the user that runs the server"
-                            : "cannot be created, because this process may not write " + nearest);
+                            ? "is not readable and writable by this process; change its owner to the user that runs"
+                                    + " the server"
+                            : "cannot be created, because this process has no write permission for " + nearest);
         } else if (isThere) {
             checkVersioned(key, dir.resolve(VERSIONED));
         }
@@ -69,7 +70,8 @@ final class DirectoryRules {
             complaints.addDirectory(key, dir + " exists and is not a directory");
         } else if (!isUsable.test(dir)) {
             complaints.addDirectory(
-                    key, "this process may not read and write " + dir + "; give it to the user that runs the server");
+                    key, "this process has no read and write permission for " + dir + "; change its owner to the user that runs"
+                            + " the server");
         }
     }
 

@@ -27,8 +27,8 @@ final class ElectionRules {
 
     /** What operators are told who start with such an election. */
     static String purpose() {
-        return "is for joining and leaving an ensemble of ZooKeeper 3.4 only: whoever can send datagrams here can"
-                + " vote. Change to 3, server by server, as docs/migration.md says";
+        return "is intended only for migration from or to ZooKeeper 3.4: anyone who can send UDP datagrams to this"
+                + " server can vote. Change it to 3 with a rolling restart (see docs/migration.md)";
     }
 
     /**
@@ -46,21 +46,20 @@ final class ElectionRules {
 
     private void check() {
         if (values.quorumSasl != null) {
-            refuse("votes in datagrams are not authenticated, which quorum.auth.enableSasl=true demands; use 3, or"
-                    + " remove that");
+            refuse("UDP votes are not authenticated, but quorum.auth.enableSasl=true requires that; use 3, or"
+                    + " disable SASL");
         }
         if (values.quorumTls != null) {
-            refuse("votes in datagrams are not encrypted, which sslQuorum demands; use 3, or remove that");
+            refuse("UDP votes are not encrypted, but sslQuorum requires that; use 3, or disable TLS between servers");
         }
         if (values.isReconfigEnabled) {
-            refuse("servers that vote in datagrams do not tell each other of new members; use 3, or"
-                    + " reconfigEnabled=false");
+            refuse("UDP elections do not propagate membership changes; use 3, or set reconfigEnabled=false");
         }
         if (values.oracleFile != null) {
-            refuse("an oracle decides in fast leader election only; use 3, or remove oraclePath");
+            refuse("an oracle requires fast leader election; use 3, or remove oraclePath");
         }
         if (values.members.stream().anyMatch(member -> member.addresses().size() > 1)) {
-            refuse("a server that votes in datagrams is known by one address; use 3, or remove the others");
+            refuse("UDP elections support only one address per server; use 3, or remove the other addresses");
         }
         if (values.leadership.algorithm() != ElectionAlgorithm.POLLS) {
             checkObserver();
@@ -72,7 +71,7 @@ final class ElectionRules {
 
     private void checkObserver() {
         if (!values.ownEntry().map(MemberConfig::isParticipant).orElse(true)) {
-            refuse("an observer cannot ask who leads in this kind of election; use 0 or 3");
+            refuse("an observer cannot discover the leader with this algorithm; use 0 or 3");
         }
     }
 
@@ -84,7 +83,7 @@ final class ElectionRules {
                 .distinct()
                 .toList();
         if (ports.size() > 1) {
-            refuse("needs one election port for all servers, each on a host of its own; the lines have " + ports);
+            refuse("requires the same election port on all servers, each on a separate host; the server lines use " + ports);
         }
     }
 

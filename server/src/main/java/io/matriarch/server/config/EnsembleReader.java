@@ -35,7 +35,8 @@ final class EnsembleReader {
         if (settings.memberSettings().isEmpty()) {
             if (!mayBeAlone) {
                 settings.add(
-                        "standaloneEnabled", "an ensemble needs at least one server line; add it, or set this true");
+                        "standaloneEnabled", "an ensemble needs at least one server line; add one, or set this key"
+                                + " to true");
             }
             own.readStandalone(null);
         } else if (isOneParticipantAlone() && mayBeAlone) {
@@ -54,17 +55,17 @@ final class EnsembleReader {
             checkHosts(setting, member);
             if (member.addresses().size() > 1 && !settings.isTrue("multiAddress.enabled", false)) {
                 settings.problems()
-                        .add(setting.problem("several addresses, joined by |, need multiAddress.enabled=true"
-                                + " (and no peer older than 3.6)"));
+                        .add(setting.problem("multiple addresses separated by | require multiAddress.enabled=true"
+                                + " (and no server older than ZooKeeper 3.6)"));
             }
             if (sid.value() < 0 || sid.value() > MAX_SID) {
                 settings.warnings()
                         .add(setting.problem("ids should be from 0 to " + MAX_SID
-                                + "; two servers whose ids are equal modulo 256 may give the same session ids"));
+                                + "; two servers whose ids are equal modulo 256 can generate the same session ids"));
             }
         } catch (NumberFormatException e) {
             settings.problems()
-                    .add(setting.problem("the part behind 'server.' must be the server's id, a number from 0 to 255"));
+                    .add(setting.problem("the suffix after 'server.' must be the server id, a number from 0 to 255"));
         } catch (MalformedException e) {
             settings.problems().add(setting.problem(e.getMessage() + Setting.remedyFor(setting.value())));
         }
@@ -104,12 +105,13 @@ final class EnsembleReader {
                         .count();
         if (mayBeAlone && participants == 1 && values.members.size() > 1 && isEachRead) {
             settings.problems()
-                    .add(settings.file() + ": one participant with observers beside it needs standaloneEnabled=false");
+                    .add(settings.file() + ": a single participant with observers requires standaloneEnabled=false");
         }
         readOracle(participants);
         if (participants == 2 && values.groups == null && values.oracleFile == null) {
             settings.warnings()
-                    .add(settings.file() + ": with two participants neither may fail; three tolerate the loss of one");
+                    .add(settings.file() + ": an ensemble of two participants tolerates no failure; three"
+                            + " participants tolerate one");
         }
     }
 
@@ -119,12 +121,12 @@ final class EnsembleReader {
             return;
         }
         if (values.groups != null) {
-            settings.add("oraclePath", "an oracle and groups exclude each other; remove one of them");
+            settings.add("oraclePath", "cannot be combined with groups; remove either the oracle or the groups");
         } else if (participants != 2) {
             // Compat: a majority decides then, as with Apache.
             settings.warnings()
                     .add(settings.file() + ": oraclePath has no effect with " + participants
-                            + " participants; an oracle decides between two");
+                            + " participants; an oracle requires exactly two");
         }
     }
 
@@ -135,8 +137,8 @@ final class EnsembleReader {
             if (client != null && client.host().equals(ClientReader.ANY_HOST)) {
                 settings.warn(
                         "server." + member.sid(),
-                        "clients that follow /zookeeper/config are told " + client.host() + ":" + client.port()
-                                + "; write the host before the client port, here and on other lines");
+                        "clients that read /zookeeper/config will see the address " + client.host() + ":" + client.port()
+                                + "; add the host before the client port on every server line");
                 return;
             }
         }
@@ -146,7 +148,7 @@ final class EnsembleReader {
         if (!settings.has(key)) {
             settings.problems()
                     .add(settings.file() + ": " + key
-                            + " is missing; servers of an ensemble need it, in ticks, at least 1");
+                            + " is missing; an ensemble requires it, as a number of ticks of at least 1");
         }
         return settings.number(key, otherwise);
     }

@@ -21,16 +21,17 @@ final class EnsembleRules {
             String key = "server." + member.sid();
             hasParticipant |= member.isParticipant();
             if (!sids.add(member.sid())) {
-                complaints.add(key, "this id is taken by another line; ids must be unique");
+                complaints.add(key, "another line already uses this id; ids must be unique");
             }
             checkOpening(key, member, complaints);
         }
         if (!hasParticipant) {
             complaints.add(
-                    "server." + values.members.get(0).sid(), "all members are observers; one must be a participant");
+                    "server." + values.members.get(0).sid(), "all members are observers; at least one must be a"
+                            + " participant");
         }
         if (!sids.contains(values.self)) {
-            complaints.add("myid", "own id " + values.self + " has no server." + values.self + " line");
+            complaints.add("myid", "this server's id " + values.self + " has no server." + values.self + " line");
         }
     }
 

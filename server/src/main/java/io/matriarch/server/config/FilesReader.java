@@ -48,7 +48,8 @@ final class FilesReader {
         } else if (ConfigKeys.isMembership(key)) {
             settings.addMember(setting);
         } else if (isDynamic) {
-            settings.problems().add(setting.problem("a dynamic file may hold only server., group and weight keys"));
+            settings.problems().add(setting.problem("a dynamic configuration file can contain only server., group"
+                    + " and weight keys"));
         } else if (ConfigKeys.isSupported(key)) {
             settings.add(setting);
         } else {
@@ -73,10 +74,10 @@ final class FilesReader {
     private String withoutEffect(Setting setting, String meant) {
         String key = setting.key();
         if (!key.equals(meant)) {
-            return "has no effect; in this file the key is " + meant;
+            return "has no effect; in this file, write the key as " + meant;
         }
         if (ConfigKeys.isJvmOption(key)) {
-            return "has no effect in this file; give it to the JVM as -D" + key + "="
+            return "has no effect in this file; pass it to the JVM as -D" + key + "="
                     + Secrets.shown(key, setting.value());
         }
         String meaning = ApacheKeys.meaningOf(key);
@@ -88,7 +89,7 @@ final class FilesReader {
             settings.addMisspelt(nearest, setting);
         }
         return "is unknown and has no effect; "
-                + (nearest != null ? "perhaps " + nearest + " was meant" : "check the spelling");
+                + (nearest != null ? "did you mean " + nearest + "?" : "check the spelling");
     }
 
     private void readDynamicFile(ConfigValues values) {
@@ -98,7 +99,8 @@ final class FilesReader {
         }
         if (!settings.memberSettings().isEmpty()) {
             settings.add(
-                    "dynamicConfigFile", "server lines must stand either here or in the dynamic file, not in both");
+                    "dynamicConfigFile", "server lines must be either in this file or in the dynamic configuration"
+                            + " file, not in both");
         }
         if (!readFile(file, true)) {
             return;
@@ -107,7 +109,8 @@ final class FilesReader {
             // Deviation: Apache's server starts alone then, with the data of its ensemble.
             settings.add(
                     "dynamicConfigFile",
-                    "names no server, as after a full disk; restore the file, or copy the one of another server");
+                    "the file lists no servers, which can happen after a full disk; restore it, or copy it from"
+                            + " another server");
         }
         String name = file.toString();
         String suffix = name.substring(name.lastIndexOf('.') + 1);
@@ -115,7 +118,8 @@ final class FilesReader {
             try {
                 values.configVersion = Long.parseUnsignedLong(suffix, 16);
             } catch (NumberFormatException e) {
-                settings.add("dynamicConfigFile", "the file name must end in the version in hexadecimal digits");
+                settings.add("dynamicConfigFile", "the file name must end with the configuration version in"
+                        + " hexadecimal");
             }
         }
     }

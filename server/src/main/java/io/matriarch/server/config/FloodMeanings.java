@@ -11,20 +11,21 @@ final class FloodMeanings {
     static void putInto(Map<String, Function<ServerConfig, String>> meanings) {
         meanings.put(
                 "globalOutstandingLimit",
-                c -> "with more than " + share(c)
-                        + " requests unanswered here, clients that wait for an answer are not read from");
+                c -> "above " + share(c)
+                        + " outstanding requests, this server stops reading from clients that are waiting for a"
+                                + " response");
         meanings.put("request_throttle_max_requests", c -> {
             int most = rules(c).writesUnderWay();
             return most == 0
-                    ? "any number of writes is under way at once"
-                    : "at most " + most + " writes are under way at once";
+                    ? "the number of writes in flight is not limited"
+                    : "at most " + most + " writes are in flight at a time";
         });
         meanings.put(
                 "throttled_op_wait_time",
                 c -> rules(c).waitMillis() == 0
-                        ? "no request is refused for having waited"
-                        : "a request that waited longer than " + KeyMeanings.time(rules(c).waitMillis())
-                                + " is refused with ThrottledOp");
+                        ? "requests are not rejected for waiting too long"
+                        : "a request that is queued longer than " + KeyMeanings.time(rules(c).waitMillis())
+                                + " is rejected with ThrottledOp");
         meanings.put("request_throttle_drop_stale", FloodMeanings::stale);
         meanings.put("request_stale_latency_check", FloodMeanings::stale);
         meanings.put("largeRequestThreshold", FloodMeanings::large);
@@ -43,23 +44,24 @@ final class FloodMeanings {
 
     private static String stale(ServerConfig config) {
         return rules(config).closesStale()
-                ? "a request that waited longer than its session timeout closes its connection"
-                : "a request is dropped only if its connection is gone before its turn";
+                ? "the connection is closed if a request is queued longer than its session timeout"
+                : "a queued request is dropped only if its connection closes first";
     }
 
     private static String large(ServerConfig config) {
         ThrottleRules rules = rules(config);
         return rules.largeBytes() < 0
-                ? "no request counts as large"
-                : "requests of more than " + KeyMeanings.bytes(rules.largeBytes()) + " may have "
-                        + KeyMeanings.bytes(rules.largeBytesInAll()) + " together; one more closes its connection";
+                ? "large requests are not throttled"
+                : "outstanding requests larger than " + KeyMeanings.bytes(rules.largeBytes()) + " are limited to "
+                        + KeyMeanings.bytes(rules.largeBytesInAll()) + " in total; exceeding the limit closes the"
+                                + " connection";
     }
 
     private static String handshakes(ServerConfig config) {
         HandshakeLimits limits = config.floods().handshakes();
         return limits.tokens() == 0
-                ? "any number of connections may get a session at once"
-                : limits.tokens() / limits.newCost() + " connections may get a session at once, then "
+                ? "new connections are not throttled"
+                : limits.tokens() / limits.newCost() + " connections can establish a session in a burst, then "
                         + limits.fillCount() / limits.newCost() + " more every "
                         + KeyMeanings.time(limits.fillMillis());
     }

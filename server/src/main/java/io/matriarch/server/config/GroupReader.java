@@ -45,13 +45,13 @@ final class GroupReader {
                 firstWeight = firstWeight == null ? setting : firstWeight;
                 readWeight(setting);
             } else if (!setting.key().startsWith("server.")) {
-                problems.add(setting.problem("must read group.N or weight.N, N a number"));
+                problems.add(setting.problem("the key must be group.N or weight.N, where N is a number"));
             }
         }
         if (firstGroup == null) {
             if (firstWeight != null) {
-                problems.add(firstWeight.problem("has no effect without groups; add group lines that name every"
-                        + " participant, or remove it"));
+                problems.add(firstWeight.problem("has no effect without groups; add group lines that list every"
+                        + " participant, or remove this line"));
             }
             return null;
         }
@@ -59,7 +59,7 @@ final class GroupReader {
         QuorumGroups read = new QuorumGroups(groups, weights);
         if (problems.size() == known && groups.values().stream().allMatch(group -> read.weightOf(group) == 0)) {
             problems.add(
-                    firstGroup.problem("no group weighs anything, so nothing can ever be decided; give at least one"
+                    firstGroup.problem("every group has weight 0, so no quorum is possible; give at least one"
                             + " participant a weight above 0"));
         }
         return problems.size() == known ? read : null;
@@ -75,7 +75,7 @@ final class GroupReader {
                     sids.add(sid);
                 }
             } catch (NumberFormatException e) {
-                problems.add(setting.problem("must list server ids with colons between, as in 1:2:3"));
+                problems.add(setting.problem("must be a colon-separated list of server ids, such as 1:2:3"));
                 return;
             }
         }
@@ -88,12 +88,13 @@ final class GroupReader {
         MemberConfig member = members.get(sid);
         Setting earlier = groupOf.putIfAbsent(sid, setting);
         if (!hasLine(sid)) {
-            problems.add(setting.problem("there is no line server." + sid + "; add it or take " + sid + " out"));
+            problems.add(setting.problem("there is no line server." + sid + "; add it, or remove " + sid + " from this group"));
         } else if (member != null && !member.isParticipant()) {
-            problems.add(setting.problem("server " + sid + " is an observer and is not counted; take it out"));
+            problems.add(setting.problem("server " + sid + " is an observer and does not vote; remove it from this"
+                    + " group"));
         } else if (earlier != null) {
-            problems.add(setting.problem("server " + sid + " stands in " + earlier.key() + " on line " + earlier.line()
-                    + " already; it must be in one group only"));
+            problems.add(setting.problem("server " + sid + " is already in " + earlier.key() + " on line " + earlier.line()
+                    + "; a server can be in only one group"));
         } else {
             return true;
         }
@@ -135,7 +136,8 @@ final class GroupReader {
         for (MemberConfig member : members.values()) {
             if (member.isParticipant() && !groupOf.containsKey(member.sid())) {
                 problems.add(firstGroup.problem("server " + member.sid()
-                        + " is in no group; name every participant in one, with weight 0 if it shall not decide"));
+                        + " is in no group; put every participant in a group, with weight 0 if its vote should not"
+                                + " count"));
             }
         }
     }
@@ -144,7 +146,7 @@ final class GroupReader {
         try {
             return Long.parseLong(setting.key().substring(prefix.length()));
         } catch (NumberFormatException e) {
-            problems.add(setting.problem("the part behind '" + prefix + "' must be a number"));
+            problems.add(setting.problem("the suffix after '" + prefix + "' must be a number"));
             return null;
         }
     }

@@ -15,7 +15,7 @@ final class HostName {
             return null;
         }
         return host.equals("*")
-                ? "* is no address; 0.0.0.0 stands for all addresses of this machine"
-                : host + " is no name or address of a machine" + Setting.remedyFor(host);
+                ? "* is not a valid address; use 0.0.0.0 for all addresses of this machine"
+                : host + " is not a valid host name or IP address" + Setting.remedyFor(host);
     }
 }

@@ -44,7 +44,8 @@ final class JaasFile {
         if (entry == null) {
             settings.add(
                     key,
-                    "section " + name + " is missing in the JAAS file; start with -D" + OPTION + "=FILE that has it"
+                    "section " + name + " is missing from the JAAS file; start the server with -D" + OPTION + "=FILE, where FILE has that"
+                            + " section"
                             + hintAtMark());
             return null;
         }
@@ -82,7 +83,7 @@ final class JaasFile {
     void complainOfUnread(SecurityException e) {
         settings.add(
                 key,
-                "the JAAS file of -D" + OPTION + " cannot be read: " + withoutQuote(String.valueOf(e.getMessage())));
+                "the JAAS file set by -D" + OPTION + " cannot be read: " + withoutQuote(String.valueOf(e.getMessage())));
     }
 
     static boolean isKerberos(AppConfigurationEntry entry) {
@@ -105,7 +106,8 @@ final class JaasFile {
         String file = settings.systemProperty(OPTION);
         try {
             return file != null && SavedText.isMarked(Files.readAllBytes(Path.of(file)))
-                    ? "; " + file + " has a byte order mark or is in UTF-16: save it as plain text"
+                    ? "; " + file + " has a byte order mark or is in UTF-16: save it as UTF-8 without a byte order"
+                            + " mark"
                     : "";
         } catch (IOException | InvalidPathException e) {
             return "";
@@ -126,7 +128,8 @@ final class JaasFile {
             settings.add(key, "keyTab " + path + " of section " + name + " of the JAAS file cannot be read");
         }
         if (needsKeys && !"true".equalsIgnoreCase(String.valueOf(options.get("storeKey")))) {
-            settings.add(key, "section " + name + " of the JAAS file needs storeKey=true, to answer who dials");
+            settings.add(key, "section " + name + " of the JAAS file needs storeKey=true to accept incoming"
+                    + " connections");
         }
     }
 }

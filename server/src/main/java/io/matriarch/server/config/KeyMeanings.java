@@ -86,12 +86,12 @@ final class KeyMeanings {
 
     private static String member(String sid, ServerConfig config) {
         if (config.isStandalone()) {
-            return "the only server, so it stands alone";
+            return "the only server, so it runs standalone";
         }
-        String what = sid.equals(config.self().toString()) ? "this server, as myid says" : "another server";
+        String what = sid.equals(config.self().toString()) ? "this server, according to myid" : "another server";
         boolean isObserver = config.members().stream()
                 .anyMatch(member -> member.sid().toString().equals(sid) && !member.isParticipant());
-        return what + (isObserver ? ", an observer without a vote" : "");
+        return what + (isObserver ? ", a non-voting observer" : "");
     }
 
     private static void files() {
@@ -102,72 +102,77 @@ final class KeyMeanings {
         put(
                 "dataLogDir",
                 c -> c.dataLogDir().equals(c.dataDir())
-                        ? "transaction logs are with the snapshots; a disk of their own makes writes faster"
+                        ? "transaction logs are stored with the snapshots; a dedicated disk makes writes faster"
                         : "transaction logs are in "
                                 + c.dataLogDir().toAbsolutePath().normalize().resolve("version-2"));
-        put("snapCount", c -> "a snapshot after " + c.snapCount() / 2 + " to " + c.snapCount() + " transactions");
+        put("snapCount", c -> "a snapshot is taken after " + c.snapCount() / 2 + " to " + c.snapCount() + " transactions");
         put("snapSizeLimitInKb", c -> {
             long most = c.storage().maxBytesBetweenSnapshots();
             return most <= 0
-                    ? "no snapshot for the size of the log"
-                    : "a snapshot after " + bytes(most / 2) + " to " + bytes(most) + " of log at the latest";
+                    ? "the size of the transaction log does not trigger snapshots"
+                    : "a snapshot is taken after " + bytes(most / 2) + " to " + bytes(most) + " of transaction log at the"
+                            + " latest";
         });
         put("txnLogSizeLimitInKb", c -> {
             long most = c.storage().maxLogFileBytes();
-            return most <= 0 ? "a new log file with each snapshot" : "a new log file from " + bytes(most) + " on";
+            return most <= 0 ? "a new log file is started with each snapshot" : "a new log file is started when the current one"
+                    + " reaches " + bytes(most) + " or more";
         });
         put("preAllocSize", c -> "a log file grows by " + bytes(c.preAllocBytes()) + " at most");
         put(
                 "forceSync",
                 c -> c.forcesLog()
-                        ? "a write is on disk before it is acknowledged"
-                        : "a write is acknowledged before it is on disk");
+                        ? "a write is fsynced before it is acknowledged"
+                        : "a write is acknowledged without fsync");
         put(
                 "snapshot.compression.method",
                 c -> c.storage().compression() == SnapshotCompression.NONE
                         ? "snapshots are not compressed"
-                        : "snapshots are compressed, by "
+                        : "snapshots are compressed with "
                                 + c.storage().compression().name().toLowerCase(Locale.ROOT));
         put(
                 "fsync.warningthresholdms",
-                c -> "a warning when the disk takes longer than "
+                c -> "a warning is logged when an fsync takes longer than "
                         + time(c.storage().slowForceMillis()));
-        put("datadir.autocreate", c -> "checked: the directories are there, or may be created");
+        put("datadir.autocreate", c -> "checked: the directories exist or can be created");
         put(
                 "db.autocreate",
                 c -> c.storage().createsDatabase()
                         ? "an empty directory becomes an empty database"
-                        : "an empty directory stays without a vote, until a leader sends a snapshot");
+                        : "a server with an empty directory does not vote until a leader sends it a snapshot");
         put(
                 "snapshot.trust.empty",
                 c -> c.storage().trustsLogWithoutSnapshot()
-                        ? "a log without any snapshot is taken for the whole history; set it for one start only"
-                        : "a log without any snapshot stops the start");
+                        ? "a transaction log without a snapshot is treated as the complete history; set this for one"
+                                + " start only"
+                        : "a transaction log without a snapshot prevents startup");
         put(
                 "autopurge.snapRetainCount",
                 c -> c.storage().retainedSnapshots()
-                        + " snapshots stay when old ones are removed"
+                        + " snapshots are kept by each purge"
                         + (c.storage().purgeIntervalHours() > 0 ? "" : "; autopurge.purgeInterval is off"));
         put("autopurge.purgeInterval", c -> {
             int hours = c.storage().purgeIntervalHours();
             return hours <= 0
-                    ? "old snapshots and logs are never removed: the disk fills up unless somebody does it"
-                    : "old snapshots and logs are removed every " + (hours == 1 ? "hour" : hours + " hours");
+                    ? "old snapshots and logs are never purged: the disk fills up unless you delete them"
+                    : "old snapshots and logs are purged every " + (hours == 1 ? "hour" : hours + " hours");
         });
     }
 
     private static void clients() {
-        put("clientPort", c -> c.clientAddress().map(KeyMeanings::clientPort).orElse("no client is served"));
+        put("clientPort", c -> c.clientAddress().map(KeyMeanings::clientPort).orElse("there is no plaintext client"
+                + " port"));
         put(
                 "clientPortAddress",
-                c -> c.clientAddress().map(at -> "clients connect to " + at).orElse("no client is served"));
+                c -> c.clientAddress().map(at -> "clients connect to " + at).orElse("there is no plaintext client"
+                        + " port"));
         put(
                 "clientPortListenBacklog",
                 c -> c.clientPortListenBacklog() < 0
-                        ? "as many connections wait to be accepted as the system allows"
-                        : c.clientPortListenBacklog() + " connections may wait to be accepted");
+                        ? "the accept backlog is the system default"
+                        : c.clientPortListenBacklog() + " connections can wait in the accept backlog");
         put("maxClientCnxns", c -> atMost(c.maxClientConnections()) + " from one address");
-        put("maxCnxns", c -> atMost(c.maxConnections()) + " from all clients together");
+        put("maxCnxns", c -> atMost(c.maxConnections()) + " in total");
         put(
                 "minSessionTimeout",
                 c -> "clients get a session timeout of " + time(c.minSessionTimeoutMillis()) + " at least");
@@ -177,8 +182,8 @@ final class KeyMeanings {
         put("4lw.commands.whitelist", c -> {
             Set<String> words = c.fourLetterWords();
             return words.contains("*")
-                    ? "all four-letter words are answered"
-                    : "answered four-letter words: srvr"
+                    ? "all four-letter words are enabled"
+                    : "enabled four-letter words: srvr"
                             + words.stream()
                                     .filter(word -> !word.equals("srvr"))
                                     .map(word -> ", " + word)
@@ -187,42 +192,43 @@ final class KeyMeanings {
         put(
                 "localSessionsEnabled",
                 c -> c.sessionRules().hasLocal()
-                        ? "a session is known only to the server that grants it"
+                        ? "a session is known only to the server that created it"
                         : "every session is known to all servers");
         put("localSessionsUpgradingEnabled", c -> {
             if (!c.sessionRules().hasLocal()) {
-                return "not needed without localSessionsEnabled=true";
+                return "has no effect without localSessionsEnabled=true";
             }
             return c.sessionRules().mayUpgrade()
-                    ? "a local session becomes global with its first ephemeral znode"
-                    : "a local session can have no ephemeral znode";
+                    ? "a local session becomes global when it creates an ephemeral znode"
+                    : "a local session cannot create ephemeral znodes";
         });
         put(
                 ClientReader.FRESH_READS,
                 c -> c.sessionRules().isAlwaysFresh()
-                        ? "each read waits until it shows all that was committed when it was asked for"
-                        : "reads are answered from what the server has, and may be a moment old");
-        put("audit.", c -> c.isAudited() ? "the audit log tells who changed what" : "there is no audit log");
+                        ? "reads are linearizable: each read sees every write committed before it was sent"
+                        : "reads are served from this server's local data and can be stale");
+        put("audit.", c -> c.isAudited() ? "the audit log records who changed what" : "the audit log is disabled");
         put("admin.", KeyMeanings::adminPort);
         put(
                 "IPAuthenticationProvider.usexforwardedfor",
                 c -> c.admin().isForwardedTrusted()
-                        ? "the admin port takes the address in X-Forwarded-For for the caller's"
-                        : "the admin port takes the address of the connection for the caller's");
+                        ? "the admin port takes the client address from X-Forwarded-For"
+                        : "the admin port takes the client address from the connection");
         put(
                 "metricsProvider.",
                 c -> c.metrics().isPrometheus()
-                        ? "Prometheus reads "
+                        ? "Prometheus can scrape "
                                 + new HostPort(c.metrics().host(), c.metrics().port()) + "/metrics"
-                        : "there is no port of its own for Prometheus");
+                        : "there is no dedicated Prometheus port");
         put(
                 "jute.maxbuffer",
-                c -> "a request may have " + c.juteMaxBuffer() + " bytes; set -Djute.maxbuffer alike everywhere");
+                c -> "the request size limit is " + c.juteMaxBuffer() + " bytes; use the same -Djute.maxbuffer on all"
+                        + " servers and clients");
         put(
                 "readonlymode.enabled",
                 c -> c.sessionRules().hasReadOnly()
-                        ? "clients that allow it may read while no leader is found"
-                        : "nobody is served while no leader is found");
+                        ? "read-only clients are served while there is no leader"
+                        : "no clients are served while there is no leader");
     }
 
     private static void clientTls() {
@@ -231,51 +237,51 @@ final class KeyMeanings {
         put(
                 "client.portUnification",
                 c -> c.clientTls().map(ClientTlsSettings::isUnified).orElse(false)
-                        ? "the client port takes TLS and clear text; the log names clients that speak clear text"
-                        : "the client port takes clear text only");
-        put("client.certReload", c -> "changed key and trust stores are read while the server runs, in any case");
+                        ? "the client port accepts TLS and plaintext; plaintext clients are logged"
+                        : "the client port accepts only plaintext");
+        put("client.certReload", c -> "changed key and trust stores are always reloaded, regardless of this setting");
         put("ssl.", c -> c.clientTls()
                 .map(tls -> switch (tls.keys().clientAuth()) {
-                    case NEED -> "clients that speak TLS must show a certificate";
-                    case WANT -> "clients that speak TLS may show a certificate";
-                    case NONE -> "clients that speak TLS need no certificate";
+                    case NEED -> "TLS clients must present a certificate";
+                    case WANT -> "TLS clients may present a certificate";
+                    case NONE -> "TLS clients do not need a certificate";
                 })
-                .orElse("not needed: there is neither secureClientPort nor client.portUnification"));
+                .orElse("has no effect without secureClientPort or client.portUnification"));
         put("netty.server.outstandingHandshake.limit", c -> {
             int most = c.clientTls().map(ClientTlsSettings::handshakes).orElse(0);
             return (most < 1 ? "as many clients as the heap allows" : "at most " + most + " clients")
-                    + " may begin to speak TLS at a time";
+                    + " can be in a TLS handshake at a time";
         });
         put(
                 "X509AuthenticationProvider.superUser",
                 c -> c.clientTls().map(ClientTlsSettings::superUser).isPresent()
-                        ? "whoever shows this certificate may do everything"
-                        : "no certificate allows everything");
+                        ? "a client whose certificate has this subject is a superuser"
+                        : "no certificate grants superuser access");
     }
 
     private static String securePort(ServerConfig config) {
         return config.clientTls()
                 .map(ClientTlsSettings::address)
-                .map(at -> clientPort(at) + " by TLS")
-                .orElse("there is no port for TLS only");
+                .map(at -> clientPort(at) + " with TLS")
+                .orElse("there is no TLS-only port");
     }
 
     private static void znodes() {
         put(
                 "skipACL",
                 c -> c.znodes().aclChecks() == AclChecks.SKIPPED
-                        ? "access lists are not enforced"
-                        : "access lists are enforced");
+                        ? "ACLs are not enforced"
+                        : "ACLs are enforced");
         put(
                 "extendedTypesEnabled",
                 c -> c.znodes().grantsTtl()
-                        ? "znodes may have a time to live; set it alike on all servers"
-                        : "no znode gets a time to live");
+                        ? "TTL znodes are enabled; use the same value on all servers"
+                        : "TTL znodes are disabled");
         put(
                 "enforceQuota",
                 c -> c.znodes().enforcesQuotas()
-                        ? "a write beyond a hard quota is refused"
-                        : "a write beyond a quota only causes a warning");
+                        ? "a write that exceeds a hard quota is rejected"
+                        : "a write that exceeds a quota only logs a warning");
         put(
                 "treeHeapPercent",
                 c -> c.memory().treeLimitBytes() == MemoryBudget.NO_LIMIT
@@ -283,24 +289,24 @@ final class KeyMeanings {
                         : "writes that grow the tree beyond this share of the heap are rejected");
         put(
                 "znode.container.checkIntervalMs",
-                c -> "a look for expired znodes every "
+                c -> "the leader checks for expired znodes every "
                         + time(c.znodes().removal().checkMillis()));
         put(
                 "znode.container.maxPerMinute",
-                c -> c.znodes().removal().perMinute() + " expired znodes go in a minute at most");
+                c -> c.znodes().removal().perMinute() + " expired znodes are deleted per minute at most");
         put("znode.container.maxNeverUsedIntervalMs", c -> {
             long millis = c.znodes().removal().neverUsedMillis();
             return millis == 0
-                    ? "containers that never had children stay"
-                    : "containers that never had children go after " + time(millis);
+                    ? "containers that never had children are kept"
+                    : "containers that never had children are deleted after " + time(millis);
         });
     }
 
     private static String adminPort(ServerConfig config) {
         AdminSettings admin = config.admin();
         return admin.isEnabled()
-                ? "operators ask by HTTP at " + new HostPort(admin.host(), admin.port()) + admin.commandUrl()
-                : "there is no admin port";
+                ? "admin commands are served over HTTP at " + new HostPort(admin.host(), admin.port()) + admin.commandUrl()
+                : "the admin port is disabled";
     }
 
     private static String clientPort(HostPort at) {

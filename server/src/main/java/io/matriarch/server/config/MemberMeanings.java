@@ -26,7 +26,7 @@ final class MemberMeanings {
 
     /** For keys that mean nothing to a server that stands alone. */
     private void putForMember(String key, Function<ServerConfig, String> meaning) {
-        put(key, config -> config.isStandalone() ? "not needed: this server stands alone" : meaning.apply(config));
+        put(key, config -> config.isStandalone() ? "has no effect on a standalone server" : meaning.apply(config));
     }
 
     private void ensemble() {
@@ -36,45 +36,46 @@ final class MemberMeanings {
         putForMember(
                 "initLimit",
                 c -> KeyMeanings.time((long) c.initLimit() * c.tickMillis())
-                        + " for a server to connect to its leader and copy what it lacks");
+                        + " for a server to connect to the leader and synchronize");
         putForMember(
                 "syncLimit",
-                c -> "a member may be silent for " + KeyMeanings.time((long) c.syncLimit() * c.tickMillis()));
+                c -> "a member times out after " + KeyMeanings.time((long) c.syncLimit() * c.tickMillis()));
         putForMember(
                 "peerType",
                 c -> c.ownEntry().map(MemberConfig::isParticipant).orElse(true)
-                        ? "this server votes, as its line says"
-                        : "this server is an observer, as its line says");
+                        ? "this server is a participant, as its server line specifies"
+                        : "this server is an observer, as its server line specifies");
         put(
                 "standaloneEnabled",
                 c -> c.isStandaloneEnabled()
-                        ? "a single server line makes a server that stands alone"
-                        : "a single server line makes an ensemble of one");
-        put("dynamicConfigFile", c -> "the members are read from there");
+                        ? "a single server line starts a standalone server"
+                        : "a single server line starts an ensemble of one");
+        put("dynamicConfigFile", c -> "the membership is read from this file");
         put(
                 "reconfigEnabled",
                 c -> c.isReconfigEnabled()
-                        ? "members may change while servers run; this file is rewritten then"
-                        : "members change only with this file and a restart");
-        putForMember("oraclePath", c -> "asked for whether this server may go on alone while the other is away");
+                        ? "dynamic reconfiguration is enabled; a membership change rewrites this file"
+                        : "changing the membership requires editing this file and restarting");
+        putForMember("oraclePath", c -> "this file decides whether this server can continue alone while the other is"
+                + " unreachable");
         put(
                 LeadershipSettings.PRIORITY_KEY,
-                c -> "among equals, the highest priority leads; this server has "
+                c -> "among equally up-to-date servers, the one with the highest priority leads; this server has "
                         + c.leadership().standing().priority());
         put(
                 LeadershipSettings.STANDS_KEY,
                 c -> c.leadership().standing().stands()
-                        ? "this server may lead"
-                        : "this server leads only while no other can");
+                        ? "this server can become the leader"
+                        : "this server leads only when no other server can");
         for (String key : new String[] {LeadershipSettings.MIN_KEY, LeadershipSettings.MAX_KEY}) {
             putForMember(
                     key,
                     c -> c.leadership().heartbeat().isEnabled()
-                            ? "a leader is replaced after "
+                            ? "the leader is replaced after "
                                     + c.leadership().heartbeat().minMillis() + " to "
                                     + KeyMeanings.time(
-                                            c.leadership().heartbeat().maxMillis()) + " of silence"
-                            : "a silent leader is replaced after syncLimit ticks");
+                                            c.leadership().heartbeat().maxMillis()) + " without a heartbeat"
+                            : "an unresponsive leader is replaced after syncLimit ticks");
         }
     }
 
@@ -82,49 +83,50 @@ final class MemberMeanings {
         putForMember(
                 "quorumListenOnAllIPs",
                 c -> c.listensOnAllAddresses()
-                        ? "other servers may connect to any address of this machine"
-                        : "other servers connect to the address in the server line");
-        putForMember("multiAddress.enabled", c -> "a server line may have several addresses, if true");
+                        ? "the quorum and election ports listen on all addresses of this machine"
+                        : "the quorum and election ports listen on the address in the server line");
+        putForMember("multiAddress.enabled", c -> "if true, a server line can have multiple addresses");
         putForMember(
                 "electionPortBindRetry",
                 c -> c.electionPortBindRetry() == 0
-                        ? "the election port is tried for ever, if it is taken"
-                        : "the election port is tried " + c.electionPortBindRetry() + " times, if it is taken");
+                        ? "binding the election port is retried indefinitely"
+                        : "binding the election port is attempted " + c.electionPortBindRetry() + " times");
         putForMember(ElectionRules.KEY, c -> switch (c.leadership().algorithm()) {
-            case POLLS -> "each server asks the others for their votes, over UDP on the quorum port";
-            case DATAGRAMS -> "votes travel over UDP, on the election port";
+            case POLLS -> "each server polls the others for their votes, over UDP on the quorum port";
+            case DATAGRAMS -> "votes are sent over UDP on the election port";
             case CHALLENGED_DATAGRAMS ->
-                "votes travel over UDP, on the election port, and carry a number that was given out";
+                "votes are sent over UDP on the election port and must echo a challenge";
             case FAST -> "fast leader election, over TCP on the election port";
         });
         putForMember("cnxTimeout", c -> KeyMeanings.time(c.connectTimeoutMillis()) + " to connect to another server");
         putForMember(
                 "quorumCnxnTimeoutMs",
-                c -> KeyMeanings.time(c.openingTimeoutMillis()) + " for another server to say who it is");
+                c -> KeyMeanings.time(c.openingTimeoutMillis()) + " for another server to identify itself");
         putForMember("sslQuorum", MemberMeanings::tls);
         putForMember("portUnification", MemberMeanings::tls);
         putForMember(
                 "sslQuorumReloadCertFiles",
                 c -> c.quorumTls().map(QuorumTls::isReloaded).orElse(false)
-                        ? "changed certificates are read while the server runs"
-                        : "certificates are read at the start");
-        putForMember("fips-mode", c -> "accepted: hosts in certificates are compared either way");
+                        ? "changed certificates are reloaded while the server runs"
+                        : "certificates are read only at startup");
+        putForMember("fips-mode", c -> "accepted: host names in certificates are verified regardless of this setting");
         putForMember("ssl.quorum.", MemberMeanings::tls);
         putForMember("quorum.auth.", c -> c.quorumSasl()
                 .map(sasl -> sasl.requires()
-                        ? "servers that connect must authenticate by SASL"
-                        : "servers authenticate by SASL, and are not required to")
-                .orElse("servers do not authenticate by SASL: quorum.auth.enableSasl is not true"));
+                        ? "connecting servers must authenticate with SASL"
+                        : "SASL between servers is enabled but not required")
+                .orElse("SASL between servers is disabled: quorum.auth.enableSasl is not true"));
     }
 
     private static String tls(ServerConfig config) {
         QuorumTls tls = config.quorumTls().orElse(null);
         if (tls == null) {
-            return "links between servers are in clear text";
+            return "connections between servers use plaintext";
         }
-        String certificates = tls.clientAuth() == ClientAuth.NEED ? ", with certificates on both sides" : "";
-        return (tls.isSpoken() ? "links between servers are encrypted" : "links to other servers are in clear text")
-                + (tls.isUnified() ? "; both kinds are accepted" : "")
+        String certificates = tls.clientAuth() == ClientAuth.NEED ? ", with mutual certificate authentication" : "";
+        return (tls.isSpoken() ? "connections between servers are encrypted" : "outgoing connections to other servers use"
+                + " plaintext")
+                + (tls.isUnified() ? "; both TLS and plaintext are accepted" : "")
                 + certificates;
     }
 
@@ -134,16 +136,18 @@ final class MemberMeanings {
                 "digest.enabled",
                 c -> c.replication().isDigesting()
                         ? "servers compare digests of their trees"
-                        : "differences between the servers' trees are not noticed");
+                        : "differences between the servers' trees are not detected");
         putForMember(
                 "commitLogCount",
-                c -> c.replication().windowEntries() + " transactions in memory for servers that missed some");
+                c -> c.replication().windowEntries() + " transactions are kept in memory to synchronize lagging"
+                        + " servers");
         putForMember(
                 "snapshotSizeFactor",
                 c -> c.replication().snapshotSizeFactor() < 0
-                        ? "a server that missed more than is in memory gets a snapshot"
-                        : "a server that missed more gets log up to "
-                                + c.replication().snapshotSizeFactor() + " times a snapshot, then a snapshot");
+                        ? "a server that lags by more than the transactions in memory receives a snapshot"
+                        : "a lagging server is synchronized from the log if it missed at most "
+                                + c.replication().snapshotSizeFactor() + " times the snapshot size, otherwise from a"
+                                        + " snapshot");
         put(
                 "testingonly.lastCounter",
                 c -> "for tests: an epoch ends after "
@@ -156,8 +160,9 @@ final class MemberMeanings {
                 c -> "followers serve observers on port " + c.observers().masterPort());
         putForMember(
                 "observerMaster.sizeLimit",
-                c -> "an observer starts again after "
-                        + KeyMeanings.bytes(c.observers().core().heldBackBytes()) + " of writes while it is served");
+                c -> "an observer's synchronization restarts if more than "
+                        + KeyMeanings.bytes(c.observers().core().heldBackBytes()) + " of writes are committed during"
+                                + " it");
         putForMember(
                 "observer.reconnectDelayMs",
                 c -> "an observer waits up to "
@@ -169,15 +174,16 @@ final class MemberMeanings {
                         + " before it looks for a leader again");
         putForMember(
                 "leader.maxConcurrentSnapSyncs",
-                c -> "observers wait while " + c.observers().core().maxSnapSyncs() + " servers get a snapshot");
+                c -> "observers wait while " + c.observers().core().maxSnapSyncs() + " servers are receiving a"
+                        + " snapshot");
         putForMember(
                 "leader.maxConcurrentDiffSyncs",
-                c -> "observers wait while " + c.observers().core().maxDiffSyncs() + " servers get what they missed");
+                c -> "observers wait while " + c.observers().core().maxDiffSyncs() + " servers are receiving a diff");
         for (String key : new String[] {"syncEnabled", "observer.syncEnabled"}) {
             putForMember(
                     key,
                     c -> c.observers().core().isLogging()
-                            ? "an observer writes what it learns to its disk"
+                            ? "an observer writes transactions to its disk"
                             : "an observer that is up to date writes nothing to its disk");
         }
     }

@@ -24,8 +24,8 @@ public record MetricsSettings(boolean isPrometheus, String host, int port, boole
         if (!isPrometheus && !provider.isEmpty() && !provider.startsWith(PACKAGE + "impl.")) {
             settings.warn(
                     CLASS,
-                    "has no effect: classes of others are not loaded; the admin port has all figures for Prometheus at"
-                            + " /metrics");
+                    "has no effect: custom metrics providers are not loaded; the admin port serves all Prometheus"
+                            + " metrics at /metrics");
         }
         int port = settings.number(PORT, DEFAULT_PORT);
         if (port < 0 || port > 65_535) {

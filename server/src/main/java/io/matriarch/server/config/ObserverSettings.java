@@ -50,7 +50,8 @@ public record ObserverSettings(int masterPort, ObserverConfig core) {
         if (!isLogging && settings.isTrue("reconfigEnabled", false)) {
             settings.warn(
                     settings.has("observer.syncEnabled") ? "observer.syncEnabled" : "syncEnabled",
-                    "has no effect with reconfigEnabled=true: an observer logs all, since it may become a participant");
+                    "has no effect with reconfigEnabled=true: an observer logs every transaction because it can"
+                            + " become a participant");
             return true;
         }
         return isLogging;

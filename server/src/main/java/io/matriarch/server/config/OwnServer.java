@@ -50,8 +50,8 @@ final class OwnServer {
                     checkIsOurs(
                             "server." + own.sid(),
                             address.host(),
-                            "or set quorumListenOnAllIPs=true if the address is"
-                                    + " translated on the way here; if this is another server, myid is wrong");
+                            "or set quorumListenOnAllIPs=true if this server is behind NAT; if the line describes"
+                                    + " another server, myid is wrong");
                 }
             }
         } else if (!values.members.isEmpty()) {
@@ -73,11 +73,12 @@ final class OwnServer {
             // Compat: Apache reads the first line only.
             text = firstLine(file).strip();
         } catch (NoSuchFileException e) {
-            settings.problems().add(file + ": is missing; must hold this server's id, one of " + sids());
+            settings.problems().add(file + ": is missing; must contain this server's id, one of " + sids());
             return null;
         } catch (IOException e) {
             settings.problems()
-                    .add(file + ": cannot be read (" + SavedText.whyUnread(e) + "); must hold this server's id, one of "
+                    .add(file + ": cannot be read (" + SavedText.whyUnread(e) + "); must contain this server's id,"
+                            + " one of "
                             + sids());
             return null;
         }
@@ -86,12 +87,12 @@ final class OwnServer {
             sid = new ServerId(Long.parseLong(text));
         } catch (NumberFormatException e) {
             settings.problems()
-                    .add(file + ":1: '" + text + "' is no number; must be this server's id, one of " + sids());
+                    .add(file + ":1: '" + text + "' is not a number; must be this server's id, one of " + sids());
             return null;
         }
         if (settings.line("server." + sid) == null) {
             settings.problems()
-                    .add(file + ":1: there is no line server." + sid + "; must be the id of a line, one of " + sids()
+                    .add(file + ":1: there is no line server." + sid + "; use the id of a server line, one of " + sids()
                             + ", or add that line on every server");
         }
         return values.members.stream()
@@ -132,8 +133,8 @@ final class OwnServer {
         if (fixed != null && !isRepeated) {
             settings.add(
                     "server." + own.sid(),
-                    "its client part contradicts clientPort and clientPortAddress, " + fixed.host() + ":" + fixed.port()
-                            + "; keep one of them");
+                    "its client address conflicts with clientPort and clientPortAddress, " + fixed.host() + ":" + fixed.port()
+                            + "; keep only one of them");
         }
         values.clientAddress = part;
     }
@@ -149,7 +150,7 @@ final class OwnServer {
         } else if (type.equals("participant") != own.isParticipant()) {
             // Compat: the server line wins.
             settings.warnings()
-                    .add(peerType.problem("has no effect: the line server." + own.sid() + " says "
+                    .add(peerType.problem("has no effect: the line server." + own.sid() + " specifies "
                             + (own.isParticipant() ? "participant" : "observer")));
         }
     }
@@ -158,16 +159,16 @@ final class OwnServer {
         HostPort client = values.clientAddress;
         HostPort secure = values.secureClientAddress();
         if (secure != null) {
-            checkIsOurs("secureClientPortAddress", secure.host(), "or leave it out to listen on all addresses");
+            checkIsOurs("secureClientPortAddress", secure.host(), "or remove the key to listen on all addresses");
         }
         if (client == null && secure == null) {
             settings.warnings().add(settings.file() + ": clientPort is missing; no client can connect to this server");
         } else if (client == null) {
             return;
         } else if (own != null && own.client() != null) {
-            checkIsOurs("server." + own.sid(), client.host(), "or leave the host of the client part out");
+            checkIsOurs("server." + own.sid(), client.host(), "or remove the host from the client address");
         } else {
-            checkIsOurs("clientPortAddress", client.host(), "or leave it out to listen on all addresses");
+            checkIsOurs("clientPortAddress", client.host(), "or remove the key to listen on all addresses");
         }
     }
 
@@ -176,8 +177,8 @@ final class OwnServer {
         if (addresses != null) {
             settings.add(
                     key,
-                    host + (addresses.equals(host) ? "" : " is " + addresses + ", which") + " is no address of this"
-                            + " machine, so nothing can listen there; name one that is, " + otherwise);
+                    host + (addresses.equals(host) ? "" : " is " + addresses + ", which") + " is not an address of this"
+                            + " machine, so the server cannot listen on it; use a local address, " + otherwise);
         }
     }
 }

@@ -50,7 +50,7 @@ final class PortRules {
         }
         HostPort secure = values.secureClientAddress();
         if (secure != null) {
-            addOwn("secureClientPort", "client port for TLS", secure);
+            addOwn("secureClientPort", "secure client port", secure);
         }
     }
 
@@ -86,7 +86,7 @@ final class PortRules {
         if (port > 0 && member.isParticipant() && member.sid().equals(values.self)) {
             String machine = canonical(member.host());
             String address = values.listensOnAllAddresses ? "0.0.0.0" : machine;
-            add(new Listening("observerMasterPort", "port for observers", machine, address, port));
+            add(new Listening("observerMasterPort", "observer master port", machine, address, port));
         }
     }
 
@@ -96,10 +96,10 @@ final class PortRules {
                 boolean isSameLine = added.key.equals(other.key);
                 complaints.add(
                         added.key,
-                        added.what + " " + added.port + " is " + (isSameLine ? "its own" : "the") + " " + other.what
+                        added.what + " " + added.port + " is already " + (isSameLine ? "its own" : "the") + " " + other.what
                                 + (isSameLine ? "" : " of " + other.key)
                                 + (added.machine.isEmpty() ? "" : " on " + added.machine)
-                                + " already; ports of one machine must differ");
+                                + "; ports on the same machine must differ");
                 return;
             }
         }

@@ -52,7 +52,7 @@ public final class PrincipalNames {
         while (!rest.isEmpty()) {
             Matcher matcher = RULE.matcher(rest);
             if (!matcher.lookingAt()) {
-                throw new IllegalArgumentException("'" + rest + "' is no rule; a rule reads DEFAULT, or"
+                throw new IllegalArgumentException("'" + rest + "' is not a valid rule; expected DEFAULT or"
                         + " RULE:[2:$1@$0](condition)s/pattern/replacement/");
             }
             read.add(rule(matcher));
@@ -69,8 +69,8 @@ public final class PrincipalNames {
         Matcher parameters = PARAMETER.matcher(read.group(3));
         while (parameters.find()) {
             if (Integer.parseInt(parameters.group(1)) > parts) {
-                throw new IllegalArgumentException("'" + read.group().strip() + "' names " + parameters.group()
-                        + ", and " + parts + " is the last");
+                throw new IllegalArgumentException("'" + read.group().strip() + "' refers to " + parameters.group()
+                        + ", but " + parts + " is the last component");
             }
         }
         try {
@@ -87,10 +87,10 @@ public final class PrincipalNames {
                     read.group(7) != null);
         } catch (PatternSyntaxException e) {
             throw new IllegalArgumentException(
-                    "'" + read.group().strip() + "' has no valid pattern: " + e.getDescription(), e);
+                    "'" + read.group().strip() + "' has an invalid pattern: " + e.getDescription(), e);
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new IllegalArgumentException(
-                    "'" + read.group().strip() + "' has no valid replacement: " + e.getMessage(), e);
+                    "'" + read.group().strip() + "' has an invalid replacement: " + e.getMessage(), e);
         }
     }
 

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 final class ProviderClass {
     private static final String APACHE = "org/apache/zookeeper/";
     private static final String REMEDY =
-            "write it as a " + AuthenticationScheme.class.getName() + " instead, see docs/security.md";
+            "implement " + AuthenticationScheme.class.getName() + " instead, see docs/security.md";
 
     private final Settings settings;
     private final String key;
@@ -28,21 +28,21 @@ final class ProviderClass {
             if (made instanceof AuthenticationScheme scheme) {
                 return scheme;
             }
-            settings.add(key, isOfApache(made.getClass()) ? ofApache() : "is no authentication scheme; " + REMEDY);
+            settings.add(key, isOfApache(made.getClass()) ? ofApache() : "is not an authentication scheme; " + REMEDY);
         } catch (ClassNotFoundException e) {
-            settings.add(key, "there is no such class; put its jar on the class path of the server");
+            settings.add(key, "class not found; add its jar to the server's class path");
         } catch (NoClassDefFoundError e) {
             boolean isOfApache = String.valueOf(e.getMessage()).startsWith(APACHE);
-            settings.add(key, isOfApache ? ofApache() : "needs a class that is not there: " + e.getMessage());
+            settings.add(key, isOfApache ? ofApache() : "depends on a missing class: " + e.getMessage());
         } catch (ReflectiveOperationException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
-            settings.add(key, "cannot be made by a public constructor without parameters: " + cause);
+            settings.add(key, "cannot be instantiated with a public no-argument constructor: " + cause);
         }
         return null;
     }
 
     private static String ofApache() {
-        return "is written against classes inside Apache's server, which are not here; " + REMEDY;
+        return "depends on internal classes of the ZooKeeper server, which Matriarch does not have; " + REMEDY;
     }
 
     private static boolean isOfApache(Class<?> type) {

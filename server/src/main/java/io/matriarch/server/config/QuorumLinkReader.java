@@ -34,6 +34,6 @@ final class QuorumLinkReader {
                 return;
             }
         }
-        settings.problems().add(wanted.problem("must be from 0 to 3; 3 is fast leader election, which servers use"));
+        settings.problems().add(wanted.problem("must be from 0 to 3; the default is 3, fast leader election"));
     }
 }

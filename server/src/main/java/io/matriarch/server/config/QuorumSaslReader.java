@@ -31,7 +31,7 @@ final class QuorumSaslReader {
         if (requires && !authenticates) {
             settings.add(
                     PREFIX + "serverRequireSasl",
-                    "needs " + PREFIX + "learnerRequireSasl=true too, or the servers refuse each other");
+                    "requires " + PREFIX + "learnerRequireSasl=true as well, or the servers reject each other");
         }
         int problems = settings.problems().size();
         JaasFile jaas = new JaasFile(settings, ENABLE);
@@ -58,14 +58,14 @@ final class QuorumSaslReader {
                     "DIGEST-MD5 is not allowed with fips-mode=true; use Kerberos or TLS between servers instead");
         }
         if (Security.getProviders("SaslServerFactory.DIGEST-MD5") == null) {
-            settings.add(ENABLE, "this Java has no SASL mechanism DIGEST-MD5 (module java.security.sasl)");
+            settings.add(ENABLE, "this JVM does not support the SASL mechanism DIGEST-MD5 (module java.security.sasl)");
         }
     }
 
     private QuorumSasl.Passwords passwords(AppConfigurationEntry server) {
         Map<String, String> passwords = JaasFile.passwords(server);
         if (passwords.isEmpty()) {
-            settings.add(ENABLE, "the server's section of the JAAS file names no user_NAME=\"password\"");
+            settings.add(ENABLE, "the server section of the JAAS file has no user_NAME=\"password\" option");
         }
         return new QuorumSasl.Passwords(passwords);
     }
@@ -74,7 +74,7 @@ final class QuorumSaslReader {
         Object user = learner.getOptions().get("username");
         Object password = learner.getOptions().get("password");
         if (user == null || password == null) {
-            settings.add(ENABLE, "the learner's section of the JAAS file needs username and password");
+            settings.add(ENABLE, "the learner section of the JAAS file needs username and password options");
         }
         return new QuorumSasl.Password(String.valueOf(user), String.valueOf(password));
     }
@@ -102,7 +102,7 @@ final class QuorumSaslReader {
 
     private void complainIfRequired(String key, boolean isRequired) {
         if (isRequired) {
-            settings.add(PREFIX + key, "needs " + ENABLE + "=true");
+            settings.add(PREFIX + key, "requires " + ENABLE + "=true");
         }
     }
 }

@@ -21,7 +21,7 @@ final class ReconfigReader {
         String digest = settings.textOr(SUPER_DIGEST, "").strip();
         if (!digest.isEmpty()) {
             if (!digest.matches("[^:]+:[^:]+")) {
-                settings.add(SUPER_DIGEST, "must read user:hash, the hash as in an access list");
+                settings.add(SUPER_DIGEST, "must have the form user:hash, with the hash as in a digest ACL");
             }
             values.superDigest = digest;
         }
@@ -29,8 +29,9 @@ final class ReconfigReader {
         if (values.isReconfigEnabled && directory != null && !Files.isWritable(directory)) {
             settings.add(
                     "reconfigEnabled",
-                    "changes of the members are kept in files in " + directory
-                            + ", which this process may not write; give it to the user that runs the server");
+                    "membership changes are saved in " + directory
+                            + ", which is not writable by this process; change its owner to the user that runs the"
+                                    + " server");
         }
     }
 }

@@ -22,9 +22,9 @@ record Setting(String file, int line, String key, String value) {
     /** The end of a complaint about {@code value}, if it holds what people add to values; the file's format knows neither. */
     static String remedyFor(String value) {
         if (value.startsWith("\"") || value.startsWith("'")) {
-            return "; write it without the quotes";
+            return "; remove the quotes";
         }
-        return value.contains("#") ? "; a comment needs a line of its own" : "";
+        return value.contains("#") ? "; put the comment on a separate line" : "";
     }
 
     /** A complaint about this setting: where it stands, what it says, what is wrong and allowed. */

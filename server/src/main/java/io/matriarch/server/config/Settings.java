@@ -135,9 +135,9 @@ final class Settings implements Complaints {
     void addMember(Setting setting) {
         Setting earlier = memberSettings.putIfAbsent(setting.key(), setting);
         if (earlier != null && earlier.value().equals(setting.value())) {
-            warnings.add(setting.problem("says the same as line " + earlier.line()));
+            warnings.add(setting.problem("duplicates line " + earlier.line()));
         } else if (earlier != null) {
-            problems.add(setting.problem("this key stands on line " + earlier.line() + " already; ids must be unique"));
+            problems.add(setting.problem("this key is already set on line " + earlier.line() + "; ids must be unique"));
         }
     }
 
@@ -210,7 +210,7 @@ final class Settings implements Complaints {
         }
         Setting meant = misspelt.get(key);
         if (value == null && meant != null) {
-            return meant.problem("is unknown, so " + key + " is missing: write it so");
+            return meant.problem("is unknown, so " + key + " is missing; correct the spelling");
         }
         return value != null ? optionText(property, value, text) : file + ": " + key + ": " + text;
     }
@@ -245,7 +245,7 @@ final class Settings implements Complaints {
             String nearest = ConfigKeys.nearest(key);
             if (nearest != null) {
                 warnings.add(optionText(
-                        property, value, "is unknown and has no effect; perhaps " + PREFIX + nearest + " was meant"));
+                        property, value, "is unknown and has no effect; did you mean " + PREFIX + nearest + "?"));
             }
         }
     }
@@ -320,7 +320,7 @@ final class Settings implements Complaints {
     boolean isOn(String key, boolean otherwise) {
         String text = textOr(key, String.valueOf(otherwise)).strip().toLowerCase(Locale.ROOT);
         if (!text.equals("true") && !text.equals("false")) {
-            warn(key, "counts as false, since only true is true, as in Apache's server; write true or false");
+            warn(key, "is treated as false, like any value other than true in ZooKeeper; use true or false");
         }
         return text.equals("true");
     }
@@ -335,7 +335,7 @@ final class Settings implements Complaints {
         try {
             return Path.of(setting.value());
         } catch (InvalidPathException e) {
-            problems.add(setting.problem("must be a path of this system: " + e.getReason()));
+            problems.add(setting.problem("is not a valid path: " + e.getReason()));
             return null;
         }
     }

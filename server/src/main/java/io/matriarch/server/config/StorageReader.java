@@ -48,7 +48,7 @@ final class StorageReader {
         int count = settings.number("snapCount", values.snapCount);
         if (count < LEAST_SNAP_COUNT) {
             // Compat: Apache's server takes the least one then, too.
-            settings.warn("snapCount", "is taken for " + LEAST_SNAP_COUNT + ", the least there is");
+            settings.warn("snapCount", "is treated as " + LEAST_SNAP_COUNT + ", the minimum");
         }
         return Math.max(LEAST_SNAP_COUNT, count);
     }
@@ -57,9 +57,9 @@ final class StorageReader {
     private boolean readForceSync() {
         String text = settings.textOr("forceSync", "yes").toLowerCase(Locale.ROOT);
         if (!text.equals("yes") && !text.equals("no")) {
-            settings.warn("forceSync", "must be yes or no; the log is forced");
+            settings.warn("forceSync", "must be yes or no; using yes, so the log is fsynced");
         } else if (text.equals("no")) {
-            settings.warn("forceSync", "a power failure can lose what clients were told is written");
+            settings.warn("forceSync", "fsync is disabled, so a power failure can lose acknowledged writes");
         }
         return !text.equals("no");
     }
@@ -97,7 +97,7 @@ final class StorageReader {
         int retained = settings.number("autopurge.snapRetainCount", Purge.MIN_RETAINED);
         if (retained < Purge.MIN_RETAINED) {
             // Compat: Apache keeps three then, too.
-            settings.warn("autopurge.snapRetainCount", "at least " + Purge.MIN_RETAINED + " are kept");
+            settings.warn("autopurge.snapRetainCount", "at least " + Purge.MIN_RETAINED + " snapshots are always kept");
         }
         return Math.max(Purge.MIN_RETAINED, retained);
     }
@@ -107,8 +107,8 @@ final class StorageReader {
             settings.addDirectory(
                     key,
                     dir.resolve(DirectoryRules.VERSIONED)
-                            + " does not exist, and datadir.autocreate=false; create it if"
-                            + " this is a new server, or mount the disk that it should be on");
+                            + " does not exist and datadir.autocreate=false; create it if this is a new server, or"
+                                    + " mount its disk");
         }
     }
 }

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The keys of TLS between servers or for clients (SURFACE-9). What we do not have is refused. */
 final class TlsReader {
-    private static final String NO_BCFKS = "stores in the format BCFKS need a library that is not here; convert it with"
-            + " keytool -importkeystore -deststoretype PKCS12, and name that file";
+    private static final String NO_BCFKS = "BCFKS stores need a library that Matriarch does not include; convert the"
+            + " store with keytool -importkeystore -deststoretype PKCS12 and use the new file";
 
     private final Settings settings;
     private final Use use;
@@ -39,7 +39,7 @@ final class TlsReader {
     @Nullable
     QuorumTls read(boolean isSpoken, boolean isUnified, boolean isReloaded) {
         if (!text("context.supplier.class", "").isEmpty()) {
-            settings.add(use.key("context.supplier.class"), "is not supported; must be absent");
+            settings.add(use.key("context.supplier.class"), "is not supported; remove this key");
         }
         QuorumTls.ClientAuth clientAuth = clientAuth();
         KeyStoreFile keys = store("keyStore");
@@ -125,7 +125,7 @@ final class TlsReader {
                     "is missing; " + use + " needs "
                             + (which.equals("keyStore")
                                     ? "this server's key and certificate"
-                                    : "the certificates to be trusted"
+                                    : "the trusted certificates"
                                             + (use == Use.CLIENTS ? ", or ssl.clientAuth=none" : "")));
             return null;
         }
@@ -133,7 +133,7 @@ final class TlsReader {
         try {
             path = Path.of(location);
         } catch (InvalidPathException e) {
-            settings.add(use.key(which + ".location"), "must be a path of this system: " + e.getReason());
+            settings.add(use.key(which + ".location"), "is not a valid path: " + e.getReason());
             return null;
         }
         if (!Files.isReadable(path)) {
@@ -154,7 +154,7 @@ final class TlsReader {
             } else if (type == null) {
                 settings.add(
                         use.key(which + ".type"),
-                        "is missing, and the name " + location + " does not end in .jks, .p12 or .pem");
+                        "is missing, and the file name " + location + " does not end in .jks, .p12 or .pem");
             }
             return type;
         }
@@ -181,7 +181,8 @@ final class TlsReader {
             // The path itself is shown if it is one, and not a password.
             settings.add(
                     use.key(which + ".passwordPath"),
-                    "cannot be read: " + e.getClass().getSimpleName() + "; must name the file that holds the password");
+                    "cannot be read: " + e.getClass().getSimpleName() + "; must be the path of a file that contains"
+                            + " the password");
             return null;
         }
     }

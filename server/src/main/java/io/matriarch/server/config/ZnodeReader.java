@@ -34,7 +34,7 @@ final class ZnodeReader {
         boolean isTooHigh =
                 values.members.stream().anyMatch(member -> member.sid().value() > MAX_SID_WITH_TTL);
         if (values.znodes.grantsTtl() && isTooHigh) {
-            settings.add(TTL, "server ids must be at most " + MAX_SID_WITH_TTL + " with it");
+            settings.add(TTL, "server ids must be at most " + MAX_SID_WITH_TTL + " when TTL znodes are enabled");
         }
     }
 
@@ -53,12 +53,12 @@ final class ZnodeReader {
         if (text.equals("yes")) {
             settings.warn(
                     SKIP_ACL,
-                    "access lists are not enforced: every client may read, change and delete everything, and change the"
-                            + " members where reconfigEnabled=true");
+                    "ACLs are not enforced: every client can read, change and delete any znode, and can change the"
+                            + " membership if reconfigEnabled=true");
             return AclChecks.SKIPPED;
         }
         if (!text.equals("no")) {
-            settings.warn(SKIP_ACL, "must be yes or no; access lists are enforced");
+            settings.warn(SKIP_ACL, "must be yes or no; using no, so ACLs are enforced");
         }
         return AclChecks.ENFORCED;
     }

@@ -42,7 +42,7 @@ final class Bean implements DynamicMBean {
         Object value = attribute == null ? null : attribute.value.get();
         if (value == null) {
             throw new AttributeNotFoundException(
-                    attribute == null ? "there is no " + name : name + " is not known at this moment");
+                    attribute == null ? "no such attribute or operation: " + name : name + " is currently unavailable");
         }
         return value;
     }
@@ -63,7 +63,7 @@ final class Bean implements DynamicMBean {
     @Override
     public void setAttribute(Attribute attribute) throws AttributeNotFoundException {
         throw new AttributeNotFoundException(
-                attribute.getName() + " cannot be set here: change the configuration, and restart the server");
+                attribute.getName() + " is read-only: change the configuration and restart the server");
     }
 
     @Override
@@ -76,7 +76,7 @@ final class Bean implements DynamicMBean {
             throws ReflectionException {
         Told operation = operations.get(name);
         if (operation == null) {
-            throw new ReflectionException(new NoSuchMethodException(name), "there is no " + name);
+            throw new ReflectionException(new NoSuchMethodException(name), "no such attribute or operation: " + name);
         }
         return operation.value.get();
     }
@@ -85,7 +85,7 @@ final class Bean implements DynamicMBean {
     public MBeanInfo getMBeanInfo() {
         return new MBeanInfo(
                 Bean.class.getName(),
-                "a part of a server",
+                "A component of a Matriarch server",
                 attributes.entrySet().stream()
                         .map(each -> new MBeanAttributeInfo(
                                 each.getKey(), each.getValue().type, each.getKey(), true, false, false))

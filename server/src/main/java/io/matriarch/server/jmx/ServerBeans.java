@@ -161,7 +161,7 @@ public final class ServerBeans implements AutoCloseable {
             registered.put(name, object);
         } catch (JMException e) {
             // Two servers with the same id in one process: the first one keeps its name.
-            LOG.debug("no JMX bean {}", name, e);
+            LOG.debug("cannot register JMX bean {}", name, e);
         }
     }
 
@@ -170,9 +170,9 @@ public final class ServerBeans implements AutoCloseable {
         try {
             ManagementFactory.getPlatformMBeanServer().unregisterMBean(object);
         } catch (InstanceNotFoundException e) {
-            LOG.trace("somebody else removed the JMX bean {}", name, e);
+            LOG.trace("JMX bean {} was already unregistered", name, e);
         } catch (JMException e) {
-            LOG.debug("the JMX bean {} stays", name, e);
+            LOG.debug("cannot unregister JMX bean {}", name, e);
         }
     }
 

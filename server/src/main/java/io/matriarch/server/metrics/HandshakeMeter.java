@@ -11,10 +11,10 @@ public final class HandshakeMeter {
 
     HandshakeMeter(Metrics metrics, SecurityMeter security) {
         this.security = security;
-        metrics.gauge("outstanding_tls_handshake", "TLS handshakes of clients that are under way", underWay::get);
-        failures = metrics.counter("unsuccessful_handshake", "TLS handshakes of clients that failed");
+        metrics.gauge("outstanding_tls_handshake", "client TLS handshakes in progress", underWay::get);
+        failures = metrics.counter("unsuccessful_handshake", "client TLS handshakes that failed");
         refusals = metrics.counter(
-                "tls_handshake_exceeded", "connections refused because too many TLS handshakes were under way");
+                "tls_handshake_exceeded", "connections rejected because too many TLS handshakes were in progress");
     }
 
     /** One begins; {@link #ended} has to follow, also when the connection breaks. */

@@ -67,7 +67,7 @@ public final class JvmFigures {
         Map<String, MemoryUsage> areas = new LinkedHashMap<>();
         areas.put("heap", memory.getHeapMemoryUsage());
         areas.put("nonheap", memory.getNonHeapMemoryUsage());
-        usage("jvm_memory_bytes_", "of the heap, and of the rest", "area", areas);
+        usage("jvm_memory_bytes_", "per area (heap or non-heap)", "area", areas);
         Map<String, MemoryUsage> pools = new LinkedHashMap<>();
         for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
             MemoryUsage usage = pool.getUsage();
@@ -75,29 +75,29 @@ public final class JvmFigures {
                 pools.put(pool.getName(), usage);
             }
         }
-        usage("jvm_memory_pool_bytes_", "of a pool", "pool", pools);
+        usage("jvm_memory_pool_bytes_", "per memory pool", "pool", pools);
         Map<String, BufferPoolMXBean> buffers = new LinkedHashMap<>();
         ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).forEach(each -> buffers.put(each.getName(), each));
         gauges(
                 "jvm_buffer_pool_used_bytes",
-                "bytes in use outside the heap",
+                "bytes used in an off-heap buffer pool",
                 "pool",
                 buffers,
                 BufferPoolMXBean::getMemoryUsed);
         gauges(
                 "jvm_buffer_pool_capacity_bytes",
-                "bytes taken outside the heap",
+                "capacity of an off-heap buffer pool, in bytes",
                 "pool",
                 buffers,
                 BufferPoolMXBean::getTotalCapacity);
-        gauges("jvm_buffer_pool_used_buffers", "buffers outside the heap", "pool", buffers, BufferPoolMXBean::getCount);
+        gauges("jvm_buffer_pool_used_buffers", "buffers in an off-heap buffer pool", "pool", buffers, BufferPoolMXBean::getCount);
     }
 
     private void usage(String prefix, String help, String label, Map<String, MemoryUsage> usages) {
-        gauges(prefix + "used", "memory in use " + help, label, usages, MemoryUsage::getUsed);
-        gauges(prefix + "committed", "memory taken " + help, label, usages, MemoryUsage::getCommitted);
-        gauges(prefix + "max", "memory allowed " + help + "; -1 without a limit", label, usages, MemoryUsage::getMax);
-        gauges(prefix + "init", "memory taken at the start " + help, label, usages, MemoryUsage::getInit);
+        gauges(prefix + "used", "used bytes " + help, label, usages, MemoryUsage::getUsed);
+        gauges(prefix + "committed", "committed bytes " + help, label, usages, MemoryUsage::getCommitted);
+        gauges(prefix + "max", "maximum bytes " + help + "; -1 if unlimited", label, usages, MemoryUsage::getMax);
+        gauges(prefix + "init", "initial bytes " + help, label, usages, MemoryUsage::getInit);
     }
 
     private void garbageCollection() {
@@ -112,21 +112,21 @@ public final class JvmFigures {
             samples.add(new Sample(Map.of("gc", collector.getName()), new Spread(runs)));
         }
         families.add(new Family(
-                "jvm_gc_collection_seconds", Family.Type.TOTALS, "time spent in a garbage collector, in s", samples));
+                "jvm_gc_collection_seconds", Family.Type.TOTALS, "time spent in a garbage collector, in seconds", samples));
     }
 
     private void threads(ThreadMXBean threads) {
-        gauge("jvm_threads_current", "threads", threads.getThreadCount());
-        gauge("jvm_threads_daemon", "threads that do not keep the process alive", threads.getDaemonThreadCount());
-        gauge("jvm_threads_peak", "most threads at a time", threads.getPeakThreadCount());
+        gauge("jvm_threads_current", "live threads", threads.getThreadCount());
+        gauge("jvm_threads_daemon", "live daemon threads", threads.getDaemonThreadCount());
+        gauge("jvm_threads_peak", "peak number of live threads", threads.getPeakThreadCount());
         counter("jvm_threads_started_total", "threads started", threads.getTotalStartedThreadCount());
         gauge(
                 "jvm_threads_deadlocked",
-                "threads that wait for one another for ever",
+                "deadlocked threads",
                 lengthOf(threads.findDeadlockedThreads()));
         gauge(
                 "jvm_threads_deadlocked_monitor",
-                "those of them that wait for monitors only",
+                "threads deadlocked on object monitors",
                 lengthOf(threads.findMonitorDeadlockedThreads()));
         Map<Thread.State, Integer> counts = new EnumMap<>(Thread.State.class);
         for (Thread.State state : Thread.State.values()) {
@@ -139,7 +139,7 @@ public final class JvmFigures {
         }
         Map<String, Integer> states = new LinkedHashMap<>();
         counts.forEach((state, count) -> states.put(state.name(), count));
-        gauges("jvm_threads_state", "threads by what they do", "state", states, Integer::doubleValue);
+        gauges("jvm_threads_state", "threads by state", "state", states, Integer::doubleValue);
     }
 
     private static int lengthOf(long @Nullable [] threads) {
@@ -147,7 +147,7 @@ public final class JvmFigures {
     }
 
     private void classes(ClassLoadingMXBean classes) {
-        gauge("jvm_classes_loaded", "classes in use", classes.getLoadedClassCount());
+        gauge("jvm_classes_loaded", "classes currently loaded", classes.getLoadedClassCount());
         counter("jvm_classes_loaded_total", "classes loaded", classes.getTotalLoadedClassCount());
         counter("jvm_classes_unloaded_total", "classes unloaded", classes.getUnloadedClassCount());
     }
@@ -158,15 +158,15 @@ public final class JvmFigures {
         version.put("vendor", System.getProperty("java.vm.vendor", "unknown"));
         version.put("runtime", System.getProperty("java.runtime.name", "unknown"));
         families.add(new Family(
-                "jvm_info", Family.Type.GAUGE, "version of Java", List.of(new Sample(version, new Amount(1)))));
+                "jvm_info", Family.Type.GAUGE, "Java version", List.of(new Sample(version, new Amount(1)))));
         gauge(
                 "process_start_time_seconds",
-                "when the process started, in s since 1970",
+                "process start time, in seconds since the Unix epoch",
                 runtime.getStartTime() / 1000.0);
         if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix) {
-            counter("process_cpu_seconds_total", "processor time used, in s", unix.getProcessCpuTime() / 1e9);
-            gauge("process_open_fds", "open files and connections", unix.getOpenFileDescriptorCount());
-            gauge("process_max_fds", "files and connections that may be open", unix.getMaxFileDescriptorCount());
+            counter("process_cpu_seconds_total", "CPU time used, in seconds", unix.getProcessCpuTime() / 1e9);
+            gauge("process_open_fds", "open file descriptors", unix.getOpenFileDescriptorCount());
+            gauge("process_max_fds", "maximum number of open file descriptors", unix.getMaxFileDescriptorCount());
         }
         memoryOfProcess();
     }
@@ -181,9 +181,9 @@ public final class JvmFigures {
         for (String line : lines) {
             String[] words = line.split("\\s+", 3);
             if (words[0].equals("VmSize:")) {
-                gauge("process_virtual_memory_bytes", "address space of the process", Long.parseLong(words[1]) * 1024);
+                gauge("process_virtual_memory_bytes", "virtual memory size, in bytes", Long.parseLong(words[1]) * 1024);
             } else if (words[0].equals("VmRSS:")) {
-                gauge("process_resident_memory_bytes", "memory of the process", Long.parseLong(words[1]) * 1024);
+                gauge("process_resident_memory_bytes", "resident memory size, in bytes", Long.parseLong(words[1]) * 1024);
             }
         }
     }

@@ -130,7 +130,7 @@ public final class Metrics {
 
     private void register(String name, Supplier<@Nullable Family> figure) {
         if (figures.putIfAbsent(name, figure) != null) {
-            throw new IllegalArgumentException("the figure " + name + " is measured already");
+            throw new IllegalArgumentException("the metric " + name + " is already registered");
         }
     }
 }

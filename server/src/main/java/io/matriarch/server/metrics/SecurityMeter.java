@@ -23,10 +23,10 @@ public final class SecurityMeter {
     /** Shows what it counts among {@code metrics}. Compat: as gauges, and {@code srst} leaves them alone. */
     public SecurityMeter(Metrics metrics) {
         this.metrics = metrics;
-        metrics.gauge("auth_failed_count", "clients that failed to prove who they are", failures::value);
-        metrics.gauge("non_mtls_local_conn_count", "connections in clear text from this machine", clearLocal::value);
+        metrics.gauge("auth_failed_count", "failed client authentication attempts", failures::value);
+        metrics.gauge("non_mtls_local_conn_count", "plaintext connections from this machine", clearLocal::value);
         metrics.gauge(
-                "non_mtls_remote_conn_count", "connections in clear text from other machines", clearRemote::value);
+                "non_mtls_remote_conn_count", "plaintext connections from other machines", clearRemote::value);
     }
 
     /** Somebody connected to a port for clients without TLS. */

@@ -41,7 +41,7 @@ final class ClientDialogue implements Dialogue {
     public byte @Nullable [] answer(byte[] token) throws SaslException {
         SaslClient opened = client;
         if (opened == null) {
-            throw new SaslException("it answers before it was asked");
+            throw new SaslException("the server sent a response before the exchange started");
         }
         return opened.isComplete() ? null : Behalf.of(subject, () -> opened.evaluateChallenge(token));
     }

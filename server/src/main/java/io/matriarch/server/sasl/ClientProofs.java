@@ -88,7 +88,7 @@ public final class ClientProofs {
             }
             run(link, address, exchange.step(said));
         } else {
-            throw new IllegalStateException("the core was not told to ask for proofs of " + scheme);
+            throw new IllegalStateException("the core requested authentication for an unconfigured scheme: " + scheme);
         }
     }
 
@@ -107,7 +107,7 @@ public final class ClientProofs {
     private static Verdict identified(AuthenticationScheme scheme, byte[] proof, String address) {
         String id = scheme.identify(proof, address);
         return id == null
-                ? Verdict.refused("the scheme " + scheme.name() + " does not know it")
+                ? Verdict.refused("the scheme " + scheme.name() + " rejected the credentials")
                 : new Verdict(null, null, List.of(new Id(scheme.name(), id)));
     }
 
@@ -130,7 +130,7 @@ public final class ClientProofs {
         try {
             return judgement.make();
         } catch (RuntimeException e) {
-            return Verdict.refused("it was not understood: " + e);
+            return Verdict.refused("the credentials could not be processed: " + e);
         }
     }
 

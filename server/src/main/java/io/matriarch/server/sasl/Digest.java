@@ -36,7 +36,7 @@ final class Digest {
                     Map.of(),
                     callbacks -> answer(callbacks, own));
             if (client == null) {
-                throw new SaslException("this Java has no mechanism " + MECHANISM);
+                throw new SaslException("this JVM does not support the SASL mechanism " + MECHANISM);
             }
             return client;
         });
@@ -51,7 +51,7 @@ final class Digest {
                     Map.of(),
                     callbacks -> answer(callbacks, known, authorizer, claim));
             if (server == null) {
-                throw new SaslException("this Java has no mechanism " + MECHANISM);
+                throw new SaslException("this JVM does not support the SASL mechanism " + MECHANISM);
             }
             return server;
         });
@@ -97,9 +97,9 @@ final class Digest {
     /** What the JDK says of a name or a password that does not fit, in words that tell what to do. */
     static String explain(String why) {
         if (why.contains("Mismatched response")) {
-            return "its password is not the one that this server's JAAS file has for it";
+            return "the password does not match the one in this server's JAAS file";
         } else if (why.contains("cannot acquire password")) {
-            return "this server's JAAS file does not name it";
+            return "the user is not listed in this server's JAAS file";
         }
         return why;
     }

@@ -35,7 +35,8 @@ final class Kerberos {
                         throw new UnsupportedCallbackException(callbacks[0]);
                     });
             if (client == null) {
-                throw new SaslException("this Java has no mechanism GSSAPI (module jdk.security.jgss)");
+                throw new SaslException("this JVM does not support the SASL mechanism GSSAPI (module"
+                        + " jdk.security.jgss)");
             }
             return client;
         });
@@ -48,13 +49,14 @@ final class Kerberos {
             }
             String[] parts = KerberosLogin.principalOf(subject).split("[/@]", -1);
             if (parts.length != 3) {
-                throw new SaslException("our principal " + KerberosLogin.principalOf(subject)
-                        + " must be name/host@REALM; see the section of the JAAS file");
+                throw new SaslException("this server's principal " + KerberosLogin.principalOf(subject)
+                        + " must have the form name/host@REALM; check the JAAS file");
             }
             SaslServer server = Sasl.createSaslServer(
                     MECHANISM, parts[0], parts[1], Map.of(), callbacks -> authorize(callbacks, authorizer, claim));
             if (server == null) {
-                throw new SaslException("this Java has no mechanism GSSAPI (module jdk.security.jgss)");
+                throw new SaslException("this JVM does not support the SASL mechanism GSSAPI (module"
+                        + " jdk.security.jgss)");
             }
             return server;
         });
@@ -79,7 +81,7 @@ final class Kerberos {
         return (proved, wanted, claim) -> {
             String[] parts = proved.split("[/@]", -1);
             boolean isMember = parts.length == 3 && hosts.contains(parts[1]);
-            claim.by("principal " + proved + (isMember ? "" : ", whose host is no member's"));
+            claim.by("principal " + proved + (isMember ? "" : ", whose host is not an ensemble member"));
             return isMember && proved.equals(wanted) ? proved : null;
         };
     }

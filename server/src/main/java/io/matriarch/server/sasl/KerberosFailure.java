@@ -14,25 +14,26 @@ final class KerberosFailure {
     static {
         REMEDIES.put(
                 "Server not found in Kerberos database",
-                "the KDC has no such server; add its principal, or set quorum.auth.kerberos.servicePrincipal");
+                "the KDC does not know the service principal; add it, or set quorum.auth.kerberos.servicePrincipal");
         REMEDIES.put("Client not found in Kerberos database", "the KDC has no such principal; add it");
-        REMEDIES.put("Ticket expired", "it must get a new ticket, as kinit does");
-        REMEDIES.put("Clock skew", "set the clocks of both sides and the KDC");
-        REMEDIES.put("Unable to obtain password", "the keyTab has no key of that principal; export it anew");
-        REMEDIES.put("Pre-authentication", "the keyTab is not the KDC's; export it anew");
+        REMEDIES.put("Ticket expired", "obtain a new ticket, for example with kinit");
+        REMEDIES.put("Clock skew", "synchronize the clocks of both hosts and the KDC");
+        REMEDIES.put("Unable to obtain password", "the keytab has no key for that principal; export the keytab again");
+        REMEDIES.put("Pre-authentication", "the keytab does not match the keys in the KDC; export the keytab again");
         REMEDIES.put(
                 "Checksum failed",
-                "the ticket is for another principal than those of the keyTab here, or that is not the KDC's any more:"
-                        + " export it anew");
-        REMEDIES.put("Invalid argument (400)", "the ticket is for another principal than those of the keyTab here");
+                "the ticket is for a principal that is not in this server's keytab, or the keytab is outdated;"
+                        + " export the keytab again");
+        REMEDIES.put("Invalid argument (400)", "the ticket is for a principal that is not in this server's keytab");
         REMEDIES.put(
-                "Cannot find key of appropriate type", "the keyTab has no key of the ticket's type; export it anew");
-        REMEDIES.put("Failed to find any Kerberos tgt", "there is no valid ticket; see the section of the JAAS file");
-        REMEDIES.put("Cannot locate KDC", "name the KDC in krb5.conf (-Djava.security.krb5.conf)");
-        REMEDIES.put("Cannot locate default realm", "name the realm in krb5.conf (-Djava.security.krb5.conf)");
-        REMEDIES.put("timed out", "the KDC of krb5.conf does not answer");
-        REMEDIES.put("Connection refused", "the KDC of krb5.conf does not run");
-        REMEDIES.put("Cannot contact any KDC", "the KDC of krb5.conf does not answer");
+                "Cannot find key of appropriate type", "the keytab has no key of the ticket's encryption type;"
+                        + " export the keytab again");
+        REMEDIES.put("Failed to find any Kerberos tgt", "there is no valid ticket; check the JAAS file");
+        REMEDIES.put("Cannot locate KDC", "set the KDC in krb5.conf (-Djava.security.krb5.conf)");
+        REMEDIES.put("Cannot locate default realm", "set the default realm in krb5.conf (-Djava.security.krb5.conf)");
+        REMEDIES.put("timed out", "the KDC in krb5.conf does not respond");
+        REMEDIES.put("Connection refused", "the KDC in krb5.conf is not running");
+        REMEDIES.put("Cannot contact any KDC", "the KDC in krb5.conf does not respond");
     }
 
     private KerberosFailure() {}

@@ -35,7 +35,7 @@ final class KerberosKeys implements Dialogue.Login {
                 known = login();
             } catch (LoginException e) {
                 throw new SaslException(
-                        "this server has no keys as section " + section + " of its JAAS file says: "
+                        "this server cannot load the Kerberos keys of section " + section + " of its JAAS file: "
                                 + KerberosFailure.explain(e),
                         e);
             }
@@ -51,7 +51,7 @@ final class KerberosKeys implements Dialogue.Login {
                 new Subject(),
                 callbacks -> {
                     throw new UnsupportedCallbackException(
-                            callbacks[0], "nobody can be asked for a password; use a keyTab");
+                            callbacks[0], "cannot prompt for a password; use a keytab");
                 },
                 new Configuration() {
                     @Override

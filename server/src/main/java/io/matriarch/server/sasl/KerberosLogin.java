@@ -45,12 +45,12 @@ final class KerberosLogin implements Dialogue.Login {
             subject = fresh;
             return fresh;
         } catch (LoginException e) {
-            String why = "no login to Kerberos as section " + section + " of the JAAS file says: "
+            String why = "Kerberos login failed for section " + section + " of the JAAS file: "
                     + KerberosFailure.explain(e);
             if (known == null || ticket == null || partOver(ticket) >= 1) {
                 throw new SaslException(why, e);
             }
-            warnings.accept(why + "; the ticket at hand is good until "
+            warnings.accept(why + "; the current ticket is valid until "
                     + ticket.getEndTime().toInstant());
             return known;
         }
@@ -61,7 +61,7 @@ final class KerberosLogin implements Dialogue.Login {
         for (KerberosPrincipal principal : subject.getPrincipals(KerberosPrincipal.class)) {
             return principal.getName();
         }
-        throw new SaslException("the login to Kerberos gave no principal");
+        throw new SaslException("the Kerberos login returned no principal");
     }
 
     /** When a login's ticket ends; at once if it has none. */
@@ -74,7 +74,7 @@ final class KerberosLogin implements Dialogue.Login {
         Subject fresh = new Subject();
         LoginContext context = new LoginContext(section, fresh, callbacks -> {
             throw new UnsupportedCallbackException(
-                    callbacks[0], "nobody can be asked for a password; use a keyTab or a ticket cache");
+                    callbacks[0], "cannot prompt for a password; use a keytab or a ticket cache");
         });
         context.login();
         return context.getSubject();

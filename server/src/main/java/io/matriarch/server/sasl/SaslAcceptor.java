@@ -37,7 +37,7 @@ final class SaslAcceptor extends SaslStage {
     @Override
     void read(ChannelHandlerContext context, ByteBuf in) throws SaslException {
         if (dialogue == null && !AuthPacket.canBeginWith(in.getByte(in.readerIndex()))) {
-            goOnOrRefuse(context, "it did not authenticate itself; set quorum.auth.learnerRequireSasl=true there");
+            goOnOrRefuse(context, "it did not authenticate; set quorum.auth.learnerRequireSasl=true on that server");
             return;
         }
         Dialogue current = dialogue == null ? dialogues.get() : dialogue;
@@ -47,7 +47,7 @@ final class SaslAcceptor extends SaslStage {
             return;
         }
         if (packet.status() != AuthPacket.Status.IN_PROGRESS) {
-            throw new SaslException("it broke off the exchange");
+            throw new SaslException("it aborted the exchange");
         }
         byte[] token = tokenOf(packet);
         think(context, () -> current.answer(token), challenge -> answered(context, current, challenge));
@@ -59,7 +59,7 @@ final class SaslAcceptor extends SaslStage {
             send(context, AuthPacket.Status.SUCCESS, challenge);
             pass(context);
         } else if (++rounds > MAX_ROUNDS) {
-            throw new SaslException("it is not done after " + MAX_ROUNDS + " rounds");
+            throw new SaslException("the exchange did not complete in " + MAX_ROUNDS + " rounds");
         } else {
             send(context, AuthPacket.Status.IN_PROGRESS, challenge);
         }
@@ -68,9 +68,9 @@ final class SaslAcceptor extends SaslStage {
     @Override
     void timedOut(ChannelHandlerContext context) {
         if (dialogue == null) {
-            goOnOrRefuse(context, "it said nothing, where it should have authenticated itself");
+            goOnOrRefuse(context, "it did not start authentication before the timeout");
         } else {
-            failed(context, "it stopped in the middle");
+            failed(context, "the exchange timed out");
         }
     }
 

@@ -35,7 +35,7 @@ final class SaslInitiator extends SaslStage {
                         () -> dialogue.answer(token),
                         answer -> send(context, AuthPacket.Status.IN_PROGRESS, answer));
             case SUCCESS -> conclude(context, token);
-            case ERROR -> refuse("it refused our " + dialogue.user() + "; its log says why, or check both JAAS files");
+            case ERROR -> refuse("it rejected this server's " + dialogue.user() + "; check its log and both JAAS files");
         }
     }
 
@@ -46,7 +46,7 @@ final class SaslInitiator extends SaslStage {
         }
         think(context, () -> dialogue.answer(token), nothing -> {
             if (!dialogue.isComplete()) {
-                throw new SaslException("it claims success without having proved that it knows us");
+                throw new SaslException("it reported success without completing mutual authentication");
             }
             pass(context);
         });
@@ -54,7 +54,7 @@ final class SaslInitiator extends SaslStage {
 
     @Override
     void timedOut(ChannelHandlerContext context) {
-        refuse("it did not answer; is quorum.auth.enableSasl=true there?");
+        refuse("it did not respond; check that quorum.auth.enableSasl=true is set on that server");
     }
 
     @Override

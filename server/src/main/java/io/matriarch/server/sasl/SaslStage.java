@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** One side of an exchange: reads packets until it is over, then makes way and hands on what came behind them. */
 abstract class SaslStage extends ByteToMessageDecoder {
     /** Why an exchange failed whose other side went away, which it may do without anything being wrong. */
-    static final String HUNG_UP = "hung up before it was over";
+    static final String HUNG_UP = "the connection closed before authentication completed";
 
     private static final byte[] NONE = new byte[0];
 
@@ -90,7 +90,7 @@ abstract class SaslStage extends ByteToMessageDecoder {
             });
         } catch (RejectedExecutionException e) {
             isThinking = false;
-            failed(context, "too many exchanges at a time");
+            failed(context, "too many concurrent SASL exchanges");
         }
     }
 

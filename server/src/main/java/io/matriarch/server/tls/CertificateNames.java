@@ -103,6 +103,6 @@ final class CertificateNames {
     public String toString() {
         List<String> all = new ArrayList<>(hosts);
         addresses.forEach(address -> all.add(NetUtil.bytesToIpAddress(address)));
-        return all.isEmpty() ? "nobody" : String.join(", ", all);
+        return all.isEmpty() ? "no host" : String.join(", ", all);
     }
 }

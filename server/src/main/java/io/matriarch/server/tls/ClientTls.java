@@ -28,7 +28,7 @@ public final class ClientTls {
     private static final String SCHEME = "x509";
     private static final String SUPER = "super";
     private static final String UNIFIED_REMEDY =
-            "set zookeeper.client.secure=true there before client.portUnification goes";
+            "set zookeeper.client.secure=true on the client before you disable client.portUnification";
 
     private final QuorumTls config;
     private final @Nullable String superUser;
@@ -82,7 +82,8 @@ public final class ClientTls {
         OtherSide client = new OtherSide(
                 "a client at " + Handshakes.hostOf(channel),
                 true,
-                isUnified ? UNIFIED_REMEDY : "set zookeeper.client.secure=true there, or let it connect to clientPort",
+                isUnified ? UNIFIED_REMEDY : "set zookeeper.client.secure=true on the client, or connect it to"
+                        + " clientPort",
                 shown -> objection(shown, channel));
         handshakes.accept(channel, isUnified, steps, client, passage);
     }
@@ -93,9 +94,9 @@ public final class ClientTls {
         CertificateNames names = CertificateNames.of(shown);
         return !config.verifiesClients() || names.include(address)
                 ? null
-                : "certificate of the client at " + address + " is for " + names + ", not for that address; issue one"
-                        + " that names it, set ssl.allowReverseDnsLookup=true if DNS knows it by that name, or"
-                        + " ssl.clientHostnameVerification=false";
+                : "certificate of the client at " + address + " is for " + names + ", not for that address; issue a"
+                        + " certificate that includes the address, set ssl.allowReverseDnsLookup=true if the"
+                        + " address resolves to that name, or set ssl.clientHostnameVerification=false";
     }
 
     /** Whether the client speaks TLS. */
@@ -108,7 +109,7 @@ public final class ClientTls {
         SslHandler tls = channel.pipeline().get(SslHandler.class);
         if (tls == null) {
             if (config.isUnified()) {
-                warnings.warn("a client at " + Handshakes.hostOf(channel) + " speaks clear text; " + UNIFIED_REMEDY);
+                warnings.warn("a client at " + Handshakes.hostOf(channel) + " uses plaintext; " + UNIFIED_REMEDY);
             }
             return List.of();
         }

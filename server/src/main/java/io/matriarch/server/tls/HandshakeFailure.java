@@ -49,16 +49,16 @@ final class HandshakeFailure {
             }
             // The JDK wraps it in what it also says of a certificate that nobody knows.
             if (cause instanceof CertificateExpiredException || cause instanceof CertificateNotYetValidException) {
-                return prefix + certificate + " is not valid now (" + cause.getMessage()
-                        + "); issue a new one, or set the clock";
+                return prefix + certificate + " is expired or not yet valid (" + cause.getMessage()
+                        + "); issue a new certificate, or correct the clock";
             }
             cause = cause.getCause();
         }
         cause = failure;
         for (int i = 0; cause != null && i < MAX_CAUSES; i++) {
             if (cause instanceof CertPathBuilderException || cause instanceof CertPathValidatorException) {
-                return prefix + certificate + " is signed by nobody in the trust store "
-                        + config.trustStore().location() + "; add its issuer there";
+                return prefix + certificate + " is not signed by a CA in the trust store "
+                        + config.trustStore().location() + "; add its issuer to the trust store";
             }
             String reason = reasonOf(cause, other, config);
             if (reason != null) {
@@ -72,19 +72,20 @@ final class HandshakeFailure {
     private static @Nullable String reasonOf(Throwable cause, OtherSide other, QuorumTls config) {
         String text = String.valueOf(cause.getMessage());
         if (cause instanceof NotSslRecordException) {
-            return "it speaks clear text; " + other.clearTextRemedy();
+            return "it uses plaintext; " + other.clearTextRemedy();
         }
         if (text.contains("Empty client certificate chain")) {
-            return "it has no certificate signed by somebody in the trust store "
+            return "it presented no certificate signed by a CA in the trust store "
                     + config.trustStore().location()
-                    + "; add its issuer there, or give it " + config.use().key("keyStore.location");
+                    + "; add its issuer to the trust store, or configure it with " + config.use().key("keyStore.location");
         }
         if (isHangUpItself(cause)) {
-            return "it hung up in the middle; its log may say why, or it has no TLS (portUnification)";
+            return "it closed the connection during the handshake; check its log, and that it accepts TLS"
+                    + " (portUnification)";
         }
         if (cause instanceof SSLException && text.toLowerCase(Locale.ROOT).contains("fatal alert")) {
-            return "it refuses (" + text + "), mostly because of our certificate in "
-                    + config.keyStore().location() + "; its log says why";
+            return "it rejected the handshake (" + text + "), probably because of this server's certificate in "
+                    + config.keyStore().location() + "; check its log";
         }
         return null;
     }

@@ -125,7 +125,7 @@ final class Handshakes {
             } else {
                 // Clients are told of when they say that they are some: probes may go on in clear text.
                 if (config.use() == QuorumTls.Use.SERVERS) {
-                    warnings.warn("accepted a connection in clear text from " + other.name() + "; "
+                    warnings.warn("accepted a plaintext connection from " + other.name() + "; "
                             + other.clearTextRemedy());
                 }
                 pass(channel, passage);
@@ -137,9 +137,10 @@ final class Handshakes {
     private void turnAway(Channel channel, HandshakeMeter counted, Gate.Passage passage) {
         counted.refused();
         warnings.warn(
-                limit + " clients begin to speak TLS already, and netty.server.outstandingHandshake.limit allows no"
-                        + " more; further ones are hung up on, and try again");
-        passage.refused("too many TLS handshakes are under way");
+                limit + " client TLS handshakes are in progress, the maximum that"
+                        + " netty.server.outstandingHandshake.limit allows; additional connections are closed, and"
+                        + " the clients retry");
+        passage.refused("too many TLS handshakes are in progress");
         channel.close();
     }
 
@@ -160,7 +161,7 @@ final class Handshakes {
             if (done.isSuccess()) {
                 verify(channel, tls, other, passage);
             } else if (HandshakeFailure.isHangUp(done.cause()) && SilentSoFar.is(channel)) {
-                refuse(channel, passage, "it hung up without a word");
+                refuse(channel, passage, "it closed the connection without sending data");
             } else {
                 String why = HandshakeFailure.explain(done.cause(), other, config);
                 if (HandshakeFailure.isHangUp(done.cause())) {
@@ -178,7 +179,7 @@ final class Handshakes {
     /** At once if that is possible: a server that asks to be called back does not wait until we are done. */
     private void verify(Channel channel, SslHandler tls, OtherSide other, Gate.Passage passage) {
         if (!(channel.remoteAddress() instanceof InetSocketAddress remote)) {
-            conclude(channel, passage, "it has no address");
+            conclude(channel, passage, "its remote address is unknown");
             return;
         }
         List<X509Certificate> chain = new ArrayList<>();
@@ -209,7 +210,7 @@ final class Handshakes {
             told(channel, passage, verdict);
         });
         if (!isBegun) {
-            conclude(channel, passage, "too many TLS handshakes at a time; " + other.name() + " has to try again");
+            conclude(channel, passage, "too many concurrent TLS handshakes; " + other.name() + " must retry");
         }
     }
 
@@ -228,7 +229,7 @@ final class Handshakes {
             refuse(channel, passage, objection);
         } else if (!channel.pipeline().names().contains(HELD)) {
             ended(false);
-            passage.refused("it hung up");
+            passage.refused("it closed the connection");
         } else {
             ended(true);
             channel.config().setAutoRead(true);
@@ -266,9 +267,9 @@ final class Handshakes {
         String outcome;
         try {
             outcome =
-                    context.reloadIfChanged() ? "read the changed key and trust stores; new connections use them" : "";
+                    context.reloadIfChanged() ? "reloaded the changed key and trust stores; new connections use them" : "";
         } catch (TlsException e) {
-            outcome = e.getMessage() + "; the former keys and certificates stay in use";
+            outcome = e.getMessage() + "; the previous keys and certificates remain in use";
         }
         String text = outcome;
         if (!text.isEmpty()) {

@@ -42,6 +42,6 @@ public final class OperatorTls implements Gate {
 
     @Override
     public void dialled(Channel channel, HostPort address, Passage passage) {
-        throw new UnsupportedOperationException("nobody is dialled from ports for operators");
+        throw new UnsupportedOperationException("admin ports do not make outgoing connections");
     }
 }

@@ -29,8 +29,9 @@ final class PeerNames {
             return null;
         }
         return "certificate of " + address + " is for " + names + ", not for the configured host " + address.host()
-                + " (" + literal + "); issue one with this name as subject alternative name, configure the server by a"
-                + " name that it has, or set ssl.quorum.hostnameVerification=false";
+                + " (" + literal + "); issue a certificate with this host as a subject alternative name, use one of"
+                        + " the certificate's names in the server line, or set"
+                        + " ssl.quorum.hostnameVerification=false";
     }
 
     /**
@@ -53,9 +54,10 @@ final class PeerNames {
                 return null;
             }
         }
-        return "certificate of the server that dialled from " + literal + " is for " + names
-                + ", which is no configured member nor that address; issue one with the name of a server line as subject"
-                + " alternative name, or set ssl.quorum.clientHostnameVerification=false";
+        return "certificate of the server that connected from " + literal + " is for " + names
+                + ", which matches neither a configured member nor that address; issue a certificate with the host"
+                        + " of a server line as a subject alternative name, or set"
+                        + " ssl.quorum.clientHostnameVerification=false";
     }
 
     /** Whether DNS gives the dialler's address a name that the certificate has; may take long. */

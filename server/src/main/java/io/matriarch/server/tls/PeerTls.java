@@ -60,8 +60,8 @@ public final class PeerTls implements Gate {
                 "a server at " + Handshakes.hostOf(channel),
                 true,
                 config.isUnified()
-                        ? "leave portUnification on until sslQuorum is on there"
-                        : "set sslQuorum=true there, and portUnification=true here meanwhile",
+                        ? "keep portUnification enabled until that server has sslQuorum=true"
+                        : "set sslQuorum=true on that server, and portUnification=true on this server until then",
                 shown -> names.objectionToClient(shown, (InetSocketAddress) channel.remoteAddress()));
         handshakes.accept(channel, config.isUnified(), steps, caller, passage);
     }
@@ -75,7 +75,7 @@ public final class PeerTls implements Gate {
         OtherSide server = new OtherSide(
                 address.toString(),
                 false,
-                "set portUnification=true there before sslQuorum=true here",
+                "set portUnification=true on that server before you set sslQuorum=true on this server",
                 shown -> names.objectionToServer(shown, address, (InetSocketAddress) channel.remoteAddress()));
         handshakes.begin(channel, address.host(), address.port(), server, passage);
     }

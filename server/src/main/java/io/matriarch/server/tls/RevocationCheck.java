@@ -75,7 +75,7 @@ final class RevocationCheck {
         } catch (CertPathValidatorException e) {
             return said(e);
         } catch (GeneralSecurityException e) {
-            return "whether its certificate is revoked cannot be found out: " + e.getMessage();
+            return "cannot determine the revocation status of its certificate: " + e.getMessage();
         }
     }
 
@@ -94,13 +94,12 @@ final class RevocationCheck {
             if (cause instanceof CertificateRevokedException revoked) {
                 return "its certificate was revoked by " + revoked.getAuthorityName() + " at "
                         + revoked.getRevocationDate().toInstant() + " (" + revoked.getRevocationReason()
-                        + "); issue a new one";
+                        + "); issue a new certificate";
             }
             cause = cause.getCause();
         }
-        return "whether its certificate is revoked cannot be found out (" + innermost(failure)
-                + "); the places named in the certificate must be reachable from here, or switch off"
-                + " " + use.key("crl") + " and " + use.key("ocsp");
+        return "cannot determine the revocation status of its certificate (" + innermost(failure)
+                + "); make the CRL and OCSP URLs in the certificate reachable from this server, or disable " + use.key("crl") + " and " + use.key("ocsp");
     }
 
     private static String innermost(Throwable failure) {

@@ -64,7 +64,7 @@ final class StoredKeys {
                 case "PRIVATE KEY" -> key = keyOf(new PKCS8EncodedKeySpec(der));
                 case "ENCRYPTED PRIVATE KEY" -> key = keyOf(decrypted(der, password));
                 case "RSA PRIVATE KEY", "EC PRIVATE KEY", "DSA PRIVATE KEY" ->
-                    throw new InvalidKeySpecException("the private key is not in PKCS 8; convert it with"
+                    throw new InvalidKeySpecException("the private key is not in PKCS #8 format; convert it with"
                             + " 'openssl pkcs8 -topk8 -nocrypt -in old.pem -out new.pem'");
                 default -> {
                     // Parameters and the like are no use here.
@@ -72,7 +72,7 @@ final class StoredKeys {
             }
         }
         if (certificates.isEmpty()) {
-            throw new InvalidKeySpecException("it holds no certificate in PEM");
+            throw new InvalidKeySpecException("the file contains no PEM certificate");
         }
         KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(null, password);
@@ -103,7 +103,7 @@ final class StoredKeys {
     }
 
     private static PrivateKey keyOf(PKCS8EncodedKeySpec spec) throws GeneralSecurityException {
-        InvalidKeySpecException last = new InvalidKeySpecException("the private key is of no known algorithm");
+        InvalidKeySpecException last = new InvalidKeySpecException("the private key uses an unsupported algorithm");
         for (String algorithm : List.of("RSA", "EC", "EdDSA", "DSA")) {
             try {
                 return KeyFactory.getInstance(algorithm).generatePrivate(spec);

@@ -23,7 +23,7 @@ final class TellingTrust extends X509ExtendedTrustManager {
         private Refusal(X509Certificate[] chain, CertificateException cause) {
             super(cause.getMessage(), cause);
             this.subject = chain.length == 0
-                    ? "without a name"
+                    ? "without a subject"
                     : chain[0].getSubjectX500Principal().getName();
         }
 

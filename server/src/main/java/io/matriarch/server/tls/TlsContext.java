@@ -87,7 +87,7 @@ public final class TlsContext {
             KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
             KeyStore keyStore = stored(config.keyStore());
             if (!holdsKey(keyStore)) {
-                throw new TlsException("key store " + config.keyStore().location() + " holds no private key", null);
+                throw new TlsException("key store " + config.keyStore().location() + " contains no private key", null);
             }
             keys.init(keyStore, config.keyStore().password().toCharArray());
             TrustManagerFactory trusted = TrustManagerFactory.getInstance("PKIX");
@@ -125,7 +125,8 @@ public final class TlsContext {
         try {
             return StoredKeys.read(file);
         } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
-            throw new TlsException(file + " cannot be used: " + e.getMessage() + "; check file, type and password", e);
+            throw new TlsException(file + " cannot be used: " + e.getMessage() + "; check the file, its type and its"
+                    + " password", e);
         }
     }
 

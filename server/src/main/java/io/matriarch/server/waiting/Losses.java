@@ -19,7 +19,7 @@ public final class Losses {
         if (event instanceof TraceEvent.LeaderLost lost) {
             count = now - lastNanos < STEADY_NANOS ? count + 1 : 1;
             lastNanos = now;
-            last = lost.why() + "; the log of server " + lost.leader() + " may say why";
+            last = lost.why() + "; check the log of server " + lost.leader() + " for the cause";
         }
     }
 
@@ -29,6 +29,6 @@ public final class Losses {
     }
 
     public String headline(long seconds) {
-        return "no lasting leader for " + seconds + " s: it was lost " + count + " times, the last time so: " + last;
+        return "no lasting leader for " + seconds + " s: the leader was lost " + count + " times; most recent cause: " + last;
     }
 }

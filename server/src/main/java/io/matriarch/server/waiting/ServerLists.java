@@ -26,16 +26,16 @@ final class ServerLists {
             return null; // the newer one is about to be taken over
         }
         if (other.member(self) == null) {
-            return "its server list does not name server " + self;
+            return "its server list does not include server " + self;
         } else if (!other.participants().equals(ours.participants())) {
-            return "by its server list the voters are " + names(other.participants()) + ", and by this server's "
+            return "its server list has the voters " + names(other.participants()) + ", but this server's list has "
                     + names(ours.participants());
         }
         for (Member member : ours.members().values()) {
             Member there = other.member(member.sid());
             if (there != null && !ports(there).equals(ports(member))) {
-                return "its server list has server " + member.sid() + " at the ports " + ports(there)
-                        + ", and this server's at " + ports(member);
+                return "its server list has server " + member.sid() + " on ports " + ports(there)
+                        + ", but this server's list has " + ports(member);
             }
         }
         return null;
@@ -57,8 +57,8 @@ final class ServerLists {
             }
         }
         MemberAddress first = member.addresses().get(0);
-        return "its own election port is " + port + ", and " + first.electionPort() + " by this server's list"
-                + (first.quorumPort() == port ? ": the two ports are the other way round" : "");
+        return "it reports election port " + port + ", but this server's list has " + first.electionPort() 
+                + (first.quorumPort() == port ? ": the quorum and election ports are swapped" : "");
     }
 
     /** The ids with commas between. */

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 /** The words for one server that does not serve: how many voters are needed and there, and what is wrong with each other one. */
 final class WaitReport {
     private static final String NO_DATABASE =
-            "has no database, and so no vote (db.autocreate=false); restore a backup, or"
-                    + " create an empty file named initialize in its dataDir if the ensemble is new, and start it again";
+            "has no database and cannot vote (db.autocreate=false); restore a backup or, for a new ensemble, create"
+                    + " an empty file named initialize in its dataDir, then restart it";
 
     /** Servers that are started one after the other may take so long. */
     private static final int START_SECONDS = 30;
@@ -78,7 +78,7 @@ final class WaitReport {
     String text(long seconds, boolean hasServed) {
         StringBuilder text = new StringBuilder(headline(seconds));
         if (!hasServed && seconds < START_SECONDS && areOthersStarting()) {
-            text.append(". This is normal while the others start");
+            text.append(". This is normal while the other servers start");
         }
         return text.append(details()).toString();
     }
@@ -138,31 +138,31 @@ final class WaitReport {
             case LEADING ->
                 "elected, and not able to lead for " + seconds + " s: " + needed() + " are needed, and "
                         + (status.learners() == 0 ? "no other server has" : "only " + status.learners() + " more have")
-                        + " joined this one; they must reach its quorum port" + ownQuorumPort();
+                        + " joined this server; the other servers must be able to reach its quorum port" + ownQuorumPort();
             case FOLLOWING, OBSERVING ->
                 "not up to date for " + seconds + " s: server " + status.leader()
-                        + " leads, and this server has not taken over all that it has (" + status.phase()
-                        + "); a large snapshot takes a while, otherwise look at the network and both disks";
+                        + " is the leader, and this server is still synchronizing (" + status.phase()
+                        + "); a large snapshot takes time, otherwise check the network and the disks of both servers";
             case LOOKING -> "no leader for " + seconds + " s: " + count();
         };
     }
 
     private String count() {
         if (members.member(self) == null) {
-            return "the server list that was agreed on does not name this server; add it with 'reconfig', or stop it";
+            return "the committed configuration does not include this server; add it with 'reconfig', or stop it";
         }
         ServerId leader = leaderOfOthers();
         if (leader != null) {
-            return "server " + leader + " leads, and this server cannot join it";
+            return "server " + leader + " is the leader, but this server cannot join it";
         } else if (!members.isParticipant(self)) {
-            return "this server only observes, and "
-                    + (there.isEmpty() ? "no voter answers" : "none is known to " + heard());
+            return "this server is an observer, and "
+                    + (there.isEmpty() ? "no voter responds" : "no leader is known to " + heard());
         }
         if (there.isEmpty()) {
-            return needed() + " are needed, and none is there that has a database";
+            return needed() + " are needed, and no reachable voter has a database";
         }
-        String present = there.size() == 1 ? "only server " + there.get(0) + " is there" : heard() + " are there";
-        return needed() + " are needed, and " + present + (isQuorumThere() ? ", but do not agree on a leader" : "");
+        String present = there.size() == 1 ? "only server " + there.get(0) + " is available" : heard() + " are available";
+        return needed() + " are needed, and " + present + (isQuorumThere() ? ", but they do not agree on a leader" : "");
     }
 
     /** Who leads by its own word; null if none does. */
@@ -193,7 +193,7 @@ final class WaitReport {
         int voters = members.participants().size();
         return members.groups() == null
                 ? voters / 2 + 1 + " of " + voters + " voters"
-                : "a quorum of the groups of " + voters + " voters";
+                : "a hierarchical quorum of " + voters + " voters";
     }
 
     private boolean isQuorumThere() {
@@ -205,33 +205,34 @@ final class WaitReport {
     private @Nullable String clause(ServerId voter) {
         EnsembleId foreign = status.integrity().foreignPeers().get(voter);
         if (foreign != null) {
-            return "it belongs to another ensemble, " + foreign + ", and this server to "
-                    + status.integrity().ensemble() + "; move version-2 away on the servers whose data you do not want";
+            return "it belongs to another ensemble, " + foreign + ", and this server belongs to "
+                    + status.integrity().ensemble() + "; move version-2 aside on the servers whose data you want to"
+                            + " discard";
         }
         Contact contact = election.with(voter);
         Obstacle obstacle = contact.obstacle(now);
         Member member = members.member(voter);
         String otherPort = member == null ? null : ServerLists.otherPort(member, contact.claimed());
         if (otherPort != null) {
-            return otherPort + "; give all servers the same server lines";
+            return otherPort + "; use the same server lines on all servers";
         } else if (obstacle != null && namesake(voter) != null) {
-            return obstacle.text() + ", and is server " + namesake(voter)
-                    + " by its own word; correct the server lines, or" + " dataDir/myid there";
+            return obstacle.text() + ", and the server at that address identifies itself as server " + namesake(voter)
+                    + "; correct the server lines, or dataDir/myid on that server";
         } else if (obstacle != null) {
             return obstacleOf(voter, obstacle, election.turnedAwayFrom(now, contact.reached()));
         }
         Notification word = contact.word();
         if (word == null) {
-            return "it has not answered yet";
+            return "it has not responded yet";
         }
         if (hasNoDatabase(word) && word.claim() != null && !word.claim().isBlank()) {
-            return "its data is damaged or disputed, so it has no vote; see its log";
+            return "its data is damaged or disputed, so it cannot vote; check its log";
         } else if (hasNoDatabase(word)) {
             return "it " + NO_DATABASE;
         }
         String difference = ServerLists.difference(self, members, word.config());
         if (difference != null) {
-            return difference + "; give all servers the same server lines";
+            return difference + "; use the same server lines on all servers";
         }
         return status.role() == PeerState.LOOKING && isQuorumThere() ? opinion(voter, word) : null;
     }
@@ -255,16 +256,16 @@ final class WaitReport {
         return switch (obstacle.kind()) {
             case REFUSED ->
                 swapped.contains(voter)
-                        ? text + ", and its quorum port accepts them; the two ports are the other way round in one"
-                                + " of the files"
+                        ? text + ", but its quorum port accepts them; the two ports are swapped in one of the"
+                                + " configuration files"
                         : text + "; start it, or correct its server line";
-            case NO_ANSWER -> text + "; look at that machine, the network and its firewall";
-            case UNKNOWN_NAME -> text + "; correct its server line, or the name service";
+            case NO_ANSWER -> text + "; check that machine, the network and the firewall";
+            case UNKNOWN_NAME -> text + "; correct its server line or the DNS record";
             case NOT_ADMITTED -> complaint == null ? text : complaint;
             case HUNG_UP ->
-                complaint == null ? text + "; its log may say why, if no other program has that port" : complaint;
+                complaint == null ? text + "; check its log, and that no other program uses that port" : complaint;
             case SILENT ->
-                complaint == null ? text + "; it hangs, cannot reach this server, or is another program" : complaint;
+                complaint == null ? text + "; it is hung, cannot reach this server, or is a different program" : complaint;
         };
     }
 
@@ -273,14 +274,14 @@ final class WaitReport {
         Obstacle way = quorum.with(voter).obstacle(now);
         String stand =
                 switch (word.state()) {
-                    case LEADING -> "it leads";
+                    case LEADING -> "it is the leader";
                     case FOLLOWING, OBSERVING -> "it follows server " + word.leader();
                     case LOOKING ->
-                        word.leader().value() < 0 ? "it votes for nobody" : "it votes for server " + word.leader();
+                        word.leader().value() < 0 ? "it votes for no server" : "it votes for server " + word.leader();
                 };
         return way == null
                 ? stand
-                : stand + ", and cannot be followed: on its quorum port, " + way.text()
-                        + "; free that port there, and open it in the firewall";
+                : stand + ", but this server cannot follow it: on its quorum port, " + way.text()
+                        + "; free that port on that server, and open it in the firewall";
     }
 }
