@@ -61,7 +61,7 @@ final class AuditFile extends AppenderBase<ILoggingEvent> {
                 return file;
             }
         }
-        System.err.println(name + ": cannot be opened, so the audit log goes to the console");
+        System.err.println(name + ": cannot open this file. The audit log is written to the console instead.");
         return LogConfigurator.started(new ConsoleAppender<>(), new AuditEncoder(), "audit console", loggers);
     }
 

@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code matriarch help COMMAND}: what {@code matriarch COMMAND --help} prints, also of commands of commands. */
-@Command(name = "help", description = "Tell all about a command, or list the commands.")
+@Command(name = "help", description = "Show the help for a command, or list all commands.")
 final class HelpCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
@@ -26,7 +26,7 @@ final class HelpCommand implements Callable<Integer> {
         for (String name : names) {
             CommandLine next = told.getSubcommands().get(name);
             if (next == null) {
-                throw new ParameterException(told, "there is no command '" + name + "'", null, name);
+                throw new ParameterException(told, "unknown command '" + name + "'", null, name);
             }
             told = next;
         }

@@ -90,9 +90,9 @@ final class LogbackXml {
         if (now == null) {
             context.reset();
             LogConfigurator.configureInCode(context);
-            log().info("{} is gone; the log is set up without it", file);
+            log().info("{} was removed; using the default logging configuration", file);
         } else if (load()) {
-            log().info("the log is set up anew as {} says", file);
+            log().info("reloaded the logging configuration from {}", file);
         }
     }
 

@@ -30,25 +30,25 @@ import picocli.CommandLine.UnmatchedArgumentException;
         mixinStandardHelpOptions = true,
         versionProvider = Version.class,
         description =
-                "A coordination server that speaks ZooKeeper's protocols: servers elect a leader among themselves, "
-                        + "clients elect a leader among themselves on the tree of znodes that the servers replicate.",
+                "A ZooKeeper-compatible coordination server. The servers elect a leader and replicate a tree of"
+                        + " znodes. Clients use that tree to elect leaders of their own.",
         commandListHeading = "%nCommands:%n",
         optionListHeading = "%nOptions:%n",
         footerHeading = "%nExamples:%n",
         footer = {
-            "  matriarch demo                     see both elections happen, and survive a dead leader",
-            "  matriarch server conf/zoo.cfg      run one server from a zoo.cfg, as ZooKeeper's users write it",
-            "  matriarch shell ls /               read and change znodes, with zkCli's commands",
-            "  matriarch simulate --seeds 500     search for broken promises in virtual time",
-            "  matriarch log DIR                  print a server's transaction logs, and verify them",
-            "  matriarch adopt /opt/zookeeper     what a move from Apache ZooKeeper comes to",
+            "  matriarch demo                     show both elections and a failover",
+            "  matriarch server conf/zoo.cfg      run a server from a ZooKeeper configuration file",
+            "  matriarch shell ls /               read and write znodes with zkCli commands",
+            "  matriarch simulate --seeds 500     check invariants in a deterministic simulation",
+            "  matriarch log DIR                  print and verify a server's transaction logs",
+            "  matriarch adopt /opt/zookeeper     plan a migration from Apache ZooKeeper",
             "  matriarch ensemble verify --help   compare the trees of a running ensemble",
-            "  matriarch explain --help           why this server leads, and why it took that long",
-            "  matriarch console --help           all of it in a browser, and by HTTP",
+            "  matriarch explain --help           explain the result and duration of an election",
+            "  matriarch console --help           run the web console and its HTTP API",
             "  matriarch elect -- COMMAND         run a command only while this instance leads",
-            "  matriarch leader --watch           who leads among the candidates, and who comes next",
-            "  matriarch bench                    measure against Apache ZooKeeper on this machine",
-            "  matriarch help COMMAND             all about one command",
+            "  matriarch leader --watch           show the leading and the waiting candidates",
+            "  matriarch bench                    benchmark against Apache ZooKeeper on this machine",
+            "  matriarch help COMMAND             show the help for one command",
         },
         subcommands = {
             DemoCommand.class,
@@ -106,7 +106,7 @@ public final class Main implements Callable<Integer> {
         CommandLine command = wrong.getCommandLine();
         String name = command.getCommandSpec().qualifiedName();
         String what = wrong instanceof UnmatchedArgumentException unmatched
-                ? "there is no '" + unmatched.getUnmatched().get(0) + "'"
+                ? "unknown command or argument '" + unmatched.getUnmatched().get(0) + "'"
                 : wrong.getMessage();
         command.getErr().println(Wrapping.atTerminal(name + ": " + what));
         UnmatchedArgumentException.printSuggestions(wrong, command.getErr());
@@ -117,7 +117,7 @@ public final class Main implements Callable<Integer> {
     /** Only for the list of commands: bin/matriarch starts those of module bench by their own class and class path. */
     @Command(
             name = "bench",
-            description = "Measure this and Apache ZooKeeper 3.9 in turn: writes, reads, failover, cold start.")
+            description = "Benchmark Matriarch against Apache ZooKeeper 3.9: writes, reads, failover, cold start.")
     static final class BenchDoor implements Callable<Integer> {
         @Spec
         private CommandSpec spec;
@@ -131,7 +131,7 @@ public final class Main implements Callable<Integer> {
     /** Only for the list of commands, as {@link BenchDoor}. */
     @Command(
             name = "soak",
-            description = "Strike servers and a hundred candidates with faults, and look for two leaders.")
+            description = "Inject faults into servers and 100 candidates, and check that there are never two leaders.")
     static final class SoakDoor implements Callable<Integer> {
         @Spec
         private CommandSpec spec;
@@ -143,7 +143,8 @@ public final class Main implements Callable<Integer> {
     }
 
     /** Only for the list of commands, as {@link BenchDoor}. */
-    @Command(name = "build", description = "Build what is older than its sources; a server that restarts never does.")
+    @Command(name = "build", description = "Rebuild if the sources have changed. A server restart never triggers a"
+            + " build.")
     static final class BuildDoor implements Callable<Integer> {
         @Spec
         private CommandSpec spec;
@@ -156,7 +157,7 @@ public final class Main implements Callable<Integer> {
 
     private static int startElsewhere(CommandSpec spec) {
         String name = spec.qualifiedName();
-        spec.commandLine().getErr().println(name + ": start it as bin/" + name);
+        spec.commandLine().getErr().println(name + ": run this command as bin/" + name);
         return CommandLine.ExitCode.USAGE;
     }
 

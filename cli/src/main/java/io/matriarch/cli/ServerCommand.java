@@ -19,13 +19,15 @@ import picocli.CommandLine.Spec;
         name = "server",
         mixinStandardHelpOptions = true,
         description = {
-            "Run one server until SIGTERM or SIGINT, which stop it cleanly.%n",
-            "CONF is a zoo.cfg as Apache ZooKeeper's users write it. Without server.N lines the server stands alone; "
-                    + "with them it is a member of the ensemble, and dataDir/myid says which. A key that has no effect "
-                    + "here is named at the start; a wrong value stops it, with file, line, key and what is allowed.%n",
-            "With --check no server is started. What it would make of each line is told instead, and of the -D options in "
-                    + "JVMFLAGS, and whether the database can be read. No port is opened and no file changed, so it may "
-                    + "run beside a server. Exit code: 0 if a server would start, else the one that it would end with.%n"
+            "Run a server. SIGTERM or SIGINT stops it cleanly.%n",
+            "CONF is a ZooKeeper configuration file (zoo.cfg). Without server.N lines, the server runs standalone."
+                    + " With them, it joins the ensemble under the server id in dataDir/myid. Keys that have no"
+                    + " effect are logged at startup. An invalid value stops the server with an error that gives the"
+                    + " file, line, key and allowed values.%n",
+            "--check validates the configuration without starting a server. It reports the effect of each line and of"
+                    + " each -D option in JVMFLAGS, and whether the database is readable. It opens no port and"
+                    + " changes no file, so it is safe while a server is running. Exit code: 0 if a server would"
+                    + " start, otherwise the code that the server would exit with.%n"
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -33,7 +35,7 @@ import picocli.CommandLine.Spec;
             "  matriarch server --check conf/zoo.cfg",
             "  JVMFLAGS='-Xmx2g -Dmatriarch.log.level=DEBUG' matriarch server conf/zoo.cfg",
             "",
-            "A zoo.cfg to begin with:",
+            "A minimal zoo.cfg:",
             "  dataDir=/var/lib/matriarch",
             "  clientPort=2181",
         })
@@ -44,7 +46,7 @@ final class ServerCommand implements Callable<Integer> {
     @Parameters(paramLabel = "CONF", description = "Path of the configuration file.")
     private Path conf = Path.of("zoo.cfg");
 
-    @Option(names = "--check", description = "Start nothing; say what each line of CONF means here.")
+    @Option(names = "--check", description = "Validate CONF and report the effect of each line. Do not start a server.")
     private boolean isCheck;
 
     @Option(names = "--json", description = "With --check: print one JSON object.")
@@ -53,7 +55,7 @@ final class ServerCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (!isCheck && isJson) {
-            throw new ParameterException(spec.commandLine(), "--json needs --check");
+            throw new ParameterException(spec.commandLine(), "--json requires --check");
         }
         return isCheck ? check() : ServerProcess.run(conf);
     }

@@ -25,16 +25,17 @@ import picocli.CommandLine.Spec;
         name = "simulate",
         mixinStandardHelpOptions = true,
         description = {
-            "Run ensembles with their clients in virtual time, with crashes, partitions and failing disks.%n",
-            "Each seed draws one world: its size, its load and its faults. After each step the invariants are checked. "
-                    + "A seed that breaks one is printed with the command that replays it; the exit code is then 1.%n"
+            "Simulate ensembles and clients in virtual time, with crashes, network partitions and disk failures.%n",
+            "Each seed determines one simulation run: its ensemble size, load and faults. The invariants are checked"
+                    + " after every step. If a run violates one, its seed is printed with the command that replays"
+                    + " it, and the exit code is 1.%n"
         },
         footerHeading = "%nExamples:%n",
         footer = {
-            "  matriarch simulate --seeds 500            the worlds 1 to 500",
+            "  matriarch simulate --seeds 500            seeds 1 to 500",
             "  matriarch simulate --seeds 500 --seed 501 the next 500",
-            "  matriarch simulate --for 30m --jobs 2     as many as half an hour allows",
-            "  matriarch simulate --seed 17 --trace      one world, step by step",
+            "  matriarch simulate --for 30m --jobs 2     run for 30 minutes",
+            "  matriarch simulate --seed 17 --trace      trace one run step by step",
         })
 final class SimulateCommand implements Callable<Integer> {
     private static final int DEFAULT_SEEDS = 200;
@@ -47,35 +48,35 @@ final class SimulateCommand implements Callable<Integer> {
     @Option(
             names = "--seeds",
             paramLabel = "N",
-            description = "How many worlds; default " + DEFAULT_SEEDS + ", or 1 with --seed.")
+            description = "Number of seeds to run. Default: " + DEFAULT_SEEDS + ", or 1 with --seed.")
     private @Nullable Integer seeds;
 
     @Option(
             names = "--for",
             paramLabel = "TIME",
             converter = TimeSpan.class,
-            description = "Begin no further world after this time, such as 90s, 30m or 2h.")
+            description = "Start no new run after this time, such as 90s, 30m or 2h.")
     private @Nullable Long limitMillis;
 
     @Option(
             names = "--jobs",
             paramLabel = "N",
             defaultValue = "1",
-            description = "Run so many worlds at a time; default 1.")
+            description = "Number of parallel runs. Default: 1.")
     private int jobs;
 
-    @Option(names = "--seed", paramLabel = "S", description = "The first seed; default 1.")
+    @Option(names = "--seed", paramLabel = "S", description = "The first seed. Default: 1.")
     private @Nullable Long seed;
 
     @Option(
             names = "--duration",
             paramLabel = "MILLIS",
             defaultValue = "" + SimulationOptions.DEFAULT_DURATION_MILLIS,
-            description = "Virtual time with faults in each world; default " + SimulationOptions.DEFAULT_DURATION_MILLIS
-                    + ". Healing comes on top.")
+            description = "Virtual time during which each run injects faults. Default: " + SimulationOptions.DEFAULT_DURATION_MILLIS
+                    + ". A recovery period follows.")
     private long durationMillis;
 
-    @Option(names = "--trace", description = "Print every step. Meant for one seed.")
+    @Option(names = "--trace", description = "Print every step. Intended for a single seed.")
     private boolean isTraced;
 
     private boolean isTerminal;
@@ -87,10 +88,10 @@ final class SimulateCommand implements Callable<Integer> {
         int untold = limitMillis != null ? Integer.MAX_VALUE : seed != null ? 1 : DEFAULT_SEEDS;
         int count = seeds != null ? seeds : untold;
         if (count < 1 || durationMillis < 1 || jobs < 1) {
-            throw new ParameterException(spec.commandLine(), "--seeds, --duration and --jobs are 1 or more");
+            throw new ParameterException(spec.commandLine(), "--seeds, --duration and --jobs must be at least 1");
         }
         if (isTraced && jobs > 1) {
-            throw new ParameterException(spec.commandLine(), "--trace shows one world at a time: --jobs must be 1");
+            throw new ParameterException(spec.commandLine(), "--trace prints one run at a time, so --jobs must be 1");
         }
         PrintWriter out = spec.commandLine().getOut();
         SimulationOptions options = SimulationOptions.of(count, seed == null ? 1 : seed)

@@ -18,7 +18,7 @@ final class Version implements IVersionProvider {
         try (InputStream in = Version.class.getResourceAsStream("/matriarch.properties")) {
             properties.load(in);
         } catch (IOException e) {
-            throw new UncheckedIOException("matriarch.properties cannot be read from the class path", e);
+            throw new UncheckedIOException("cannot read matriarch.properties from the class path", e);
         }
         return properties.getProperty("version");
     }

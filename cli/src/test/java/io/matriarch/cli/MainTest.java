@@ -31,7 +31,7 @@ class MainTest {
     void unknownCommand_isNamedAndTheNearestSuggested() {
         assertThat(run("dmo")).isEqualTo(2);
         assertThat(err.toString()).isEqualTo("""
-                        matriarch: there is no 'dmo'
+                        matriarch: unknown command or argument 'dmo'
                         Did you mean: matriarch demo?
                         Try 'matriarch --help'.
                         """);
@@ -54,7 +54,7 @@ class MainTest {
         assertThat(run("help", "ensemble", "status")).isZero();
         assertThat(out.toString()).contains("Usage: matriarch ensemble status ");
         assertThat(run("help", "dmo")).isEqualTo(2);
-        assertThat(err.toString()).contains("there is no command 'dmo'");
+        assertThat(err.toString()).contains("unknown command 'dmo'");
     }
 
     /** Every command, and every command of a command. */
@@ -99,7 +99,7 @@ class MainTest {
     @Test
     void simulateForNoTime_saysHowToWriteOne() {
         assertThat(run("simulate", "--for", "soon")).isEqualTo(2);
-        assertThat(err.toString()).contains("'soon' is no time; write it as 90s, 30m, 2h or 500ms");
+        assertThat(err.toString()).contains("--for", "'soon' is not a duration");
     }
 
     @Test

@@ -28,11 +28,12 @@ import picocli.CommandLine.Spec;
         name = "leader",
         mixinStandardHelpOptions = true,
         description = {
-            "Show who leads the election under PATH, since when, and the line behind.%n",
-            "Understands the candidates of this library, of Curator and kazoo, Mesos masters, and whatever else has a number of "
-                    + "the server at the end of its name: the lowest leads. The tree tells since when a candidate stands "
-                    + "in the line; since when it leads is known to those who --watch.%n",
-            "Exit status: 0 somebody leads, 1 nobody stands, 2 no server answered, or none that allows to look."
+            "Show the leader of the election at PATH and the waiting candidates.%n",
+            "Supports candidates of Matriarch, Curator and kazoo, Mesos masters, and any other znodes whose names end"
+                    + " in a sequence number. The lowest number leads. The tree records only when a candidate joined."
+                    + " The time at which it became the leader is shown only if --watch observed the change.%n",
+            "Exit status: 0 if there is a leader, 1 if there are no candidates, 2 if no server responded or access"
+                    + " was denied."
         },
         optionListHeading = "%nOptions:%n",
         footerHeading = "%nExamples:%n",
@@ -53,13 +54,14 @@ public final class LeaderCommand implements Callable<Integer> {
             names = "--servers",
             paramLabel = "HOSTS",
             defaultValue = "127.0.0.1:2181",
-            description = "Servers, HOST:PORT,HOST:PORT; default 127.0.0.1:2181.")
+            description = "Servers as HOST:PORT,HOST:PORT. Default: 127.0.0.1:2181.")
     private String servers;
 
-    @Option(names = "--path", paramLabel = "PATH", defaultValue = "/candidates", description = "Default /candidates.")
+    @Option(names = "--path", paramLabel = "PATH", defaultValue = "/candidates", description = "Election path."
+            + " Default: /candidates.")
     private String path;
 
-    @Option(names = "--watch", description = "Follow changes, until interrupted.")
+    @Option(names = "--watch", description = "Print every change until interrupted.")
     private boolean isWatching;
 
     @Option(names = "--json", description = "Print one JSON object per line.")
@@ -70,7 +72,7 @@ public final class LeaderCommand implements Callable<Integer> {
             paramLabel = "TIME",
             defaultValue = "10s",
             converter = TimeSpan.class,
-            description = "How long to wait for a server; default 10s.")
+            description = "How long to wait for a server. Default: 10s.")
     private long timeoutMillis;
 
     @Mixin
@@ -86,7 +88,8 @@ public final class LeaderCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--path: " + e.getMessage());
         }
         if (path.equals("/")) {
-            throw new ParameterException(spec.commandLine(), "--path: an election has a path of its own, not /");
+            throw new ParameterException(spec.commandLine(), "--path: an election cannot use /; specify a path such"
+                    + " as /billing");
         }
         if (System.getProperty("matriarch.log.level") == null) {
             System.setProperty("matriarch.log.level", "OFF");
@@ -135,7 +138,7 @@ public final class LeaderCommand implements Callable<Integer> {
             if (line != null) {
                 complain(String.valueOf(line.denial()));
             } else if (!hasComplained) {
-                complain("no server of " + servers + " answered within " + timeoutMillis + " ms");
+                complain("no server of " + servers + " responded within " + timeoutMillis + " ms");
             }
             return ExitCode.USAGE;
         }
@@ -147,7 +150,7 @@ public final class LeaderCommand implements Callable<Integer> {
         while (isWatching) {
             line = lines.take();
             if (line.denial() != null) {
-                complain(line.denial() + "; trying again");
+                complain(line.denial() + "; retrying");
                 continue;
             }
             Member next = first(line.members());

@@ -127,7 +127,8 @@ final class LedProcess {
             left.forEach(ProcessHandle::destroyForcibly);
             if (!family.isGoneWithin(MARGIN) && System.nanoTime() - toldNanos > SAY_AGAIN.toNanos()) {
                 toldNanos = System.nanoTime();
-                complaints.accept("these processes of COMMAND cannot be ended, and the place is kept for as long: "
+                complaints.accept("cannot kill these processes of COMMAND; keeping the candidate znode until they"
+                        + " exit: "
                         + family.living().stream().map(ProcessHandle::pid).toList());
             }
             left = family.living();

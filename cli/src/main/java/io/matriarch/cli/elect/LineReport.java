@@ -46,7 +46,7 @@ final class LineReport {
         if (isJson) {
             tellJson(line, now, leadsSince);
         } else if (line.isEmpty()) {
-            out.println(TIME.format(now) + "  " + path + ": nobody stands");
+            out.println(TIME.format(now) + "  " + path + ": no candidates");
         } else {
             tellText(line, now, leadsSince);
         }
@@ -63,8 +63,8 @@ final class LineReport {
         Instant stands = Instant.ofEpochMilli(leader.createdMillis());
         out.println(
                 leadsSince == null
-                        ? "  in the line since " + TIME.format(stands) + ", for " + span(stands, now)
-                        : "  leads since " + TIME.format(leadsSince) + ", for " + span(leadsSince, now));
+                        ? "  candidate since " + TIME.format(stands) + ", for " + span(stands, now)
+                        : "  leader since " + TIME.format(leadsSince) + ", for " + span(leadsSince, now));
         for (int i = 1; i < line.size(); i++) {
             Member waiting = line.get(i);
             out.println(String.format(

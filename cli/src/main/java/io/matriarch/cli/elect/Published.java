@@ -17,7 +17,7 @@ final class Published {
                     .toString();
             return text.replaceAll("\\p{Cntrl}", "?");
         } catch (CharacterCodingException e) {
-            return "(" + content.length + " bytes that are no text)";
+            return "(" + content.length + " bytes of binary data)";
         }
     }
 

@@ -132,14 +132,14 @@ final class Service implements Consumer<CandidacyEvent> {
         } else if (event instanceof CandidacyEvent.Waiting waiting) {
             words.accept("waiting behind " + waiting.predecessor());
         } else if (event instanceof CandidacyEvent.SessionLost && !isLeaving) {
-            words.accept("the session ended; standing again with a new one");
+            words.accept("the session was lost; rejoining the election with a new session");
         } else if (event instanceof CandidacyEvent.Troubled troubled && !status.isDone()) {
             complain(troubled.what());
         } else if (event instanceof CandidacyEvent.Connected) {
             isConnected = true;
         } else if (event instanceof CandidacyEvent.Disconnected) {
             isConnected = false;
-            words.accept("the connection is gone");
+            words.accept("disconnected from the server");
         }
     }
 
@@ -173,7 +173,7 @@ final class Service implements Consumer<CandidacyEvent> {
             complaints.accept("cannot start " + wishes.command().get(0) + ": " + ended.failure());
         }
         if (wishes.isAgain()) {
-            words.accept("the command ended with status " + code + "; standing again in "
+            words.accept("the command exited with status " + code + "; rejoining the election in "
                     + wishes.rest().toSeconds() + " s");
             CompletableFuture<Void> unused = candidacy.thenAccept(mine -> mine.resign(wishes.rest()));
         } else {
@@ -182,7 +182,7 @@ final class Service implements Consumer<CandidacyEvent> {
     }
 
     private void stepDown(CandidacyEvent.SteppedDown event) {
-        words.accept("leading no longer: " + event.reason());
+        words.accept("stepped down: " + event.reason());
         LedProcess ending = running;
         if (ending != null) {
             end(ending, event.leadership());
@@ -198,7 +198,7 @@ final class Service implements Consumer<CandidacyEvent> {
         Duration patience = fitting.compareTo(wishes.grace()) < 0 ? fitting : wishes.grace();
         try {
             if (!ending.stop(patience)) {
-                complaints.accept("the command did not end on SIGTERM and was killed");
+                complaints.accept("the command did not exit after SIGTERM and was killed");
             }
             lastStatus = ending.ended().join();
         } catch (InterruptedException e) {

@@ -50,13 +50,13 @@ final class Concerns {
         if (leaders.isEmpty() && !ensemble.isSilent() && !ensemble.isStandalone()) {
             withoutLeader();
         } else if (leaders.size() > 1) {
-            found.add("several servers say that they lead: "
+            found.add("several servers claim to be the leader: "
                     + String.join(", ", leaders.stream().map(ServerReport::name).toList())
-                    + "; ask again, and if it stays so, those of the older epochs are cut off");
+                    + "; retry, and if this persists, the servers with older epochs are partitioned");
         }
         Forecast next = forecast;
         if (!leaders.isEmpty() && next != null && next.successor() == null) {
-            found.add("no quorum would be left if the leader died: bring the missing voters back before anything else");
+            found.add("the ensemble would lose its quorum if the leader failed: restore the missing voters first");
         }
     }
 
@@ -64,23 +64,24 @@ final class Concerns {
         if (ensemble.isLedByAnother()) {
             boolean isKnown = ensemble.followerThatTells() != null;
             if (!isKnown && ensemble.unasked().isEmpty()) {
-                found.add("the server that leads was not reached: name all servers with --servers, or use --config");
+                found.add("the leader was not reached: list all servers with --servers, or use --config");
             }
         } else if (ensemble.isPerhapsQuorum(List.of(), true)) {
             found.add(
-                    "no server that answered has a leader; the others may have one: name all servers with --servers, or"
+                    "no responding server has a leader, but the other servers may have one: list all servers with"
+                            + " --servers, or"
                             + " use --config");
         } else {
-            found.add("nobody leads: no write is possible; look at 'matriarch explain'");
+            found.add("there is no leader, so writes are not possible: run 'matriarch explain'");
         }
     }
 
     private void members() {
         for (ServerReport server : ensemble.servers()) {
             if (server.failure() != null) {
-                found.add(server.name() + " could not be asked: " + server.failure());
+                found.add(server.name() + " did not respond: " + server.failure());
             } else if (server.isStandalone() && !ensemble.isStandalone()) {
-                found.add(server.name() + " is standalone, and no member of this ensemble");
+                found.add(server.name() + " is standalone and not a member of this ensemble");
             }
         }
         boolean isOne = ensemble.unaskedCount() == ensemble.unasked().size();
@@ -92,26 +93,28 @@ final class Concerns {
 
     private void server(ServerReport server, @Nullable ServerReport leader) {
         if (!server.isServing()) {
-            found.add(server.name() + " serves no clients: it has not joined a leader");
+            found.add(server.name() + " is not serving clients: it has not joined a leader");
         } else if (leader != null && !server.equals(leader) && !server.isStandalone()) {
             long lag = SafeToStop.lag(leader, server);
             if (lag > SafeToStop.MAX_LAG) {
                 found.add(server.name() + " lags behind the leader by "
                         + (lag == Long.MAX_VALUE ? "an epoch" : lag + " transactions")
-                        + ": its disk or its network is too slow");
+                        + ": its disk or network is too slow");
             }
         }
         server.warnings().forEach(warning -> found.add(server.name() + ": " + warning));
         ServerReport.Force force = server.force();
         if (force != null && (force.medianMicros() > SLOW_FORCE_MICROS || force.maxMicros() > VERY_SLOW_FORCE_MICROS)) {
-            found.add(server.name() + " takes " + millis(force.medianMicros()) + " ms to force its log, and up to "
-                    + millis(force.maxMicros()) + " ms: give dataLogDir a disk of its own");
+            found.add(server.name() + " has an fsync latency of " + millis(force.medianMicros()) + " ms, with a"
+                    + " maximum of "
+                    + millis(force.maxMicros()) + " ms: put dataLogDir on a dedicated disk");
         }
         PeerAnswer standing = server.standing();
         if (standing != null && standing.digestMismatches() > 0) {
             found.add(
                     server.name() + " found " + standing.digestMismatches()
-                            + " transactions after which its tree was not the leader's: run 'matriarch ensemble verify --full'");
+                            + " digest mismatches between its tree and the leader's: run 'matriarch ensemble verify"
+                            + " --full'");
         }
     }
 
@@ -130,7 +133,7 @@ final class Concerns {
         long apart = ahead.aheadMicros() - behind.aheadMicros() - ahead.errorMicros() - behind.errorMicros();
         if (apart > CLOCKS_APART_MICROS) {
             found.add("the clock of " + ahead.name() + " is " + millis(apart) + " ms ahead of that of " + behind.name()
-                    + ": times of znodes and in logs mislead; let NTP keep them");
+                    + ": znode and log timestamps are unreliable; synchronize the clocks with NTP");
         }
     }
 
@@ -162,12 +165,13 @@ final class Concerns {
         int minor = Integer.parseInt(release.group(2));
         int patch = Integer.parseInt(release.group(3));
         if (minor == 9 && patch == 3) {
-            return "passes holes in its history on (ZOOKEEPER-4925): upgrade";
+            return "this release can replicate gaps in its history to other servers (ZOOKEEPER-4925): upgrade";
         }
         boolean isFixed = minor > 9 || (minor == 9 && patch >= 2) || (minor == 8 && patch >= 5);
         return isFixed
                 ? null
-                : "a power cut of several of them can lose acknowledged writes (ZOOKEEPER-4643, 4646, 4785): upgrade to"
+                : "a power failure on several servers can lose acknowledged writes (ZOOKEEPER-4643, 4646, 4785):"
+                        + " upgrade to"
                         + " 3.8.5, 3.9.4 or later";
     }
 

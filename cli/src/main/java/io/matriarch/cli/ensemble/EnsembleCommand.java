@@ -10,7 +10,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "ensemble",
         mixinStandardHelpOptions = true,
-        description = "Ask a running ensemble, of Matriarch's servers, Apache ZooKeeper's or both.",
+        description = "Inspect and operate a running ensemble of Matriarch servers, ZooKeeper servers or both.",
         commandListHeading = "%nCommands:%n",
         subcommands = {
             StatusCommand.class,

@@ -36,7 +36,7 @@ record EnsembleMembers(Map<Long, List<Address>> quorumAddresses, Map<Long, Addre
         for (String key : List.of("sslQuorum", "quorum.auth.learnerRequireSasl")) {
             if (Boolean.parseBoolean(settings.getProperty(key, "false").strip())) {
                 throw new CannotVerifyException(zooCfg + " sets " + key
-                        + "=true: verify speaks to quorum ports in clear text only; run it where that is allowed");
+                        + "=true: verify supports only plaintext quorum connections without authentication");
             }
         }
         return of(settings, zooCfg.toString());
@@ -99,7 +99,7 @@ record EnsembleMembers(Map<Long, List<Address>> quorumAddresses, Map<Long, Addre
             settings.load(reader);
             return settings;
         } catch (IOException | IllegalArgumentException e) {
-            throw new CannotVerifyException(where + " is no configuration: " + e.getMessage());
+            throw new CannotVerifyException(where + " is not a valid configuration: " + e.getMessage());
         }
     }
 
@@ -124,11 +124,12 @@ record EnsembleMembers(Map<Long, List<Address>> quorumAddresses, Map<Long, Addre
                     clients.put(sid, new Address(host, Address.port(commonPort)));
                 }
             } catch (IllegalArgumentException e) {
-                throw new CannotVerifyException(where + ": " + key + "=" + value + " is no server: " + e.getMessage());
+                throw new CannotVerifyException(where + ": " + key + "=" + value + " is invalid: " + e.getMessage());
             }
         }
         if (quorum.isEmpty()) {
-            throw new CannotVerifyException(where + " names no server.N: a standalone server has no ensemble to join");
+            throw new CannotVerifyException(where + " has no server.N lines: this command requires an ensemble, not a"
+                    + " standalone server");
         }
         return new EnsembleMembers(quorum, clients);
     }
@@ -139,7 +140,7 @@ record EnsembleMembers(Map<Long, List<Address>> quorumAddresses, Map<Long, Addre
         for (String one : value.split("\\|")) {
             int afterHost = one.strip().startsWith("[") ? one.indexOf(']') + 1 : one.indexOf(':');
             if (afterHost <= 0 || afterHost >= one.length()) {
-                throw new IllegalArgumentException("it must read host:quorumPort:electionPort");
+                throw new IllegalArgumentException("expected host:quorumPort:electionPort");
             }
             String port = one.substring(afterHost + 1).split(":", 2)[0];
             addresses.add(new Address(Address.unbracketed(one.substring(0, afterHost)), Address.port(port)));

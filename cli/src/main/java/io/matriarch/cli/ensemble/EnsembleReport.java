@@ -209,10 +209,10 @@ record EnsembleReport(List<ServerReport> servers, @Nullable Configuration config
         List<Long> unasked = unasked();
         return unasked.size() == unaskedCount()
                 ? unasked.stream()
-                        .map(sid -> "server " + sid + " was not asked")
+                        .map(sid -> "server " + sid + " was not queried")
                         .toList()
                 : List.of(unaskedCount() + " of the servers "
-                        + unasked.stream().map(String::valueOf).collect(Collectors.joining(", ")) + " were not asked");
+                        + unasked.stream().map(String::valueOf).collect(Collectors.joining(", ")) + " were not queried");
     }
 
     /**

@@ -88,18 +88,18 @@ record Forecast(
     String text(ServerReport leader) {
         ServerReport next = successor;
         if (next == null) {
-            return "If " + leader.name() + " died now, nobody could lead: the others are no quorum.";
+            return "If " + leader.name() + " failed now, the remaining servers would have no quorum to elect a leader.";
         }
         String how = pastMicros.isEmpty()
-                ? "; how long that takes here has not been seen yet."
-                : ", after about " + span(pastMicros.get(pastMicros.size() / 2)) + " (median of the last "
+                ? "; no failover time has been recorded yet."
+                : " after about " + span(pastMicros.get(pastMicros.size() / 2)) + " (median of the last "
                         + pastMicros.size() + ", " + span(pastMicros.get(0)) + " to "
                         + span(pastMicros.get(pastMicros.size() - 1)) + ").";
         String then = preferred == null ? "" : handOver(next, preferred);
         String silent = silenceMillis == 0
                 ? ""
-                : " One that falls silent without dying is missed after " + silenceMillis + " ms at most.";
-        return "If " + leader.name() + " died now, " + next.name() + " would lead" + how + then + silent;
+                : " An unresponsive leader is detected within " + silenceMillis + " ms.";
+        return "If " + leader.name() + " failed now, " + next.name() + " would lead" + how + then + silent;
     }
 
     /** Whoever stands keeps the lead until the preferred server has followed it for 10 ticks. */
@@ -107,9 +107,9 @@ record Forecast(
         PeerAnswer own = elected.standing();
         boolean isStanding = own == null || own.stands();
         return isStanding
-                ? " It would hand over to " + preferred.name()
-                        + ", which is preferred, 10 ticks after that has joined it."
-                : " It does not stand, and would hand over to " + preferred.name() + " at once.";
+                ? " It would transfer leadership to " + preferred.name()
+                        + ", which has a higher priority, 10 ticks after that server joins."
+                : " It has matriarch.leader.stands=false and would transfer leadership to " + preferred.name() + " immediately.";
     }
 
     private static String span(long micros) {

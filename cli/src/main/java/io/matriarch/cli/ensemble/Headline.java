@@ -9,7 +9,7 @@ final class Headline {
 
     static String of(EnsembleReport ensemble) {
         if (ensemble.isSilent()) {
-            return "No server answered: nothing is known of the ensemble";
+            return "No server responded: the state of the ensemble is unknown";
         } else if (ensemble.isStandalone()) {
             return standalone(ensemble.servers().stream()
                     .filter(ServerReport::isStandalone)
@@ -20,8 +20,8 @@ final class Headline {
 
     private static String standalone(List<ServerReport> alone) {
         return alone.size() == 1
-                ? "The server at " + alone.get(0).address() + " is standalone, and serves"
-                : alone.size() + " standalone servers serve, each by itself: they are no ensemble";
+                ? "The server at " + alone.get(0).address() + " is standalone and serving"
+                : alone.size() + " standalone servers are serving; they do not form an ensemble";
     }
 
     private static String leadership(EnsembleReport ensemble) {
@@ -30,25 +30,24 @@ final class Headline {
         if (leader != null) {
             return leader.name() + " leads epoch " + leader.epoch();
         } else if (follower != null) {
-            return "server " + follower.leader() + " leads epoch " + follower.epoch() + ", says " + follower.name();
+            return "server " + follower.leader() + " leads epoch " + follower.epoch() + ", according to " + follower.name();
         } else if (ensemble.isLedByAnother()) {
-            return "a server leads that was not reached";
+            return "the leader was not reached";
         }
-        return ensemble.isPerhapsQuorum(List.of(), true) ? "no server that answered has a leader" : "nobody leads";
+        return ensemble.isPerhapsQuorum(List.of(), true) ? "no responding server has a leader" : "no leader";
     }
 
     private static String service(EnsembleReport ensemble) {
         int serving = ensemble.servingVoters().size();
         if (ensemble.configuration() == null) {
-            return serving + " of the " + ensemble.voterCount() + " voters named "
-                    + (serving == 1 ? "serves" : "serve");
+            return serving + " of the " + ensemble.voterCount() + " listed voters serving";
         }
         int unasked = ensemble.unaskedCount();
         int observers = ensemble.configuration().members().size()
                 - ensemble.configuration().participants().size();
-        return serving + " of " + ensemble.voterCount() + " voters serve"
-                + (unasked == 0 ? "" : ", " + unasked + (unasked == 1 ? " was" : " were") + " not asked")
-                + (observers == 0 ? "" : ", besides " + observers + (observers == 1 ? " observer" : " observers"));
+        return serving + " of " + ensemble.voterCount() + " voters serving"
+                + (unasked == 0 ? "" : ", " + unasked + " not queried")
+                + (observers == 0 ? "" : ", plus " + observers + (observers == 1 ? " observer" : " observers"));
     }
 
     private static String capital(String text) {

@@ -78,17 +78,17 @@ final class MemoryObserver implements Closeable {
             }
         }
         throw new CannotVerifyException(
-                "no leader found. Either no quorum of servers runs, or quorum ports cannot be reached"
-                        + " from here:\n  " + String.join("\n  ", refusals));
+                "no leader found. Either the ensemble has no quorum, or its quorum ports are unreachable from this"
+                        + " host:\n  " + String.join("\n  ", refusals));
     }
 
     private static String reason(Exception e, boolean wasConnected) {
         if (wasConnected && (e instanceof EOFException || e.getMessage() == null)) {
-            return "closed the connection. It does not lead any more, or wants TLS or SASL on this port, which verify does not"
-                    + " speak, or is busy sending snapshots to others";
+            return "closed the connection. It is no longer the leader, requires TLS or SASL on this port (which"
+                    + " verify does not support), or is busy sending snapshots to other servers";
         }
         if (wasConnected && e instanceof SocketTimeoutException) {
-            return "accepted the connection but said nothing; it may wait for a quorum, or want TLS";
+            return "accepted the connection but did not respond; it may be waiting for a quorum or require TLS";
         }
         return String.valueOf(e.getMessage());
     }
@@ -99,7 +99,7 @@ final class MemoryObserver implements Closeable {
         socket.send(QuorumPacket.of(PacketType.OBSERVERINFO, 0, us.encode()));
         QuorumPacket answer = socket.read();
         if (answer.type() != PacketType.LEADERINFO) {
-            throw new MalformedException("it answered " + PacketType.name(answer.type()) + ", not LEADERINFO");
+            throw new MalformedException("expected LEADERINFO but received " + PacketType.name(answer.type()));
         }
         // zxid -1: nothing is known here, so that the whole tree is sent.
         socket.send(
@@ -116,7 +116,8 @@ final class MemoryObserver implements Closeable {
             switch (packet.type()) {
                 case PacketType.SNAP -> takeSnapshot(new Zxid(packet.zxid()));
                 case PacketType.DIFF -> method = "all transactions";
-                case PacketType.TRUNC -> throw new MalformedException("it told an empty observer to cut its log");
+                case PacketType.TRUNC -> throw new MalformedException("the leader sent TRUNC to an observer with an"
+                        + " empty log");
                 case PacketType.PROPOSAL -> proposed.put(packet.zxid(), entry(packet));
                 case PacketType.COMMIT, PacketType.COMMITANDACTIVATE -> {
                     UnappliedTransactions.Entry entry = proposed.remove(packet.zxid());
@@ -183,7 +184,7 @@ final class MemoryObserver implements Closeable {
                 }
             }
         } catch (IOException | MalformedException e) {
-            backlog.end("lost the leader " + leader + " (" + e + "): try again when the ensemble is calm");
+            backlog.end("lost the leader " + leader + " (" + e + "): retry when the ensemble is stable");
         } catch (InterruptedException e) {
             backlog.end("interrupted");
         }
@@ -194,8 +195,8 @@ final class MemoryObserver implements Closeable {
         long deadlineNanos = deadlineNanos();
         while (zxid.isAfter(shadow.tree().lastApplied())) {
             if (!applyNext(deadlineNanos)) {
-                throw new CannotVerifyException("the leader " + leader + " did not tell of " + zxid + " within "
-                        + timeoutMillis + " ms, though a server has it; the last was "
+                throw new CannotVerifyException("the leader " + leader + " did not send transaction " + zxid + " within "
+                        + timeoutMillis + " ms, although a server has applied it; the last transaction received was "
                         + shadow.tree().lastApplied());
             }
         }

@@ -154,8 +154,8 @@ public final class Outlook {
         Seats now = seats();
         String spare = Verdict.capital(Verdict.spare(now));
         ObjectNode root = verdict(new Verdict(
-                now.mayFail() < 0 ? "No write is possible." : spare + ".",
-                "A write needs " + Verdict.number(now.needed()) + " of " + Verdict.number(now.voters()) + ".",
+                now.mayFail() < 0 ? "Writes are not possible." : spare + ".",
+                "A write needs " + Verdict.number(now.needed()) + " of " + Verdict.number(now.voters()) + " voters.",
                 now.mayFail() < 0 ? "bad" : now.mayFail() < now.voters() - now.needed() ? "warn" : null));
         seats(root.putObject("seats"), now);
         Configuration members = ensemble.configuration();

@@ -77,7 +77,7 @@ final class QuorumSocket implements Closeable {
         while (!decoder.isDone()) {
             int count = bytes.read(chunk, 0, chunk.length);
             if (count < 0) {
-                throw new EOFException("the snapshot broke off after " + nodes + " znodes");
+                throw new EOFException("the snapshot is truncated after " + nodes + " znodes");
             }
             decoder.feed(Bytes.wrap(Arrays.copyOf(chunk, count)));
             for (SnapshotPiece piece = decoder.next(); piece != null; piece = decoder.next()) {
@@ -101,11 +101,11 @@ final class QuorumSocket implements Closeable {
     private byte[] readExactly(int length) throws IOException {
         if (length > Network.MAX_LENGTH_BYTES) {
             throw new MalformedException(
-                    "a packet of " + length + " bytes; the most here is " + Network.MAX_LENGTH_BYTES);
+                    "a packet of " + length + " bytes exceeds the limit of " + Network.MAX_LENGTH_BYTES);
         }
         byte[] read = in.readNBytes(length);
         if (read.length < length) {
-            throw new EOFException("the packet broke off");
+            throw new EOFException("the packet is truncated");
         }
         return read;
     }

@@ -66,8 +66,8 @@ final class ReadingSession implements Closeable {
             }
         } catch (IOException | MalformedException e) {
             close();
-            throw new CannotVerifyException(server + " opened no session (" + reason(e)
-                    + "): it does not serve clients now, or wants TLS on this port");
+            throw new CannotVerifyException(server + " did not open a session (" + reason(e)
+                    + "): it is not serving clients, or it requires TLS on this port");
         }
     }
 
@@ -78,7 +78,7 @@ final class ReadingSession implements Closeable {
         Reply reply = Reply.decode(OpCode.AUTH, readFrame());
         if (reply.err() != ErrorCode.OK) {
             throw new CannotVerifyException(
-                    server + " refuses the identity of scheme " + auth.scheme() + ": " + ErrorCode.name(reply.err()));
+                    server + " rejected the credentials for scheme " + auth.scheme() + ": " + ErrorCode.name(reply.err()));
         }
     }
 
@@ -146,7 +146,7 @@ final class ReadingSession implements Closeable {
         int length = in.readInt();
         if (length < 0 || length > Network.MAX_LENGTH_BYTES) {
             throw new MalformedException(
-                    "an answer of " + length + " bytes; the most here is " + Network.MAX_LENGTH_BYTES);
+                    "a response of " + length + " bytes exceeds the limit of " + Network.MAX_LENGTH_BYTES);
         }
         byte[] frame = in.readNBytes(length);
         if (frame.length < length) {
@@ -156,7 +156,7 @@ final class ReadingSession implements Closeable {
     }
 
     private CannotVerifyException lost(Exception e) {
-        return new CannotVerifyException("lost " + server + " while reading from it (" + reason(e) + ")");
+        return new CannotVerifyException("lost the connection to " + server + " while reading from it (" + reason(e) + ")");
     }
 
     private static String reason(Exception e) {

@@ -23,29 +23,29 @@ record RestartPlan(List<Long> order) {
     static RestartPlan of(EnsembleReport ensemble) throws CannotVerifyException {
         List<String> absent = new ArrayList<>();
         if (ensemble.isSilent()) {
-            throw new CannotVerifyException("not begun, because no server answered: "
+            throw new CannotVerifyException("restart not started: no server responded: "
                     + ensemble.servers().stream()
                             .map(server -> server.address() + ": " + server.failure())
                             .collect(Collectors.joining(", ")));
         } else if (ensemble.isStandalone()) {
             throw new CannotVerifyException(
-                    "not begun, because it is a standalone server, and its clients have no other meanwhile");
+                    "restart not started: the server is standalone, so its clients have no other server to use");
         }
         for (ServerReport server : ensemble.servers()) {
             if (!server.isServing() || server.sid() == null) {
                 absent.add(
                         server.sid() == null
-                                ? server.name() + " does not tell its id"
-                                : server.name() + " does not serve");
+                                ? server.name() + " does not report its id"
+                                : server.name() + " is not serving");
             }
         }
         absent.addAll(ensemble.unaskedInWords());
         if (ensemble.leader() == null) {
-            absent.add(ensemble.isLedByAnother() ? "the server that leads was not reached" : "nobody leads");
+            absent.add(ensemble.isLedByAnother() ? "the leader was not reached" : "there is no leader");
         }
         if (!absent.isEmpty()) {
-            throw new CannotVerifyException("not begun, because " + String.join(", ", absent)
-                    + "; name all servers with --servers or --config, and see 'matriarch ensemble status'");
+            throw new CannotVerifyException("restart not started: " + String.join(", ", absent)
+                    + "; list all servers with --servers or --config, and see 'matriarch ensemble status'");
         }
         return new RestartPlan(ensemble.servers().stream()
                 .sorted(Comparator.comparingInt(RestartPlan::rank)

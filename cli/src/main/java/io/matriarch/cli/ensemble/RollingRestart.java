@@ -46,7 +46,7 @@ final class RollingRestart {
     boolean run(RestartPlan plan) throws IOException, InterruptedException {
         for (long sid : plan.order()) {
             if (!restart(sid)) {
-                say("stopped here: nothing more is restarted");
+                say("aborted: no more servers will be restarted");
                 return false;
             }
         }
@@ -57,14 +57,14 @@ final class RollingRestart {
     private boolean restart(long sid) throws IOException, InterruptedException {
         EnsembleReport before = around.look();
         if (before.server(sid) != null && !isSafe(before, sid)) {
-            say("waits until server " + sid + " may be stopped: "
+            say("waiting until server " + sid + " is safe to stop: "
                     + SafeToStop.of(before, Objects.requireNonNull(before.server(sid)))
                             .reason());
             before = lookUntil(report -> isSafe(report, sid));
         }
         ServerReport server = before.server(sid);
         if (server == null || !isSafe(before, sid)) {
-            say("server " + sid + " may not be stopped: "
+            say("server " + sid + " is not safe to stop: "
                     + (server == null
                             ? "it was not found"
                             : SafeToStop.of(before, server).reason()));
@@ -73,7 +73,7 @@ final class RollingRestart {
         if (server.isLeading()) {
             server = Objects.requireNonNullElse(handOver(before, server).server(sid), server);
         }
-        say("server " + sid + " at " + server.address() + " is restarted");
+        say("restarting server " + sid + " at " + server.address());
         int exit = around.restart(server);
         if (exit != 0) {
             say("the restart of server " + sid + " failed with exit status " + exit);
@@ -100,12 +100,13 @@ final class RollingRestart {
                         .reversed())
                 .toList();
         if (successors.isEmpty() || leader.standing() == null) {
-            say(leader.name() + " leads, and cannot hand over to a server of ours: its clients wait for an election");
+            say(leader.name() + " cannot transfer leadership, which requires two Matriarch servers: clients will wait"
+                    + " for an election");
             return before;
         }
         for (ServerReport next : successors) {
             String answer = around.handOver(leader, next);
-            say(leader.name() + " leads: " + answer);
+            say(leader.name() + " was asked to transfer leadership: " + answer);
             if (answer.startsWith(DONE)) {
                 return lookUntilHandedOver(leader);
             } else if (!answer.startsWith(REFUSED)) {
@@ -126,16 +127,16 @@ final class RollingRestart {
         EnsembleReport after = lookUntil(report -> isBackIn(report, before));
         if (isBackIn(after, before)) {
             ServerReport server = Objects.requireNonNull(after.server(sid));
-            say("server " + sid + " serves again in epoch " + server.epoch() + ", up to " + server.zxid());
+            say("server " + sid + " is serving again in epoch " + server.epoch() + " at zxid " + server.zxid());
             return true;
         }
         ServerReport server = after.server(sid);
         String why = server == null || server.failure() != null
-                ? "it does not answer"
+                ? "it does not respond"
                 : isSameProcess(server, before)
-                        ? "it was not restarted: its process is the one of before"
-                        : server.isServing() ? "it lags behind the leader" : "it serves no clients";
-        say("server " + sid + " is not back: " + why);
+                        ? "it was not restarted: the same process is still running"
+                        : server.isServing() ? "it lags behind the leader" : "it is not serving clients";
+        say("server " + sid + " did not rejoin: " + why);
         return false;
     }
 

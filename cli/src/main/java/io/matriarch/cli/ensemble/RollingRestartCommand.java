@@ -22,14 +22,15 @@ import picocli.CommandLine.Spec;
         name = "rolling-restart",
         mixinStandardHelpOptions = true,
         description = {
-            "Restart all servers of an ensemble, one after the other, while it serves: observers, then followers, the leader "
-                    + "last, after it handed over. None is stopped before the others are a quorum without it, and the next "
-                    + "one waits until the one before serves and has what the leader has.%n",
-            "Without --restart-command only the plan is printed. The command is run by a shell, once for each server, and "
-                    + "must return when the server was stopped and started again; {id}, {host} and {port} in it are "
-                    + "replaced by the server's id and its client address. If it fails, or a server does not come back, "
-                    + "nothing more is restarted.%n",
-            "Exit code: 0 done, 1 ended early, 2 not begun."
+            "Restart the servers of an ensemble one at a time, without downtime. Observers restart first, then"
+                    + " followers, then the leader after it has transferred leadership. A server is stopped only if"
+                    + " the others form a quorum. The next restart waits until the previous server is serving and has"
+                    + " caught up with the leader.%n",
+            "Without --restart-command, only the plan is printed. The command runs in a shell once per server and"
+                    + " must return after the server has been stopped and started. {id}, {host} and {port} are"
+                    + " replaced by the server id and client address. If the command fails or a server does not"
+                    + " rejoin, no more servers are restarted.%n",
+            "Exit code: 0 if completed, 1 if aborted, 2 if not started."
         },
         optionListHeading = "%nOptions:%n",
         footerHeading = "%nExample:%n",
@@ -49,20 +50,22 @@ final class RollingRestartCommand implements Callable<Integer> {
     @Option(
             names = "--restart-command",
             paramLabel = "COMMAND",
-            description = "Restarts one server: for example 'systemctl --host {host} restart zookeeper'.")
+            description = "Shell command that restarts one server, for example 'systemctl --host {host} restart"
+                    + " zookeeper'.")
     private @Nullable String command;
 
     @Option(
             names = "--wait",
             paramLabel = "SECONDS",
             defaultValue = "120",
-            description = "How long each server may take to become dispensable, and to come back; default 120.")
+            description = "How long to wait for each server to become safe to stop, and to rejoin. Default: 120.")
     private int waitSeconds;
 
     @Override
     public Integer call() {
         if (waitSeconds < 1 || waitSeconds > 86_400) {
-            throw new ParameterException(spec.commandLine(), "--wait is 1 to 86400");
+            throw new ParameterException(spec.commandLine(), "Invalid --wait " + waitSeconds + ": expected 1 to"
+                    + " 86400.");
         }
         PrintWriter out = spec.commandLine().getOut();
         try {
@@ -72,7 +75,7 @@ final class RollingRestartCommand implements Callable<Integer> {
             RestartPlan plan = RestartPlan.of(ensemble);
             String template = command;
             if (template == null) {
-                out.println("Only a plan: nothing is restarted without --restart-command.");
+                out.println("Dry run: nothing is restarted without --restart-command.");
             }
             print(out, plan, ensemble);
             if (template == null) {
@@ -84,11 +87,11 @@ final class RollingRestartCommand implements Callable<Integer> {
             spec.commandLine().getErr().println(Wrapping.atTerminal(String.valueOf(e.getMessage())));
             return ExitCode.USAGE;
         } catch (IOException e) {
-            spec.commandLine().getErr().println("the command could not be run: " + e.getMessage());
+            spec.commandLine().getErr().println("cannot run the restart command: " + e.getMessage());
             return ExitCode.SOFTWARE;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            spec.commandLine().getErr().println("interrupted: nothing more is restarted");
+            spec.commandLine().getErr().println("interrupted: no more servers will be restarted");
             return ExitCode.SOFTWARE;
         }
     }
@@ -97,7 +100,7 @@ final class RollingRestartCommand implements Callable<Integer> {
         int number = 1;
         for (long sid : plan.order()) {
             ServerReport server = ensemble.server(sid);
-            String hint = server != null && server.isLeading() ? ", after it handed over" : "";
+            String hint = server != null && server.isLeading() ? ", after it transfers leadership" : "";
             out.println(number++ + ". server " + sid + (server == null ? "" : " at " + server.address()) + hint);
         }
         out.flush();
@@ -140,7 +143,7 @@ final class RollingRestartCommand implements Callable<Integer> {
                 return FourLetterWord.ask(network, leader.address(), "lead " + next.sid() + "\n")
                         .strip();
             } catch (IOException e) {
-                return "it hands over when it is asked to stop";
+                return "the request failed; the leader will transfer leadership when it shuts down";
             }
         }
 

@@ -19,19 +19,19 @@ record SafeToStop(boolean isSafe, String reason) {
         ServerReport leader = ensemble.leader();
         if (leader == null && ensemble.isLedByAnother()) {
             return new SafeToStop(
-                    false, "the server that leads was not reached, and so what the others have is not known");
+                    false, "the leader was not reached, so the lag of the other servers is unknown");
         } else if (leader == null) {
             return new SafeToStop(
-                    false, "nobody leads: stopping a server now could keep the others from electing a leader");
+                    false, "there is no leader: stopping a server now could prevent an election");
         } else if (!ensemble.isVoter(server)) {
-            return new SafeToStop(true, server.name() + " is an observer: nobody counts on it but its own clients");
+            return new SafeToStop(true, server.name() + " is an observer: stopping it affects only its own clients");
         }
         List<ServerReport> left = ensemble.servingVotersWithout(server);
         if (!ensemble.isQuorum(left)) {
             return new SafeToStop(
                     false,
                     "without " + server.name() + ", " + left.size() + " of " + ensemble.voterCount()
-                            + " voters would serve, and that is no quorum: " + missing(ensemble, server));
+                            + " voters would remain, which is not a quorum: " + missing(ensemble, server));
         }
         return judgeLag(ensemble, server, leader, left);
     }
@@ -42,31 +42,33 @@ record SafeToStop(boolean isSafe, String reason) {
                 left.stream().filter(one -> lag(leader, one) <= MAX_LAG).toList();
         if (!ensemble.isQuorum(close)) {
             return new SafeToStop(
-                    false, "too many of the others lag behind the leader by more than " + MAX_LAG + " transactions");
+                    false, "too many other voters lag behind the leader by more than " + MAX_LAG + " transactions");
         }
         if (server.failure() != null) {
-            return new SafeToStop(true, server.name() + " does not answer, and the others go on without it");
+            return new SafeToStop(true, server.name() + " does not respond, and the other servers have a quorum"
+                    + " without it");
         }
-        String rest = left.size() + " of " + ensemble.voterCount() + " voters go on";
+        String rest = left.size() + " of " + ensemble.voterCount() + " voters remain";
         return new SafeToStop(
                 true,
                 server.equals(leader)
-                        ? server.name() + " leads: hand over first, or let its clients wait for an election; " + rest
+                        ? server.name() + " is the leader: transfer leadership first, or clients will wait for an"
+                                + " election; " + rest
                         : rest);
     }
 
     private static String missing(EnsembleReport ensemble, ServerReport server) {
         List<String> absent = new ArrayList<>(ensemble.servers().stream()
                 .filter(one -> !one.equals(server) && ensemble.isVoter(one) && !one.isServing())
-                .map(one -> one.name() + (one.failure() == null ? " is " + doing(one) : " does not answer"))
+                .map(one -> one.name() + (one.failure() == null ? " is " + doing(one) : " does not respond"))
                 .toList());
         absent.addAll(ensemble.unaskedInWords());
-        return absent.isEmpty() ? "the others are too few" : String.join(", ", absent);
+        return absent.isEmpty() ? "the ensemble has too few voters" : String.join(", ", absent);
     }
 
     private static String doing(ServerReport server) {
         boolean isJoining = server.role() == PeerState.FOLLOWING || server.role() == PeerState.LEADING;
-        return isJoining ? "being synchronized" : "looking for a leader";
+        return isJoining ? "synchronizing" : "looking for a leader";
     }
 
     /** Transactions that {@code server} lacks of what {@code leader} has; many, if it is in another epoch. */

@@ -14,14 +14,15 @@ import picocli.CommandLine.Spec;
         name = "safe-to-stop",
         mixinStandardHelpOptions = true,
         description = {
-            "Say whether a server may be stopped: whether the voters that serve without it are a quorum, and have what the "
-                    + "leader has.%n",
-            "Exit code: 0 yes, 1 no, with the reason, 2 it could not be found out."
+            "Check whether a server is safe to stop: the remaining voters must form a quorum and be caught up with"
+                    + " the leader.%n",
+            "Exit code: 0 if safe, 1 if not safe (the reason is printed), 2 if unknown."
         },
         optionListHeading = "%nOptions:%n",
         footerHeading = "%nExample:%n",
         footer =
-                "  matriarch ensemble safe-to-stop 2 --servers zk1:2181,zk2:2181,zk3:2181 && systemctl restart zookeeper")
+                "  matriarch ensemble safe-to-stop 2 --servers zk1:2181,zk2:2181,zk3:2181 && systemctl restart"
+                        + " zookeeper")
 final class SafeToStopCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
@@ -29,7 +30,7 @@ final class SafeToStopCommand implements Callable<Integer> {
     @Mixin
     private WhomToAsk whom;
 
-    @Parameters(paramLabel = "ID", description = "The server's id, as in its myid.")
+    @Parameters(paramLabel = "ID", description = "The server id, as in its myid file.")
     private long sid;
 
     @Override
@@ -41,14 +42,15 @@ final class SafeToStopCommand implements Callable<Integer> {
             return unknown(String.valueOf(e.getMessage()));
         }
         if (ensemble.isSilent()) {
-            return unknown("no server could be asked");
+            return unknown("no server responded");
         } else if (ensemble.isStandalone()) {
-            spec.commandLine().getOut().println("no: it is a standalone server, and its clients have no other");
+            spec.commandLine().getOut().println("no: it is a standalone server, so its clients have no other server"
+                    + " to use");
             return ExitCode.SOFTWARE;
         }
         ServerReport server = ensemble.server(sid);
         if (server == null) {
-            return unknown("server " + sid + " was not found among those asked: add its client address to --servers,"
+            return unknown("server " + sid + " is not among the queried servers: add its client address to --servers,"
                     + " or use --config");
         }
         SafeToStop verdict = SafeToStop.of(ensemble, server);
@@ -59,7 +61,7 @@ final class SafeToStopCommand implements Callable<Integer> {
     }
 
     private int unknown(String why) {
-        spec.commandLine().getErr().println(Wrapping.atTerminal("not known: " + why));
+        spec.commandLine().getErr().println(Wrapping.atTerminal("unknown: " + why));
         return ExitCode.USAGE;
     }
 }

@@ -141,7 +141,7 @@ final class ServerComparison {
                 differ(probe.path, "missing", Showing.stat(ours.stat()), "no such znode");
             }
         } else if (reply.err() != ErrorCode.OK) {
-            throw new CannotVerifyException(session.server() + " answers a read of " + Showing.text(probe.path)
+            throw new CannotVerifyException(session.server() + " failed a read of " + Showing.text(probe.path)
                     + " with " + ErrorCode.name(reply.err()));
         } else if (reply.body() instanceof Response.Data data) {
             compareData(probe.path, ours, data.data(), data.stat());

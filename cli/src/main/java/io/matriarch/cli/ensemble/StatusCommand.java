@@ -20,11 +20,12 @@ import picocli.CommandLine.Spec;
         name = "status",
         mixinStandardHelpOptions = true,
         description = {
-            "Show every server's role, epoch, zxid, lag, disk latency, connections and version, who would lead if the leader "
-                    + "died now and how long that would take, and what should be looked at.%n",
-            "Servers of ours tell it all to the four-letter word 'peer'. Apache's tell the rest to srvr, and their disk "
-                    + "latency and id only if 4lw.commands.whitelist has mntr and conf.%n",
-            "Exit code: 0 nothing to complain of, 1 there is a warning, 2 no server could be asked."
+            "Show each server's role, epoch, zxid, lag, fsync latency, connections and version. Also show the"
+                    + " expected next leader, the expected failover time and any warnings.%n",
+            "Matriarch servers report everything through the four-letter word 'peer'. ZooKeeper servers are queried"
+                    + " with srvr. They report their fsync latency and id only if 4lw.commands.whitelist includes"
+                    + " mntr and conf.%n",
+            "Exit code: 0 if healthy, 1 if there is a warning, 2 if no server responded."
         },
         optionListHeading = "%nOptions:%n",
         footerHeading = "%nExamples:%n",

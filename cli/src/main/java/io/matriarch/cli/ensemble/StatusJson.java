@@ -18,7 +18,7 @@ final class StatusJson {
         try {
             return mapper.writeValueAsString(node(ensemble, forecast, concerns));
         } catch (JsonProcessingException e) {
-            throw new UncheckedIOException("plain values cannot be written as JSON", e);
+            throw new UncheckedIOException("cannot write the status as JSON", e);
         }
     }
 

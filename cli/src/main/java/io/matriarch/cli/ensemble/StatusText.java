@@ -51,17 +51,17 @@ final class StatusText {
         Table table = new Table();
         table.text("server", namesOf(servers));
         table.text("role", each(servers, StatusText::role));
-        table.text("serves", each(servers, server -> server.isServing() ? "yes" : "no"));
+        table.text("serving", each(servers, server -> server.isServing() ? "yes" : "no"));
         table.numbers("epoch", each(servers, server -> Long.toString(server.epoch())));
         table.text("zxid", each(servers, server -> server.zxid().toString()));
         table.numbers("lag", each(servers, server -> lag(leader, server)));
-        table.numbers("force ms", each(servers, server -> millis(server.force(), ServerReport.Force::medianMicros)));
+        table.numbers("fsync ms", each(servers, server -> millis(server.force(), ServerReport.Force::medianMicros)));
         table.numbers("max ms", each(servers, server -> millis(server.force(), ServerReport.Force::maxMicros)));
         table.numbers("clients", each(servers, server -> Integer.toString(server.clients())));
         table.text("version", each(servers, server -> shortVersion(server.version())));
         boolean isWithoutVersions = table.dropIfWiderThan(width, "version");
         table.dropIfWiderThan(width, "max ms");
-        table.dropIfWiderThan(width, "force ms");
+        table.dropIfWiderThan(width, "fsync ms");
         table.lines().forEach(out::println);
         if (isWithoutVersions) {
             versions(servers);
@@ -97,7 +97,7 @@ final class StatusText {
                 byVersion.merge(shortVersion(server.version()), server.name(), (some, one) -> some + ", " + one));
         out.println();
         byVersion.forEach((version, names) ->
-                say("  ", byVersion.size() == 1 ? "All run " + version + "." : version + ": " + names));
+                say("  ", byVersion.size() == 1 ? "All servers run " + version + "." : version + ": " + names));
     }
 
     private static List<String> each(List<ServerReport> servers, Function<ServerReport, String> cell) {

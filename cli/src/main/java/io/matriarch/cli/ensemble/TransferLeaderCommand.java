@@ -19,14 +19,14 @@ import picocli.CommandLine.Spec;
         name = "transfer-leader",
         mixinStandardHelpOptions = true,
         description = {
-            "Have a chosen server lead.%n",
-            "The leader stops taking writes, waits until all are committed and logged there, and names the server; the others "
-                    + "turn to it without an election. Clients keep their connections, and what they ask for meanwhile is "
-                    + "done by the next leader.%n",
-            "Any server of the ensemble can be asked; it takes the wish from its own machine, or from everywhere if its "
-                    + "4lw.commands.whitelist names 'lead'. Servers of Apache's can neither be asked nor named; those of "
-                    + "ours must be a quorum.%n",
-            "Exit code: 0 the server leads, 1 refused, with the reason, 2 nobody could be asked."
+            "Transfer leadership to a specific server.%n",
+            "The leader stops accepting writes and waits until all pending writes are committed and logged on the"
+                    + " target. The other servers then follow the target without an election. Clients keep their"
+                    + " connections, and the new leader processes the requests that arrive during the transfer.%n",
+            "The request can go to any Matriarch server of the ensemble. A server accepts it from its own host, or"
+                    + " from any host if its 4lw.commands.whitelist includes 'lead'. A ZooKeeper server cannot accept"
+                    + " the request or be the target. The Matriarch servers must form a quorum.%n",
+            "Exit code: 0 if the target leads, 1 if refused (the reason is printed), 2 if no server responded."
         },
         optionListHeading = "%nOptions:%n",
         footerHeading = "%nExample:%n",
@@ -42,7 +42,7 @@ final class TransferLeaderCommand implements Callable<Integer> {
     @Mixin
     private WhomToAsk whom;
 
-    @Option(names = "--to", paramLabel = "ID", required = true, description = "The server that is to lead.")
+    @Option(names = "--to", paramLabel = "ID", required = true, description = "Server id of the new leader.")
     private long target;
 
     @Override
@@ -61,7 +61,7 @@ final class TransferLeaderCommand implements Callable<Integer> {
                 spec.commandLine().getErr().println(server + ": " + e.getMessage());
             }
         }
-        return nobody("no server could be asked");
+        return nobody("no server responded");
     }
 
     private int nobody(String why) {
@@ -78,13 +78,13 @@ final class TransferLeaderCommand implements Callable<Integer> {
             return ExitCode.SOFTWARE;
         }
         if (!answer.startsWith(DONE)) {
-            throw new IOException("its answer cannot be understood: " + answer);
+            throw new IOException("unexpected response: " + answer);
         }
         awaitService(network, server, beganNanos);
         long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
         spec.commandLine()
                 .getOut()
-                .println(answer.substring(DONE.length()) + "; " + server + " serves after " + millis + " ms");
+                .println(answer.substring(DONE.length()) + "; " + server + " is serving after " + millis + " ms");
         return ExitCode.OK;
     }
 
@@ -92,7 +92,7 @@ final class TransferLeaderCommand implements Callable<Integer> {
     private static void awaitService(Network network, Address asked, long beganNanos) throws IOException {
         while (!FourLetterWord.ask(network, asked, "srvr").contains("\nMode: ")) {
             if (System.nanoTime() - beganNanos > TimeUnit.SECONDS.toNanos(SERVICE_SECONDS)) {
-                throw new IOException("it does not serve within " + SERVICE_SECONDS + " s of the hand-over");
+                throw new IOException("the server did not resume serving within " + SERVICE_SECONDS + " s of the transfer");
             }
         }
     }

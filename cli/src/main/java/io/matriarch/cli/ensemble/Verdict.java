@@ -20,14 +20,14 @@ record Verdict(String say, String means, @Nullable String level) {
         if (ensemble.isSilent()) {
             int asked = ensemble.servers().size();
             return new Verdict(
-                    "No server answers.", capital(number(asked)) + (asked == 1 ? " was" : " were") + " asked.", "bad");
+                    "No server responds.", capital(number(asked)) + (asked == 1 ? " server was" : " servers were") + " queried.", "bad");
         } else if (ensemble.isStandalone()) {
             boolean isOne = ensemble.servers().size() == 1;
             return new Verdict(
-                    "All is well.",
+                    "Healthy.",
                     isOne
-                            ? "One server serves alone: if it fails, nobody does."
-                            : "Each of these servers serves alone.",
+                            ? "This is a standalone server, with no fault tolerance."
+                            : "These are independent standalone servers.",
                     concerns.isEmpty() ? null : "warn");
         }
         ServerReport leader = ensemble.leader();
@@ -37,18 +37,18 @@ record Verdict(String say, String means, @Nullable String level) {
     private static Verdict leaderless(EnsembleReport ensemble, Seats seats) {
         ServerReport follower = ensemble.followerThatTells();
         if (follower != null || ensemble.isLedByAnother()) {
-            String who = follower == null ? "A server leads" : "Server " + follower.leader() + " leads";
-            return new Verdict(who + " that was not reached.", "What it serves is not known here.", "warn");
+            String who = follower == null ? "The leader" : "Server " + follower.leader() + " leads but";
+            return new Verdict(who + " was not reached.", "The state of the leader is unknown.", "warn");
         }
         long there = ensemble.servers().stream()
                 .filter(server -> server.failure() == null && ensemble.isVoter(server))
                 .count();
         String means = capital(number(there)) + " of " + number(seats.voters()) + " voters "
-                + (there == 1 ? "is" : "are") + " there, and " + number(seats.needed())
+                + (there == 1 ? "is" : "are") + " reachable, and " + number(seats.needed())
                 + (seats.needed() == 1 ? " is" : " are") + " needed.";
         return ensemble.isPerhapsQuorum(List.of(), true) && there < seats.needed()
-                ? new Verdict("No server that answered has a leader.", means, "bad")
-                : new Verdict("Nobody leads: no write is possible.", means, "bad");
+                ? new Verdict("No responding server has a leader.", means, "bad")
+                : new Verdict("No leader: writes are not possible.", means, "bad");
     }
 
     private static Verdict led(EnsembleReport ensemble, ServerReport leader, Seats seats, List<String> concerns) {
@@ -59,12 +59,12 @@ record Verdict(String say, String means, @Nullable String level) {
         if (!silent.isEmpty()) {
             String names = silent.stream().map(ServerReport::name).collect(Collectors.joining(", "));
             return new Verdict(
-                    capital(names) + (silent.size() == 1 ? " does not answer." : " do not answer."),
+                    capital(names) + (silent.size() == 1 ? " does not respond." : " do not respond."),
                     capital(leader.name()) + " leads, and " + spare + ".",
                     "warn");
         }
         return new Verdict(
-                concerns.isEmpty() ? "All is well." : "Something should be looked at.",
+                concerns.isEmpty() ? "Healthy." : "Needs attention.",
                 capital(leader.name()) + " leads, and " + spare + ".",
                 concerns.isEmpty() ? null : "warn");
     }
@@ -73,12 +73,12 @@ record Verdict(String say, String means, @Nullable String level) {
     static String spare(Seats seats) {
         int spare = seats.mayFail();
         if (spare <= 0) {
-            return "none may fail";
+            return "no voter failure can be tolerated";
         }
         boolean isWhole = spare == seats.voters() - seats.needed();
         return isWhole
-                ? "any " + number(spare) + " of " + number(seats.voters()) + " voters may fail"
-                : number(spare) + " more may fail";
+                ? "the ensemble tolerates the failure of " + number(spare) + " of " + number(seats.voters()) + " voters"
+                : "the ensemble tolerates " + number(spare) + (spare == 1 ? " more failure" : " more failures");
     }
 
     static String number(long count) {

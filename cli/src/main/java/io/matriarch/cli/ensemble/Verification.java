@@ -84,7 +84,7 @@ final class Verification {
             }
         }
         if (clientAddresses.isEmpty()) {
-            report.notCompared("no client address is known: name the servers with --servers");
+            report.notCompared("no client address is known: list the servers with --servers");
         }
         isDifferent |= observer.shadow().mismatch() != null;
     }

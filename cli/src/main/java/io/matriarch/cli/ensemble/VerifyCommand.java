@@ -29,13 +29,14 @@ import picocli.CommandLine.Spec;
         name = "verify",
         mixinStandardHelpOptions = true,
         description = {
-            "Join a running ensemble as an observer in memory, and say whether its trees are equal.%n",
-            "The leader sends its tree and every transaction; after each the digest of the tree here is compared with the "
-                    + "leader's. Leaders before 3.6 give no digests: then, and with --full, every znode is read from every "
-                    + "server and compared with the leader's tree, writes or no writes.%n",
-            "The ensemble is not disturbed: the observer votes for nobody, counts for nothing, writes nothing to a disk, and "
-                    + "leaves by closing its connection. Clients' sessions are opened and closed, no znode is written.%n",
-            "Exit code: 0 equal, 1 not equal, 2 could not be verified."
+            "Verify that all servers of a running ensemble have the same data tree.%n",
+            "The command joins the ensemble as an in-memory observer and receives the leader's tree and transactions."
+                    + " After each transaction, it compares its own digest with the leader's. With --full, or if the"
+                    + " leader sends no digests (before ZooKeeper 3.6), it also reads every znode from every server"
+                    + " and compares it with the leader's tree. Clients can keep writing during the check.%n",
+            "The observer does not vote, does not count toward a quorum and writes nothing to disk. The command opens"
+                    + " and closes client sessions but does not write any znode.%n",
+            "Exit code: 0 if equal, 1 if not equal, 2 if verification was not possible."
         },
         optionListHeading = "%nOptions:%n",
         footerHeading = "%nExamples:%n",
@@ -69,26 +70,29 @@ final class VerifyCommand implements Callable<Integer> {
             description = "A configuration file of the ensemble, with server.N lines or the name of a dynamic file.")
     private @Nullable Path configFile;
 
-    @Option(names = "--full", description = "Read every znode from every server too, though the leader gives digests.")
+    @Option(names = "--full", description = "Also read every znode from every server, even if the leader sends"
+            + " digests.")
     private boolean isFull;
 
     @Option(
             names = "--for",
             paramLabel = "SECONDS",
             defaultValue = "0",
-            description = "Follow the leader for so long before the verdict; default: until one digest was compared.")
+            description = "Follow the leader for this long before reporting. Default: until one digest has been"
+                    + " compared.")
     private int followSeconds;
 
     @Option(
             names = "--bind",
             paramLabel = "ADDRESS",
-            description = "The local address for all connections; default: the system's choice.")
+            description = "The local address for all connections. Default: chosen by the operating system.")
     private @Nullable InetAddress bindAddress;
 
     @Option(
             names = "--id",
             paramLabel = "N",
-            description = "The observer's server id, of no member; default: the highest unused up to 254.")
+            description = "Server id of the observer; must not belong to a member. Default: the highest unused id up"
+                    + " to 254.")
     private @Nullable Long ownId;
 
     @Option(names = "--json", description = "Print one JSON object per line.")
@@ -115,7 +119,8 @@ final class VerifyCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--servers or --config is missing");
         }
         if (followSeconds < 0) {
-            throw new ParameterException(spec.commandLine(), "--for is 0 or more");
+            throw new ParameterException(spec.commandLine(), "Invalid --for " + followSeconds + ": expected 0 or"
+                    + " more.");
         }
     }
 
@@ -129,7 +134,7 @@ final class VerifyCommand implements Callable<Integer> {
         }
         long id = ownId != null ? ownId : members.unusedId();
         if (members.quorumAddresses().containsKey(id)) {
-            throw new CannotVerifyException("server " + id + " is a member; choose an --id that is not");
+            throw new CannotVerifyException("server " + id + " is a member of the ensemble: choose an unused --id");
         }
         for (int joins = 1; ; joins++) {
             try (MemoryObserver observer = MemoryObserver.join(members, id, network, progress)) {
@@ -168,12 +173,12 @@ final class VerifyCommand implements Callable<Integer> {
                 if (reply.body() instanceof Response.Data data && data.data() != null) {
                     return EnsembleMembers.parse(data.data().asUtf8(), DataTree.CONFIG + " of " + address);
                 }
-                refusals.add(address + " does not tell its members (" + ErrorCode.name(reply.err())
-                        + "): name a zoo.cfg with --config");
+                refusals.add(address + " did not return the member list (" + ErrorCode.name(reply.err())
+                        + "): specify a zoo.cfg with --config");
             } catch (CannotVerifyException e) {
                 refusals.add(String.valueOf(e.getMessage()));
             }
         }
-        throw new CannotVerifyException("no server named the members:\n  " + String.join("\n  ", refusals));
+        throw new CannotVerifyException("no server returned the member list:\n  " + String.join("\n  ", refusals));
     }
 }

@@ -34,7 +34,7 @@ final class VerifyReport {
     void joined(MemoryObserver observer, long ownId) {
         Shadow shadow = observer.shadow();
         print(
-                "joined %s, server %d, in epoch %d as observer %d; got %s, %,d znodes"
+                "joined %s, server %d, in epoch %d as observer %d; received %s, %,d znodes"
                         .formatted(
                                 observer.leader(),
                                 observer.leaderSid(),
@@ -54,7 +54,7 @@ final class VerifyReport {
     void doubtful(Shadow shadow) {
         Shadow.Mismatch mismatch = Objects.requireNonNull(shadow.mismatch());
         print(
-                "digest differs after %s, but the tree was sent while it changed: taking another"
+                "digest differs after %s, but the snapshot was taken during writes: requesting a new snapshot"
                         .formatted(mismatch.zxid()),
                 fields("kind", "doubtful", "zxid", mismatch.zxid().toString()));
     }
@@ -63,7 +63,7 @@ final class VerifyReport {
         Shadow.Mismatch mismatch = shadow.mismatch();
         if (mismatch != null) {
             print(
-                    "digest DIFFERS after %s: the leader says %s, its tree applied here gives %s"
+                    "digest DIFFERS after %s: the leader reports %s, the observer computes %s"
                             .formatted(mismatch.zxid(), Showing.hex(mismatch.leaders()), Showing.hex(mismatch.ours())),
                     fields(
                             "kind", "digest",
@@ -86,7 +86,7 @@ final class VerifyReport {
                             shadow.comparedCount()));
         } else {
             print(
-                    "digest: the leader gives none (before 3.6, or switched off)",
+                    "digest: the leader sends none (disabled, or ZooKeeper before 3.6)",
                     fields("kind", "digest", "equal", null, "withoutDigest", shadow.withoutDigestCount()));
         }
     }
@@ -94,7 +94,7 @@ final class VerifyReport {
     void server(Address server, ServerComparison comparison, Collection<Difference> differences, String zxid) {
         String unreadable = comparison.unreadableCount() == 0
                 ? ""
-                : "; of %,d only what may be read (see --auth)".formatted(comparison.unreadableCount());
+                : "; %,d only partly, because of their ACLs (see --auth)".formatted(comparison.unreadableCount());
         String verdict = differences.isEmpty() ? "equal" : "DIFFERS (%,d)".formatted(differences.size());
         print(
                 "%s %s at %s, %,d znodes compared%s"
@@ -154,7 +154,7 @@ final class VerifyReport {
         try {
             out.println(isJson ? mapper.writeValueAsString(fields) : Wrapping.atTerminal(text));
         } catch (JsonProcessingException e) {
-            throw new UncheckedIOException("plain values cannot be written as JSON", e);
+            throw new UncheckedIOException("cannot write the report as JSON", e);
         }
         out.flush();
     }

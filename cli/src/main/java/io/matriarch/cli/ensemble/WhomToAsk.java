@@ -36,7 +36,7 @@ final class WhomToAsk extends ServersOption {
             throw wrong(
                     configFile == null
                             ? "--servers or --config is missing"
-                            : configFile + " names no port for clients: add --servers");
+                            : configFile + " has no client ports: add --servers");
         }
         return addresses;
     }

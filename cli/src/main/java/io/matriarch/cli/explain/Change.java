@@ -48,15 +48,15 @@ record Change(@Nullable Long before, @Nullable Long leader, String how) {
     /** The answer in a sentence. */
     String say(Election election) {
         if (election.establishedMicros() == null) {
-            return "Nobody leads yet.";
+            return "No leader has been elected yet.";
         }
         String who = leader == null ? "A server" : "Server " + leader;
         return before == null
-                ? who + " leads since the start."
+                ? who + " has been the leader since startup."
                 : who + " leads because server " + before + " "
                         + switch (how) {
                             case "killed", "lost", "stopped" -> "was " + how;
-                            case "silent" -> "fell silent";
+                            case "silent" -> "stopped responding"; case "handed over" -> "transferred leadership"; case "gave up" -> "stepped down";
                             default -> how;
                         }
                         + ".";
@@ -65,12 +65,12 @@ record Change(@Nullable Long before, @Nullable Long leader, String how) {
     /** Why that one and no other. */
     String means(Election election) {
         if (election.establishedMicros() == null) {
-            return "Servers look for a leader since "
+            return "The servers have been looking for a leader since "
                     + Instants.full(election.firstLookMicros()).substring(11, 19) + " UTC.";
         } else if (election.isSuccession()) {
-            return "It was named, so nobody had to vote.";
+            return "The previous leader chose it, so no election was needed.";
         }
-        String reason = leader == null ? "a quorum agreed on it" : WhyLeads.reason(election, leader);
+        String reason = leader == null ? "a quorum voted for it" : WhyLeads.reason(election, leader);
         return reason.substring(0, 1).toUpperCase(Locale.ROOT) + reason.substring(1) + ".";
     }
 }

@@ -97,7 +97,7 @@ final class Drawing {
         TraceEvent.Vote winner = election.winner();
         Long leader = election.leader();
         if (leader != null) {
-            row(compared, leader, winner, winner == null ? "named by the leader before" : "won");
+            row(compared, leader, winner, winner == null ? "chosen by the previous leader" : "won");
         }
         for (Reasons.Other other : new Reasons(election).others()) {
             String reason = other.reason().replaceFirst("^its vote \\([^)]*\\) ", "");

@@ -73,15 +73,15 @@ final class ElectionText {
         Long established = election.establishedMicros();
         String leader = election.leader() == null ? "an unknown server" : "server " + election.leader();
         if (established == null) {
-            return "No leader: servers look for one since " + Instants.full(election.firstLookMicros()) + " UTC";
+            return "No leader: election in progress since " + Instants.full(election.firstLookMicros()) + " UTC";
         } else if (election.isJoinOnly()) {
-            return "Epoch " + election.epoch() + ": " + leader + " led already when "
+            return "Epoch " + election.epoch() + ": " + leader + " was already the leader when "
                     + election.participants().stream()
                             .map(term -> "server " + term.sid())
                             .collect(Collectors.joining(", "))
                     + " joined, " + Instants.full(established) + " UTC";
         }
-        return "Epoch " + election.epoch() + ": " + leader + " leads since " + Instants.full(established) + " UTC";
+        return "Epoch " + election.epoch() + ": " + leader + " became the leader at " + Instants.full(established) + " UTC";
     }
 
     private void summary() {
@@ -92,8 +92,8 @@ final class ElectionText {
         lines.add("");
         labelled("Trigger", String.join(" ", reasons.trigger()));
         labelled("Quorum", reasons.quorumSentence());
-        labelled("Waited", reasons.waitSentence());
-        String label = "Not";
+        labelled("Wait", reasons.waitSentence());
+        String label = "Others";
         for (Reasons.Other other : reasons.others()) {
             labelled(label, "server " + other.sid() + ": " + other.reason() + ".");
             label = "";
@@ -106,8 +106,8 @@ final class ElectionText {
     private String later(Term term) {
         String server = "server " + term.sid();
         return term.epoch() == null
-                ? server + " looks since " + Instants.offset(term.fromMicros() - zeroMicros)
-                        + " ms, and has not joined."
+                ? server + " has been looking since " + Instants.offset(term.fromMicros() - zeroMicros)
+                        + " ms and has not joined."
                 : server + " joined at " + Instants.offset(term.servingMicros() - zeroMicros)
                         + " ms, after looking for " + Instants.span(term.servingMicros() - term.fromMicros()) + ".";
     }
@@ -115,15 +115,15 @@ final class ElectionText {
     private String duration() {
         long established = election.endMicros();
         String total = Instants.span(established - zeroMicros);
-        String outage = "without a leader for " + total;
+        String outage = "no leader for " + total;
         if (phases.get(0).name().equals(Phase.STARTING)) {
-            outage = "a leader " + total + " after the first server started";
+            outage = "leader established " + total + " after the first server started";
         } else if (!reasons.isEndKnown()) {
-            outage = "without a leader for " + Instants.span(established - election.firstLookMicros())
-                    + " from when that was noticed, and for " + total + " at most";
+            outage = "no leader for " + Instants.span(established - election.firstLookMicros())
+                    + " after detection, at most " + total + " in total";
         }
         if (idle != null) {
-            return outage + "; nobody wrote for " + Instants.span(idle.micros()) + " after that";
+            return outage + "; no client wrote for " + Instants.span(idle.micros()) + " after that";
         }
         Phase last = phases.get(phases.size() - 1);
         return last.name().equals(Phase.FIRST_WRITE)
@@ -137,7 +137,7 @@ final class ElectionText {
 
     private void phaseTable() {
         lines.add("");
-        lines.add(String.format(Locale.ROOT, "  %-16s %10s %10s %10s", "phase", "from ms", "to ms", "took"));
+        lines.add(String.format(Locale.ROOT, "  %-16s %10s %10s %10s", "phase", "from ms", "to ms", "duration"));
         long total =
                 phases.isEmpty() ? 1 : Math.max(1, phases.get(phases.size() - 1).toMicros() - zeroMicros);
         int barWidth = Math.min(BAR_WIDTH, width - BEFORE_BARS);
@@ -206,7 +206,7 @@ final class ElectionText {
             return;
         }
         lines.add("");
-        lines.addAll(row("ms", "server", "votes", "round", "epoch", "zxid", "sid", "why"));
+        lines.addAll(row("ms", "server", "action", "round", "epoch", "zxid", "sid", "reason"));
         rows.stream().limit(MAX_LINES).forEach(row -> {
             TraceEvent.Vote vote = row.vote();
             lines.addAll(row(
@@ -247,21 +247,21 @@ final class ElectionText {
         String apart =
                 election.offsets().entrySet().stream().map(ElectionText::clock).collect(Collectors.joining(", "));
         lines.add("");
-        labelled("Clocks", "laid on one another by the votes they told each other: " + apart + ".");
+        labelled("Clocks", "aligned using the timestamps of exchanged votes: " + apart + ".");
     }
 
     private static String clock(Map.Entry<Long, Clocks.Offset> entry) {
         Clocks.Offset offset = entry.getValue();
         String server = "server " + entry.getKey();
         if (offset.errorMicros() < 0) {
-            return server + " as it is";
+            return server + " is not aligned";
         } else if (offset.aheadMicros() == 0) {
             return offset.errorMicros() == 0
                     ? server + " is the reference"
                     : server + " agrees within " + Instants.span(offset.errorMicros());
         }
         return server + (offset.aheadMicros() < 0 ? " is behind by " : " is ahead by ")
-                + Instants.span(Math.abs(offset.aheadMicros())) + ", give or take "
+                + Instants.span(Math.abs(offset.aheadMicros())) + " +/- "
                 + Instants.span(offset.errorMicros());
     }
 }

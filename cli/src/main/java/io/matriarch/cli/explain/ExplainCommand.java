@@ -28,11 +28,12 @@ import picocli.CommandLine.Spec;
         name = "explain",
         mixinStandardHelpOptions = true,
         description = {
-            "Tell why this server leads: what triggered the last election, every vote, what changed it, what was waited "
-                    + "for, and how long each phase took.%n",
-            "Each server of ours keeps a journal of its elections, across restarts. All that can be reached are laid on one "
-                    + "clock and told as one story. Apache's servers keep none, but what they told ours is in ours.%n",
-            "Exit code: 0 told, 1 there is no election to tell of, 2 no journal could be had."
+            "Explain the last election: its trigger, every vote, why the winner was chosen and how long each phase"
+                    + " took.%n",
+            "Each Matriarch server records its elections in a journal that survives restarts. This command merges all"
+                    + " reachable journals into one timeline. ZooKeeper servers keep no journal, but their votes"
+                    + " appear in the journals of Matriarch servers.%n",
+            "Exit code: 0 on success, 1 if the journals contain no election, 2 if no journal could be read."
         },
         optionListHeading = "%nOptions:%n",
         footerHeading = "%nExamples:%n",
@@ -54,16 +55,17 @@ public final class ExplainCommand implements Callable<Integer> {
             names = "--data-dir",
             paramLabel = "DIR",
             split = ",",
-            description = "Read the journal in a server's dataDir, running or not; may be several.")
+            description = "Read the journal from the dataDir of a running or stopped server. Can be repeated.")
     private List<Path> dataDirs = List.of();
 
-    @Option(names = "--last", paramLabel = "N", defaultValue = "1", description = "How many elections; default 1.")
+    @Option(names = "--last", paramLabel = "N", defaultValue = "1", description = "Show the last N elections."
+            + " Default: 1.")
     private int last;
 
-    @Option(names = "--epoch", paramLabel = "N", description = "The election that began this epoch, and no other.")
+    @Option(names = "--epoch", paramLabel = "N", description = "Show only the election that started this epoch.")
     private @Nullable Long epoch;
 
-    @Option(names = "--list", description = "One line for each election, and no more.")
+    @Option(names = "--list", description = "List all elections, one per line.")
     private boolean isList;
 
     @Option(names = "--json", description = "Print one JSON object per line.")
@@ -72,7 +74,7 @@ public final class ExplainCommand implements Callable<Integer> {
     @Option(
             names = "--svg",
             paramLabel = "FILE",
-            description = "Draw the last of them as a timeline into this file too.")
+            description = "Also write a timeline of the last election to this SVG file.")
     private @Nullable Path svg;
 
     private final ExplainJson json = new ExplainJson();
@@ -83,7 +85,7 @@ public final class ExplainCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--servers or --data-dir is missing");
         }
         if (last < 1 || last > MAX_ELECTIONS) {
-            throw new ParameterException(spec.commandLine(), "--last is 1 to " + MAX_ELECTIONS);
+            throw new ParameterException(spec.commandLine(), "Invalid --last " + last + ": expected 1 to " + MAX_ELECTIONS + ".");
         }
         List<Journal> journals = journals();
         if (journals.isEmpty()) {
@@ -94,7 +96,7 @@ public final class ExplainCommand implements Callable<Integer> {
                 .toList();
         journals.forEach(journal -> journal.notes().forEach(note -> note(journal.source(), note)));
         if (elections.isEmpty()) {
-            note("journals", epoch == null ? "tell of no election" : "tell of no election of epoch " + epoch);
+            note("journals", epoch == null ? "contain no election" : "contain no election for epoch " + epoch);
             return ExitCode.SOFTWARE;
         }
         List<Election> shown =
@@ -145,7 +147,7 @@ public final class ExplainCommand implements Callable<Integer> {
             } catch (IOException e) {
                 String why = String.valueOf(e.getMessage());
                 String own = server + " ";
-                note(server.toString(), why.startsWith(own) ? why.substring(own.length()) : "gave no journal: " + why);
+                note(server.toString(), why.startsWith(own) ? why.substring(own.length()) : "returned no journal: " + why);
             }
         }
         for (Path dataDir : dataDirs) {
@@ -161,7 +163,7 @@ public final class ExplainCommand implements Callable<Integer> {
     private void add(List<Journal> journals, Journal journal) {
         boolean isDouble = journals.stream().anyMatch(other -> other.sid() == journal.sid());
         if (isDouble) {
-            note(journal.source(), "is server " + journal.sid() + " once more, and left out");
+            note(journal.source(), "is a duplicate of server " + journal.sid() + " and is ignored");
         } else {
             journals.add(journal);
         }

@@ -100,7 +100,7 @@ final class ExplainJson {
         try {
             return mapper.writeValueAsString(node);
         } catch (JsonProcessingException e) {
-            throw new UncheckedIOException("plain values cannot be written as JSON", e);
+            throw new UncheckedIOException("cannot write the election as JSON", e);
         }
     }
 }

@@ -36,7 +36,7 @@ record Journal(long sid, String source, JournalEntry.Roster roster, List<Moment>
         String text = contents(home.resolve("journal.1.jsonl")) + contents(home.resolve("journal.jsonl"));
         if (text.isEmpty()) {
             throw new IOException("there is no election journal in " + directory
-                    + "; servers of an ensemble keep it in dataDir, as election-journal/journal.jsonl");
+                    + "; ensemble members store it in dataDir/election-journal/journal.jsonl");
         }
         return read(text + END, directory.toString());
     }
@@ -46,7 +46,7 @@ record Journal(long sid, String source, JournalEntry.Roster roster, List<Moment>
             return "";
         }
         if (Files.size(file) > MAX_FILE_BYTES) {
-            throw new IOException(file + " is larger than any election journal");
+            throw new IOException(file + " is too large to be an election journal");
         }
         return Files.readString(file, StandardCharsets.ISO_8859_1);
     }
@@ -79,14 +79,14 @@ record Journal(long sid, String source, JournalEntry.Roster roster, List<Moment>
             text.lines().filter(line -> !line.isBlank()).forEach(this::line);
             JournalEntry.Roster members = roster;
             if (members == null) {
-                throw new IOException(source + " gave no election journal, but: "
+                throw new IOException(source + " returned no election journal; its response was: "
                         + text.lines().findFirst().orElse("nothing").strip());
             }
             if (unreadable > 0) {
-                notes.add(unreadable + " entries were torn, or written by another release, and are left out");
+                notes.add("has " + unreadable + " entries that were skipped: incomplete or from another release");
             }
             if (!hasEnded) {
-                notes.add("its answer was cut off");
+                notes.add("returned a truncated journal");
             }
             return new Journal(sid, source, members, List.copyOf(moments), List.copyOf(notes));
         }
@@ -113,10 +113,10 @@ record Journal(long sid, String source, JournalEntry.Roster roster, List<Moment>
                 clockSetMicros = 0;
             } else if (event instanceof JournalEntry.ClockSet set) {
                 clockSetMicros += set.byMillis() * 1000;
-                notes.add("its clock was set by " + set.byMillis() + " ms at " + Instants.full(decoded.atMicros()));
+                notes.add("had its clock adjusted by " + set.byMillis() + " ms at " + Instants.full(decoded.atMicros()));
             } else if (event instanceof JournalEntry.LeftOut left) {
-                notes.add(left.count() + " entries are missing before " + Instants.full(decoded.atMicros())
-                        + ": its disk did not take them");
+                notes.add("is missing " + left.count() + " entries before " + Instants.full(decoded.atMicros())
+                        + ": they could not be written to disk");
             }
             moments.add(new Moment(sid, decoded.atMicros() - clockSetMicros, event));
         }

@@ -18,7 +18,7 @@ final class Lane {
         FOLLOWING("#93d3a2", "following"),
         OBSERVING("#c9b8e8", "observing"),
         DOWN("#ffffff", "not running"),
-        UNKNOWN("#ececec", "keeps no journal, or was not asked");
+        UNKNOWN("#ececec", "no journal available");
 
         final String colour;
         final String words;

@@ -33,7 +33,7 @@ final class Reasons {
         if (leader == null) {
             sentences.add(withoutLeader());
         } else {
-            sentences.add("Server " + leader + " led before. " + endOf(leader));
+            sentences.add("Server " + leader + " was the previous leader. " + endOf(leader));
         }
         firstNotice().ifPresent(sentences::add);
         return sentences;
@@ -48,8 +48,8 @@ final class Reasons {
     private String withoutLeader() {
         long started = election.participants().stream().filter(Term::isStart).count();
         return started == election.participants().size()
-                ? "The servers started, and none of them knew of a leader."
-                : "No leader is known from before.";
+                ? "The servers started without a leader."
+                : "No previous leader is known.";
     }
 
     private String endOf(long leader) {
@@ -57,21 +57,21 @@ final class Reasons {
         Record first =
                 participating == null ? null : participating.moments().get(0).event();
         if (first instanceof TraceEvent.RoleChanged changed && Phase.isResignation(changed)) {
-            return "It gave up by itself: " + changed.reason() + ".";
+            return "It stepped down: " + changed.reason() + ".";
         }
         Term before = election.before().stream()
                 .filter(term -> term.sid() == leader)
                 .reduce((earlier, late) -> late)
                 .orElse(null);
         if (before == null) {
-            return "No journal of it is at hand: it could not be asked, or keeps none, as Apache's servers.";
+            return "Its journal is unavailable: it did not respond, or it is a ZooKeeper server.";
         }
         return before.service().stream()
                 .filter(moment -> moment.event() instanceof JournalEntry.Stopped)
                 .map(moment -> "It was stopped at " + offset(moment) + " ms: "
                         + ((JournalEntry.Stopped) moment.event()).reason() + ".")
                 .findFirst()
-                .orElse("Its journal breaks off without a word: it was killed, or its machine or network failed.");
+                .orElse("Its journal ends without a shutdown entry: it was killed, or its machine or network failed.");
     }
 
     private Optional<String> firstNotice() {
@@ -80,8 +80,8 @@ final class Reasons {
                 .findFirst()
                 .map(moment -> {
                     TraceEvent.LeaderLost lost = (TraceEvent.LeaderLost) moment.event();
-                    return "Server " + moment.sid() + " noticed first, at " + offset(moment) + " ms: " + lost.reason()
-                            + " (last heard of " + lost.millisSinceHeard() + " ms before).";
+                    return "Server " + moment.sid() + " detected the loss first, at " + offset(moment) + " ms: " + lost.reason()
+                            + " (last contact " + lost.millisSinceHeard() + " ms earlier).";
                 });
     }
 
@@ -91,14 +91,14 @@ final class Reasons {
     String quorumSentence() {
         Moment seen = election.quorum();
         if (election.isSuccession()) {
-            return "Nobody voted: the leader before named server " + election.leader() + ".";
+            return "No election: the previous leader transferred leadership to server " + election.leader() + ".";
         } else if (seen == null) {
             return election.isJoinOnly()
-                    ? "Nobody was elected: a leader was there, and was joined on its word and that of a quorum."
-                    : "No server of these saw a quorum agree.";
+                    ? "No election: the servers joined an existing leader, confirmed by that leader and a quorum."
+                    : "No journal shows a quorum for any vote.";
         }
         TraceEvent.QuorumAgreed agreed = (TraceEvent.QuorumAgreed) seen.event();
-        return "Server " + seen.sid() + " saw " + agreed.votes() + " of " + agreed.voters() + " votes agree on "
+        return "Server " + seen.sid() + " saw " + agreed.votes() + " of " + agreed.voters() + " votes for server "
                 + agreed.vote().leader() + " at " + offset(seen) + " ms.";
     }
 
@@ -106,7 +106,7 @@ final class Reasons {
     String waitSentence() {
         Moment decided = election.decision();
         if (election.isSuccession()) {
-            return "For no vote, only until a quorum had turned to it.";
+            return "Only until a quorum followed the new leader.";
         } else if (decided == null) {
             return "No decision was reached.";
         }
@@ -114,16 +114,16 @@ final class Reasons {
         Moment quorum = election.quorum();
         String waited = quorum == null ? "" : Instants.span(decided.micros() - quorum.micros());
         return switch (decision.rule()) {
-            case ALL_HEARD -> "For nothing: every voter was heard, and none could do better (ELECTION-F1).";
+            case ALL_HEARD -> "None: all voters had voted, and none had a better vote (ELECTION-F1).";
             case REST_DOWN ->
-                "For nothing more: " + names(unheard(decided))
-                        + " refused connections, and so cannot vote (ELECTION-F2).";
+                "None: " + names(unheard(decided))
+                        + " refused connections and could not vote (ELECTION-F2).";
             case WAIT_OVER ->
-                waited + " for a better vote of " + names(unheard(decided))
-                        + ", of which nothing was known (the final wait, ELECTION-F3).";
-            case LEADER_WORD -> "For the word of a leader that was there, and of a quorum behind it.";
-            case DESIGNATED -> "For no vote: the leader before named its successor.";
-            default -> "Until " + decision.rule().words() + ".";
+                waited + " for a better vote from " + names(unheard(decided))
+                        + ", whose state was unknown (the finalize wait, ELECTION-F3).";
+            case LEADER_WORD -> "Until the existing leader and a quorum of its followers responded.";
+            case DESIGNATED -> "None: the previous leader chose its successor.";
+            default -> "Decision rule: " + decision.rule().words() + ".";
         };
     }
 
@@ -174,15 +174,15 @@ final class Reasons {
         Moment own = ownVote(sid);
         String unreachable = unreachable(sid);
         if (election.isSuccession()) {
-            return "it was not named";
+            return "it was not the target of the transfer";
         } else if (unreachable != null) {
             return unreachable;
         } else if (own == null) {
             return election.moments().stream()
                             .anyMatch(moment -> moment.event() instanceof TraceEvent.PeerKnownDown down
                                     && down.peer().value() == sid)
-                    ? "it refused connections: no process ran there"
-                    : "no vote of it was seen";
+                    ? "it refused connections, so it was not running"
+                    : "no vote was received from it";
         }
         TraceEvent.Vote vote = voteIn(own);
         if (winner == null) {
@@ -199,15 +199,15 @@ final class Reasons {
                 return "server " + moment.sid() + " could not follow it for " + e.triedMillis() + " ms: " + e.problem();
             } else if (event instanceof TraceEvent.VotePassedOver e
                     && e.vote().leader().value() == sid) {
-                return "server " + moment.sid() + " passed it over, since it could not follow it before";
+                return "server " + moment.sid() + " skipped it after an earlier failure to follow it";
             } else if (moment.sid() == sid && event instanceof TraceEvent.CandidacyChanged e && !e.isCandidate()) {
-                return "it did not stand: " + e.problem();
+                return "it was not a candidate: " + e.problem();
             } else if (moment.sid() == sid && event instanceof TraceEvent.LeaderNotFollowed) {
-                return "it was elected, and nobody connected to its quorum port";
+                return "it was elected, but no server connected to its quorum port";
             } else if (moment.sid() == sid
                     && event instanceof TraceEvent.ElectionStarted e
                     && e.ownVote().leader().value() < 0) {
-                return "it did not stand, since the others could not follow it";
+                return "it was not a candidate, because the other servers could not follow it";
             }
         }
         return null;
@@ -215,7 +215,7 @@ final class Reasons {
 
     private String comparison(TraceEvent.Vote vote, TraceEvent.Vote winner, Moment own) {
         if (vote.peerEpoch() < winner.peerEpoch()) {
-            return "is of an older epoch";
+            return "has an older epoch";
         } else if (vote.peerEpoch() == winner.peerEpoch() && winner.zxid().isAfter(vote.zxid())) {
             long missing = winner.zxid().value() - vote.zxid().value();
             return vote.zxid().epoch() == winner.zxid().epoch()
@@ -230,8 +230,8 @@ final class Reasons {
         }
         Moment decided = election.decision();
         return decided != null && own.micros() > decided.micros()
-                ? "is greater, but came " + Instants.span(own.micros() - decided.micros()) + " after the decision"
-                : "is greater, but was not counted: another leader was named, or it did not stand";
+                ? "is better, but arrived " + Instants.span(own.micros() - decided.micros()) + " after the decision"
+                : "is better, but was not counted: another leader was designated, or it was not a candidate";
     }
 
     /** The vote for itself, from its own journal or as another heard it first. */

@@ -16,57 +16,57 @@ final class Sentences {
         if (event instanceof JournalEntry e) {
             return of(e);
         } else if (event instanceof TraceEvent.LeaderLost e) {
-            return "loses its leader " + e.leader() + ", heard of " + e.millisSinceHeard() + " ms before: "
+            return "loses its leader " + e.leader() + " (last contact " + e.millisSinceHeard() + " ms earlier): "
                     + e.reason();
         } else if (event instanceof TraceEvent.RoleChanged e) {
-            return Phase.isResignation(e) ? "leads no more: " + e.reason() : null;
+            return Phase.isResignation(e) ? "steps down: " + e.reason() : null;
         } else if (event instanceof TraceEvent.ElectionStarted e) {
             return started(e);
         } else if (event instanceof TraceEvent.VoteChanged e) {
-            return "now votes for " + e.to().leader() + ", heard from " + e.because() + ": "
+            return "adopts the vote for " + e.to().leader() + " from server " + e.because() + ": "
                     + e.rule().words();
         } else if (event instanceof TraceEvent.VoteReceived) {
             return null;
         } else if (event instanceof TraceEvent.PeerKnownDown e) {
-            return "is refused by server " + e.peer() + ": no process listens there";
+            return "finds that server " + e.peer() + " is down: connection refused";
         } else if (event instanceof TraceEvent.QuorumAgreed e) {
             return "sees a quorum for " + e.vote().leader() + ": " + e.votes() + " of " + e.voters() + " votes";
         } else if (event instanceof TraceEvent.LeaderDecided e) {
             return decided(e);
         } else if (event instanceof TraceEvent.DecisionDropped e) {
-            return "gives up on " + e.vote().leader() + ": " + e.reason();
+            return "abandons its decision for " + e.vote().leader() + ": " + e.reason();
         } else if (event instanceof TraceEvent.LeaderUnreachable e) {
-            return "passes over server " + e.leader() + ", which was elected and could not be followed for "
+            return "skips server " + e.leader() + ", which was elected but could not be followed for "
                     + e.triedMillis() + " ms: " + e.problem();
         } else if (event instanceof TraceEvent.LeaderNotFollowed e) {
-            return "lets others lead: nobody connected to its quorum port within " + e.waitedMillis() + " ms";
+            return "withdraws as a candidate: no server connected to its quorum port within " + e.waitedMillis() + " ms";
         } else if (event instanceof TraceEvent.VotePassedOver e) {
-            return "passes over " + e.vote().leader() + ", which could not be followed lately";
+            return "skips server " + e.vote().leader() + ", which it recently failed to follow";
         } else if (event instanceof TraceEvent.CandidacyChanged e) {
             return e.sentence();
         } else if (event instanceof TraceEvent.PhaseEntered e) {
             return e.phase().equals("broadcast")
-                    ? "serves in epoch " + e.epoch()
+                    ? "starts serving in epoch " + e.epoch()
                     : "enters " + e.phase() + " of epoch " + e.epoch();
         } else if (event instanceof TraceEvent.LeaderEstablished e) {
-            return "is the leader of epoch " + e.epoch() + ", from history " + e.history();
+            return "is the leader of epoch " + e.epoch() + ", starting from zxid " + e.history();
         } else if (event instanceof TraceEvent.LearnerSynced e) {
             return synced(sid, e);
         } else if (event instanceof TraceEvent.FirstCommit e) {
             return "sees the first write of epoch " + e.epoch() + " committed, " + e.zxid();
         } else if (event instanceof TraceEvent.EpochRolledOver e) {
-            return "leads on into epoch " + e.epoch() + " without an election, from history " + e.history();
+            return "continues as the leader in epoch " + e.epoch() + " without an election, starting from zxid " + e.history();
         } else if (event instanceof TraceEvent.LeadHandedOver e) {
-            return "hands over to server " + e.successor() + ", with all up to " + e.last() + " committed";
+            return "transfers leadership to server " + e.successor() + ", last committed zxid " + e.last();
         } else if (event instanceof TraceEvent.Warning e) {
             return "warns: " + e.text();
         }
-        return "tells: " + event; // what a later release has more to tell
+        return "reports: " + event; // what a later release has more to tell
     }
 
     private static @Nullable String of(JournalEntry entry) {
         if (entry instanceof JournalEntry.Started e) {
-            return "starts, with history up to " + zxid(e.lastLogged()) + " in epoch " + e.currentEpoch();
+            return "starts with last zxid " + zxid(e.lastLogged()) + " in epoch " + e.currentEpoch();
         } else if (entry instanceof JournalEntry.Stopped e) {
             return "stops: " + e.reason();
         }
@@ -75,8 +75,8 @@ final class Sentences {
 
     private static String started(TraceEvent.ElectionStarted e) {
         return e.ownVote().leader().value() < 0
-                ? "asks who leads"
-                : "votes for itself, " + vote(e.ownVote()) + ", in round " + e.round();
+                ? "queries the other servers for the leader"
+                : "votes for itself " + vote(e.ownVote()) + " in round " + e.round();
     }
 
     private static String decided(TraceEvent.LeaderDecided e) {
@@ -91,7 +91,7 @@ final class Sentences {
     private static @Nullable String synced(long sid, TraceEvent.LearnerSynced e) {
         return e.learner().value() == sid
                 ? null
-                : "brings server " + e.learner() + " up to " + e.upTo() + " ("
+                : "synchronizes server " + e.learner() + " up to " + e.upTo() + " ("
                         + e.how().toUpperCase(Locale.ROOT) + ")";
     }
 

@@ -86,10 +86,10 @@ final class Timeline {
                 : Instants.span(total) + " from "
                         + (phases.get(0).name().equals(Phase.STARTING)
                                 ? "the first start"
-                                : "the last sign of the leader before")
+                                : "the last contact with the previous leader")
                         + " to the new leader";
-        return length + "; times in milliseconds from then on"
-                + (scale.isEven() ? "" : "; short phases are drawn wider than they were");
+        return length + "; times in ms"
+                + (scale.isEven() ? "" : "; short phases are not to scale");
     }
 
     // --- the grid ----------------------------------------------------------------------------------------------------
@@ -270,10 +270,10 @@ final class Timeline {
         x = LEFT - 90;
         svg.circle(x + MARK, y - 4, MARK, "fill=\"#fff\" stroke=\"#b37400\" stroke-width=\"1.5\"");
         inMark(x + MARK, y - 4, "2", "#222");
-        x = legendText(x, y, "votes at first");
+        x = legendText(x, y, "initial vote");
         svg.circle(x + MARK, y - 4, MARK, "fill=\"#f2b134\" stroke=\"#b37400\" stroke-width=\"1.5\"");
         inMark(x + MARK, y - 4, "2", "#222");
-        x = legendText(x, y, "now votes for");
+        x = legendText(x, y, "adopted vote");
         svg.diamond(x + MARK, y - 4, MARK + 1, "fill=\"#7a4fb5\"");
         inMark(x + MARK, y - 4, "Q", "#fff");
         x = legendText(x, y, "sees a quorum");
@@ -283,11 +283,11 @@ final class Timeline {
         x = LEFT - 90;
         y += 24;
         svg.line(x, y - 4, x + 2 * MARK, y - 4, "stroke=\"#c77700\" stroke-width=\"1.8\"");
-        x = legendText(x, y, "a vote that changed another");
+        x = legendText(x, y, "a vote that was adopted");
         svg.line(x, y - 4, x + 2 * MARK, y - 4, "stroke=\"#999\" stroke-width=\"0.8\"");
         x = legendText(x, y, "any other vote");
         svg.line(x, y - 4, x + 2 * MARK, y - 4, "stroke=\"#999\" stroke-width=\"0.8\" stroke-dasharray=\"3 2\"");
-        legendText(x, y, "word of who leads or follows");
+        legendText(x, y, "notification from a leader or follower");
         return y + 20;
     }
 
@@ -299,7 +299,7 @@ final class Timeline {
     private double notes(double top) {
         Reasons reasons = new Reasons(election);
         List<String> notes = new ArrayList<>(Wrapping.of(String.join(" ", reasons.trigger()), NOTE_CHARS));
-        notes.addAll(Wrapping.of(reasons.quorumSentence() + " It then waited: " + reasons.waitSentence(), NOTE_CHARS));
+        notes.addAll(Wrapping.of(reasons.quorumSentence() + " Wait: " + reasons.waitSentence(), NOTE_CHARS));
         for (Reasons.Other other : reasons.others()) {
             notes.addAll(Wrapping.of("Why not server " + other.sid() + ": " + other.reason() + ".", NOTE_CHARS));
         }

@@ -22,11 +22,11 @@ final class WhyLeads {
         Long before = Phase.previousLeader(election);
         if (election.isSuccession()) {
             return Optional.of("Server " + leader + " leads because "
-                    + (before == null ? "the leader before" : "server " + before + ", which led before,")
-                    + " handed over to it.");
+                    + (before == null ? "the previous leader" : "server " + before)
+                    + " transferred leadership to it.");
         }
         return Optional.of("Server " + leader + " leads because " + reason(election, leader)
-                + (before == null || before.equals(leader) ? "." : "; server " + before + " led before."));
+                + (before == null || before.equals(leader) ? "." : "; server " + before + " was the previous leader."));
     }
 
     static String reason(Election election, long leader) {
@@ -40,19 +40,19 @@ final class WhyLeads {
             }
             int order = BY_HISTORY.compare(own, winner);
             if (order > 0 || (order == 0 && own.leader().compareTo(winner.leader()) > 0)) {
-                return "a quorum agreed on it"; // and a better vote came late, or was for a server that cannot lead
+                return "a quorum voted for it"; // and a better vote came late, or was for a server that cannot lead
             }
             older += order < 0 ? 1 : 0;
             equal += order == 0 ? 1 : 0;
         }
         if (older == 0 && equal == 0) {
-            return "a quorum agreed on it";
+            return "a quorum voted for it";
         } else if (older == 0) {
             return "all servers that voted have the same history, and its id is the highest";
         }
         return equal == 0
-                ? "its history is the newest of all that voted"
-                : "no server that voted has a newer history, and its id is the highest of those with the same";
+                ? "it has the newest history of all servers that voted"
+                : "it has the highest id among the servers that voted with the newest history";
     }
 
     /** What a server voted first, as it says itself or as another heard it. */

@@ -15,7 +15,8 @@ public final class TimeSpan implements ITypeConverter<Long> {
     public Long convert(String text) {
         Matcher form = FORM.matcher(text.toLowerCase(Locale.ROOT));
         if (!form.matches()) {
-            throw new TypeConversionException("'" + text + "' is no time; write it as 90s, 30m, 2h or 500ms");
+            throw new TypeConversionException("'" + text + "' is not a duration: expected a number with a unit, such"
+                    + " as 500ms, 90s, 30m or 2h");
         }
         long millis =
                 switch (form.group(2)) {

@@ -44,7 +44,7 @@ final class SessionCloser {
     LastWill checked(LastWill will) {
         if (will.isSecure() && !access.isSecure()) {
             throw new IllegalArgumentException(
-                    "this witness speaks no TLS: start it with --client-configuration FILE, as for a client");
+                    "this witness is not configured for TLS: start it with --client-configuration FILE");
         }
         return will;
     }

@@ -19,21 +19,22 @@ import picocli.CommandLine.Spec;
         name = "witness",
         mixinStandardHelpOptions = true,
         description = {
-            "Close the sessions of this host's processes as soon as they die, so that the next leader need not wait.%n",
-            "Candidates find this service by its socket and leave their session's id and password there. When one is"
-                    + " killed, the kernel closes its connection, and this process closes its session at the servers. One"
-                    + " that is paused or cut off keeps its connection and its session. Runs until it is ended; what was"
-                    + " left with it is void then.%n",
-            "Exit status: 143 when it is ended by SIGTERM; 2 if it cannot listen."
+            "Close the sessions of local processes as soon as they die, so that failover does not wait for the"
+                    + " session timeout.%n",
+            "A candidate registers its session id and password (its last will) through the socket of this service."
+                    + " When the candidate is killed, the kernel closes its connection to the socket, and the witness"
+                    + " closes its session on the servers. A paused or partitioned candidate keeps its connection and"
+                    + " its session. When the witness stops, it discards all last wills.%n",
+            "Exit status: 143 after SIGTERM, 2 if the socket cannot be opened."
         },
         optionListHeading = "%nOptions:%n",
         footerHeading = "%nExamples:%n",
         footer = {
-            "  matriarch witness                                        for all that run on this host",
-            "  matriarch witness --socket /shared/witness.sock          beside a container that has"
+            "  matriarch witness                                        for all candidates on this host",
+            "  matriarch witness --socket /shared/witness.sock          as a sidecar of a container with"
                     + " MATRIARCH_WITNESS=/shared/witness.sock",
-            "  matriarch witness --client-configuration client.properties   for servers that want TLS, a password or a"
-                    + " ticket",
+            "  matriarch witness --client-configuration client.properties   for servers that require TLS or"
+                    + " authentication",
         })
 public final class WitnessCommand implements Callable<Integer> {
     @Spec
@@ -43,7 +44,8 @@ public final class WitnessCommand implements Callable<Integer> {
             names = "--socket",
             paramLabel = "PATH",
             defaultValue = "/run/matriarch/witness.sock",
-            description = "Where to listen; default /run/matriarch/witness.sock, where candidates look.")
+            description = "Path of the Unix socket. Default: /run/matriarch/witness.sock, which candidates also use"
+                    + " by default.")
     private Path path;
 
     @Mixin

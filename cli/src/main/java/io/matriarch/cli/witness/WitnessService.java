@@ -63,10 +63,10 @@ final class WitnessService implements AutoCloseable {
         UnixDomainSocketAddress address = UnixDomainSocketAddress.of(path);
         if (Files.exists(path)) {
             if (!Files.readAttributes(path, BasicFileAttributes.class).isOther()) {
-                throw new IOException("there is a file that is no socket");
+                throw new IOException("the path exists and is not a socket");
             }
             if (isServed(address)) {
-                throw new IOException("another witness listens there");
+                throw new IOException("another witness is already listening on it");
             }
             Files.delete(path); // of one that was killed
         }
@@ -99,7 +99,7 @@ final class WitnessService implements AutoCloseable {
                 if (places.tryAcquire()) {
                     threads.execute(() -> serve(client));
                 } else {
-                    answer(client, "more than " + MOST_CONNECTIONS + " wills are here");
+                    answer(client, "the witness has reached its limit of " + MOST_CONNECTIONS + " connections");
                     client.close();
                 }
             } catch (IOException e) {
@@ -148,9 +148,9 @@ final class WitnessService implements AutoCloseable {
             return; // it is this service that ends
         }
         if (will != null && owner != null && owner.isAlive()) {
-            words.accept("process " + owner.pid() + " has closed its connection and lives: " + will + " is void");
+            words.accept("process " + owner.pid() + " closed its connection but is still running: " + will + " is void");
         } else if (will != null) {
-            words.accept(will + (closer.close(will) ? ": closed" : ": no server has answered; it has ended by itself"));
+            words.accept(will + (closer.close(will) ? ": closed" : ": no server responded before the session timeout"));
         }
     }
 

@@ -47,7 +47,7 @@ class LeaderCommandTest {
                         ElectionSession.builder(ensemble.connectString()).start()) {
             assertThat(leader("--servers", ensemble.connectString(), "--path", "/race"))
                     .isEqualTo(1);
-            assertThat(out.toString()).contains("/race: nobody stands");
+            assertThat(out.toString()).contains("/race: no candidates");
             Candidacy first = session.candidacy("/race").content("a:1").start();
             Leadership leadership =
                     first.awaitLeadership(Duration.ofSeconds(20)).orElseThrow();
@@ -78,7 +78,7 @@ class LeaderCommandTest {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             String address = "127.0.0.1:" + silent.getLocalPort();
             assertThat(leader("--servers", address, "--timeout", "500ms")).isEqualTo(2);
-            assertThat(err.toString()).contains("no server of " + address + " answered within 500 ms");
+            assertThat(err.toString()).contains("no server of " + address + " responded within 500 ms");
         }
     }
 
@@ -133,7 +133,7 @@ class LeaderCommandTest {
                 Instant.ofEpochSecond(3600));
         assertThat(out.toString())
                 .contains(
-                        "?[2Jx leads", "leads since 1970-01-01 01:00:00, for 1 min 40 s", "(1 bytes that are no text)")
+                        "?[2Jx leads", "leader since 1970-01-01 01:00:00, for 1 min 40 s", "(1 bytes of binary data)")
                 .doesNotContain("\u001b");
         assertThat(out.toString().lines()).allMatch(line -> line.length() <= 100);
     }

@@ -41,10 +41,10 @@ class EnsembleMembersTest {
     @Test
     void aBadLineIsNamed() {
         assertThatThrownBy(() -> EnsembleMembers.parse("server.1=a:b:c", "zoo.cfg"))
-                .hasMessage("zoo.cfg: server.1=a:b:c is no server: port 'b' must be a number from 1 to 65535");
+                .hasMessage("zoo.cfg: server.1=a:b:c is invalid: port 'b' must be a number from 1 to 65535");
         assertThatThrownBy(() -> EnsembleMembers.parse("server.x=a:1:2", "zoo.cfg"))
                 .hasMessageContaining("server.x=a:1:2");
         assertThatThrownBy(() -> EnsembleMembers.parse("server.1=nothing", "zoo.cfg"))
-                .hasMessageContaining("must read host:quorumPort:electionPort");
+                .hasMessageContaining("expected host:quorumPort:electionPort");
     }
 }

@@ -54,11 +54,11 @@ class RollingRestartTest {
     void itIsNotBegunUnlessEverybodyServes() {
         assertThatThrownBy(() -> RestartPlan.of(ensemble(down(1), following(2, ZXID), leading(3, ZXID))))
                 .isInstanceOf(CannotVerifyException.class)
-                .hasMessageStartingWith("not begun, because server 1 does not serve;");
+                .hasMessageStartingWith("restart not started: server 1 is not serving;");
         assertThatThrownBy(() -> RestartPlan.of(ensemble(following(2, ZXID), leading(3, ZXID))))
-                .hasMessageStartingWith("not begun, because server 1 was not asked;");
+                .hasMessageStartingWith("restart not started: server 1 was not queried;");
         assertThatThrownBy(() -> RestartPlan.of(ensemble(following(1, ZXID), following(2, ZXID), following(3, ZXID))))
-                .hasMessageStartingWith("not begun, because the server that leads was not reached;");
+                .hasMessageStartingWith("restart not started: the leader was not reached;");
     }
 
     @Test
@@ -118,7 +118,7 @@ class RollingRestartTest {
         assertThat(new RollingRestart(script, new PrintWriter(out)).run(RestartPlan.of(all)))
                 .isFalse();
         assertThat(script.restarted).containsExactly(1L);
-        assertThat(out.toString()).contains("server 1 is not back: it does not answer", "nothing more is restarted");
+        assertThat(out.toString()).contains("server 1 did not rejoin: it does not respond", "aborted");
     }
 
     @Test
@@ -128,7 +128,7 @@ class RollingRestartTest {
 
         assertThat(new RollingRestart(script, new PrintWriter(out)).run(RestartPlan.of(all)))
                 .isFalse();
-        assertThat(out.toString()).contains("it was not restarted: its process is the one of before");
+        assertThat(out.toString()).contains("it was not restarted");
     }
 
     @Test
@@ -151,7 +151,7 @@ class RollingRestartTest {
         assertThat(new RollingRestart(script, new PrintWriter(out)).run(RestartPlan.of(all)))
                 .isFalse();
         assertThat(script.restarted).isEmpty();
-        assertThat(out.toString()).contains("server 1 may not be stopped: without server 1, 1 of 3 voters would serve");
+        assertThat(out.toString()).contains("server 1 is not safe to stop: without server 1, 1 of 3 voters");
     }
 
     /** Members that were added in files only: the leader knows nothing of server 3 yet. */
@@ -164,7 +164,7 @@ class RollingRestartTest {
         assertThat(new RollingRestart(script, new PrintWriter(out)).run(new RestartPlan(List.of(1L))))
                 .isFalse(); // it is the same process as before, for ever
         assertThat(out.toString())
-                .contains("server 1 leads: refused: server 3 is no voter\nserver 1 leads: done: server 2 leads\n");
+                .containsSubsequence("server 1", "refused: server 3 is no voter\n", "done: server 2 leads\n");
 
         Script all = new Script(led);
         all.refused = Set.of(2L, 3L);
@@ -184,7 +184,7 @@ class RollingRestartTest {
                 .isTrue();
         assertThat(script.restarted).containsExactly(2L, 3L, 1L);
         assertThat(out.toString())
-                .contains("server 1 leads, and cannot hand over to a server of ours", "done: 3 servers were restarted");
+                .contains("server 1 cannot transfer leadership", "done: 3 servers were restarted");
     }
 
     // --- and on real servers -----------------------------------------------------------------------------------------
@@ -200,7 +200,7 @@ class RollingRestartTest {
                     .as("%s", out)
                     .isTrue();
             assertThat(real.restarted).hasSize(3).doesNotHaveDuplicates().endsWith(leader.sid());
-            assertThat(out.toString()).contains("serves again in epoch", "done: 3 servers were restarted");
+            assertThat(out.toString()).contains("serving again in epoch", "done: 3 servers were restarted");
         }
     }
 

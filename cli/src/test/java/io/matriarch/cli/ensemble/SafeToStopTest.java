@@ -24,12 +24,13 @@ class SafeToStopTest {
     void oneOfThreeThatServeMayStop() {
         EnsembleReport all = ensemble(following(1, ZXID), following(2, ZXID), leading(3, ZXID));
 
-        assertThat(judge(all, 1)).isEqualTo(new SafeToStop(true, "2 of 3 voters go on"));
+        assertThat(judge(all, 1)).isEqualTo(new SafeToStop(true, "2 of 3 voters remain"));
         assertThat(judge(all, 3))
                 .isEqualTo(
                         new SafeToStop(
                                 true,
-                                "server 3 leads: hand over first, or let its clients wait for an election; 2 of 3 voters go on"));
+                                "server 3 is the leader: transfer leadership first, or clients will wait for an"
+                                        + " election; 2 of 3 voters remain"));
     }
 
     @Test
@@ -38,12 +39,13 @@ class SafeToStopTest {
                 .isEqualTo(
                         new SafeToStop(
                                 false,
-                                "without server 2, 1 of 3 voters would serve, and that is no quorum: server 1 does not answer"));
+                                "without server 2, 1 of 3 voters would remain, which is not a quorum: server 1 does"
+                                        + " not respond"));
         assertThat(judge(ensemble(synchronizing(1), following(2, ZXID), leading(3, ZXID)), 2))
                 .isEqualTo(new SafeToStop(
                         false,
-                        "without server 2, 1 of 3 voters would serve, and that is no quorum: server 1 is being"
-                                + " synchronized"));
+                        "without server 2, 1 of 3 voters would remain, which is not a quorum: server 1 is"
+                                + " synchronizing"));
     }
 
     @Test
@@ -59,10 +61,10 @@ class SafeToStopTest {
     void noneMayStopWhileNobodyLeads() {
         assertThat(judge(ensemble(synchronizing(1), synchronizing(2), down(3)), 3))
                 .isEqualTo(new SafeToStop(
-                        false, "nobody leads: stopping a server now could keep the others from electing a leader"));
+                        false, "there is no leader: stopping a server now could prevent an election"));
         assertThat(judge(ensemble(following(1, ZXID), following(2, ZXID), down(3)), 1))
                 .isEqualTo(new SafeToStop(
-                        false, "the server that leads was not reached, and so what the others have is not known"));
+                        false, "the leader was not reached, so the lag of the other servers is unknown"));
     }
 
     @Test

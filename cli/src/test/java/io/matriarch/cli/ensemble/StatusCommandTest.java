@@ -31,8 +31,8 @@ class StatusCommandTest {
             TestServer leader = ensemble.leader();
             run("status", "--servers", servers);
             assertThat(out.toString())
-                    .containsPattern("^Server " + leader.sid() + " leads epoch \\d+; 3 of 3 voters serve\n")
-                    .contains("If server " + leader.sid() + " died now, server ");
+                    .containsPattern("^Server " + leader.sid() + " leads epoch \\d+; 3 of 3 voters serving\n")
+                    .contains("If server " + leader.sid() + " failed now, server ");
             assertThat(run("safe-to-stop", "1", "--servers", servers)).isZero();
             assertThat(out.toString()).startsWith("yes: ");
 
@@ -40,8 +40,8 @@ class StatusCommandTest {
             TestServer next = ensemble.leader();
             assertThat(run("status", "--servers", servers)).isEqualTo(1);
             assertThat(out.toString())
-                    .containsPattern("^Server " + next.sid() + " leads epoch \\d+; 2 of 3 voters serve\n")
-                    .contains("WARNING: no quorum would be left if the leader died");
+                    .containsPattern("^Server " + next.sid() + " leads epoch \\d+; 2 of 3 voters serving\n")
+                    .contains("WARNING: the ensemble would lose its quorum");
             assertThat(run("safe-to-stop", Long.toString(next.sid()), "--servers", servers))
                     .isEqualTo(1);
             assertThat(out.toString()).startsWith("no: without server " + next.sid());
@@ -56,7 +56,7 @@ class StatusCommandTest {
                 run("status", "--servers", server.connectString());
                 assertThat(out.toString())
                         .matches("(?s)Server \\d leads epoch \\d.*")
-                        .doesNotContain("Nobody leads", "no write is possible", "no quorum would be left");
+                        .doesNotContain("No leader", "writes are not possible", "would lose its quorum");
             }
         }
     }
@@ -69,7 +69,7 @@ class StatusCommandTest {
                     .as("%s", out)
                     .isZero();
             assertThat(out.toString())
-                    .startsWith("The server at " + server.connectString() + " is standalone, and serves\n")
+                    .startsWith("The server at " + server.connectString() + " is standalone and serving\n")
                     .contains("  standalone  yes ")
                     .doesNotContain("WARNING");
             assertThat(run("safe-to-stop", "1", "--servers", server.connectString()))
@@ -85,16 +85,16 @@ class StatusCommandTest {
         assertThat(run("safe-to-stop", "1", "--servers", "127.0.0.1:1")).isEqualTo(2);
         assertThat(run("status", "--servers", "127.0.0.1:1")).isEqualTo(2);
         assertThat(out.toString())
-                .isEqualTo("No server answered: nothing is known of the ensemble\n\n"
-                        + "WARNING: 127.0.0.1:1 could not be asked: Connection refused\n");
+                .isEqualTo("No server responded: the state of the ensemble is unknown\n\n"
+                        + "WARNING: 127.0.0.1:1 did not respond: Connection refused\n");
         assertThat(run("rolling-restart", "--servers", "127.0.0.1:1")).isEqualTo(2);
-        assertThat(err.toString()).contains("no server answered: 127.0.0.1:1: Connection refused");
+        assertThat(err.toString()).contains("no server responded: 127.0.0.1:1: Connection refused");
         assertThat(run("status")).isEqualTo(2);
-        assertThat(err.toString()).contains("not known: no server could be asked", "--servers or --config is missing");
+        assertThat(err.toString()).contains("unknown: no server responded", "--servers or --config is missing");
         try (TestEnsemble ensemble = TestEnsemble.start(3)) {
             assertThat(run("safe-to-stop", "9", "--servers", ensemble.connectString()))
                     .isEqualTo(2);
-            assertThat(err.toString()).contains("server 9 was not found among those asked");
+            assertThat(err.toString()).contains("server 9 is not among the queried servers");
         }
     }
 }

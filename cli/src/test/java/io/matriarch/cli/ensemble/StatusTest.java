@@ -46,7 +46,7 @@ class StatusTest {
         assertThat(out).hasToString("""
                         Server 3 leads epoch 5; 3 of 3 voters serve
 
-                          server  role       serves  epoch  zxid         lag  force ms  max ms  clients  version
+                          server  role       serving  epoch  zxid         lag  fsync ms  max ms  clients  version
                           1       following  yes         5  0x500001ffe    2      1.00    8.00        4  matriarch 0.1.0
                           2       following  yes         5  0x500002000    0      1.00    8.00        4  matriarch 0.1.0
                           3       leading    yes         5  0x500002000    -      1.00    8.00        4  matriarch 0.1.0
@@ -70,9 +70,9 @@ class StatusTest {
             System.clearProperty("matriarch.columns");
         }
         assertThat(out.toString())
-                .contains("  server  role       serves  epoch  zxid         lag  force ms  max ms  clients\n")
-                .contains("\n  All run matriarch 0.1.0.\n")
-                .contains("WARNING: server 1 was not asked");
+                .contains("  server  role       serving  epoch  zxid         lag  fsync ms  max ms  clients\n")
+                .contains("\n  All servers run matriarch 0.1.0.\n")
+                .contains("WARNING: server 1 was not queried");
         assertThat(out.toString().lines()).allMatch(line -> line.length() <= 80);
     }
 
@@ -124,13 +124,13 @@ class StatusTest {
     @Test
     void oneOfThreeTellsWhoLeads_andNobodyClaimsAnOutage() {
         assertThat(headline(following(1, ZXID)))
-                .isEqualTo("Server 3 leads epoch 5, says server 1; 1 of 3 voters serve, 2 were not asked");
+                .isEqualTo("Server 3 leads epoch 5, according to server 1; 1 of 3 voters serving, 2 not queried");
         assertThat(concerns(following(1, ZXID)))
                 .containsExactly(
-                        "server 2 was not asked: add its client address to --servers, or use --config",
-                        "server 3 was not asked: add its client address to --servers, or use --config");
+                        "server 2 was not queried: add its client address to --servers, or use --config",
+                        "server 3 was not queried: add its client address to --servers, or use --config");
         assertThat(headline(leading(3, ZXID)))
-                .isEqualTo("Server 3 leads epoch 5; 1 of 3 voters serve, 2 were not asked");
+                .isEqualTo("Server 3 leads epoch 5; 1 of 3 voters serving, 2 not queried");
         assertThat(Forecast.ifKnown(ensemble(leading(3, ZXID)), List.of()))
                 .as("whether the others are a quorum is not known")
                 .isNull();
@@ -157,37 +157,37 @@ class StatusTest {
                 0,
                 0);
         assertThat(headline(unnamed))
-                .isEqualTo("A server leads that was not reached; 1 of 3 voters serve, 2 were not asked");
+                .isEqualTo("The leader was not reached; 1 of 3 voters serving, 2 not queried");
         assertThat(concerns(unnamed))
                 .containsExactly(
-                        "2 of the servers 1, 2, 3 were not asked: add their client addresses to --servers, or use"
+                        "2 of the servers 1, 2, 3 were not queried: add their client addresses to --servers, or use"
                                 + " --config");
         assertThat(headline(follower))
-                .isEqualTo("A server leads that was not reached; 1 of 3 voters serve, 2 were not asked");
+                .isEqualTo("The leader was not reached; 1 of 3 voters serving, 2 not queried");
         EnsembleReport old = new EnsembleReport(List.of(apache(1, PeerState.FOLLOWING, "3.9.5", ZXID)), null);
-        assertThat(Headline.of(old)).isEqualTo("A server leads that was not reached; 1 of the 1 voters named serves");
+        assertThat(Headline.of(old)).isEqualTo("The leader was not reached; 1 of the 1 listed voters serving");
         assertThat(Concerns.of(old, null))
                 .containsExactly(
-                        "the server that leads was not reached: name all servers with --servers, or use --config");
+                        "the leader was not reached: list all servers with --servers, or use --config");
     }
 
     @Test
     void whoLooksForALeaderKnowsOnlyOfItself() {
         assertThat(headline(synchronizing(1)))
-                .isEqualTo("No server that answered has a leader; 0 of 3 voters serve, 2 were not asked");
-        assertThat(concerns(synchronizing(1))).noneMatch(concern -> concern.contains("no write is possible"));
+                .isEqualTo("No responding server has a leader; 0 of 3 voters serving, 2 not queried");
+        assertThat(concerns(synchronizing(1))).noneMatch(concern -> concern.contains("writes are not possible"));
         assertThat(headline(synchronizing(1), synchronizing(2), down(3)))
-                .isEqualTo("Nobody leads; 0 of 3 voters serve");
+                .isEqualTo("No leader; 0 of 3 voters serving");
     }
 
     @Test
     void silenceIsNoOutageAndAStandaloneServerIsHealthy() {
         EnsembleReport silent = new EnsembleReport(List.of(down(1)), null);
-        assertThat(Headline.of(silent)).isEqualTo("No server answered: nothing is known of the ensemble");
-        assertThat(Concerns.of(silent, null)).containsExactly("server 1 could not be asked: Connection refused");
+        assertThat(Headline.of(silent)).isEqualTo("No server responded: the state of the ensemble is unknown");
+        assertThat(Concerns.of(silent, null)).containsExactly("server 1 did not respond: Connection refused");
 
         EnsembleReport alone = new EnsembleReport(List.of(standalone()), null);
-        assertThat(Headline.of(alone)).isEqualTo("The server at zk1:2181 is standalone, and serves");
+        assertThat(Headline.of(alone)).isEqualTo("The server at zk1:2181 is standalone and serving");
         assertThat(Concerns.of(alone, null)).isEmpty();
     }
 
@@ -239,10 +239,10 @@ class StatusTest {
         assertThat(forecast(ensemble(ranked(1, 9, true), ranked(2, 0, true), leading(3, ZXID)))
                         .text(leading(3, ZXID)))
                 .contains("server 2 would lead;")
-                .contains("It would hand over to server 1, which is preferred, 10 ticks after that has joined it.");
+                .contains("transfer leadership to server 1", "10 ticks");
         assertThat(forecast(ensemble(ranked(1, 0, true), ranked(2, 0, false), leading(3, ZXID)))
                         .text(leading(3, ZXID)))
-                .contains("It does not stand, and would hand over to server 1 at once.");
+                .contains("matriarch.leader.stands=false", "server 1 immediately");
     }
 
     @Test
@@ -251,7 +251,7 @@ class StatusTest {
 
         assertThat(seen.text(leading(3, ZXID)))
                 .isEqualTo(
-                        "If server 3 died now, server 2 would lead, after about 12.3 ms (median of the last 3, 8.0 ms"
+                        "If server 3 failed now, server 2 would lead after about 12.3 ms (median of the last 3, 8.0 ms"
                                 + " to 0.25 s).");
     }
 
@@ -271,32 +271,33 @@ class StatusTest {
     void aLossThatWouldBeTheLastIsAConcern() {
         assertThat(concerns(down(1), following(2, ZXID), leading(3, ZXID)))
                 .containsExactly(
-                        "no quorum would be left if the leader died: bring the missing voters back before anything else",
-                        "server 1 could not be asked: Connection refused");
+                        "the ensemble would lose its quorum if the leader failed: restore the missing voters first",
+                        "server 1 did not respond: Connection refused");
     }
 
     @Test
     void nobodyLeadingOrSeveralAreConcerns() {
         assertThat(concerns(synchronizing(1), synchronizing(2), down(3)))
-                .contains("nobody leads: no write is possible; look at 'matriarch explain'");
+                .contains("there is no leader, so writes are not possible: run 'matriarch explain'");
         assertThat(concerns(following(1, ZXID), leading(2, ZXID), leading(3, ZXID)))
-                .anyMatch(concern -> concern.startsWith("several servers say that they lead: server 2, server 3"));
+                .anyMatch(concern -> concern.startsWith("several servers claim to be the leader: server 2, server 3"));
     }
 
     @Test
     void aMemberThatWasNotAskedIsNamed() {
         assertThat(concerns(following(2, ZXID), leading(3, ZXID)))
-                .contains("server 1 was not asked: add its client address to --servers, or use --config");
+                .contains("server 1 was not queried: add its client address to --servers, or use --config");
     }
 
     @Test
     void laggardsSlowDisksAndThoseThatDoNotServeAreConcerns() {
         assertThat(concerns(following(1, ZXID - 1001), slow(following(2, ZXID)), leading(3, ZXID)))
                 .containsExactly(
-                        "server 1 lags behind the leader by 1001 transactions: its disk or its network is too slow",
-                        "server 2 takes 60.0 ms to force its log, and up to 2,500 ms: give dataLogDir a disk of its own");
+                        "server 1 lags behind the leader by 1001 transactions: its disk or network is too slow",
+                        "server 2 has an fsync latency of 60.0 ms, with a maximum of 2,500 ms: put dataLogDir on a"
+                                + " dedicated disk");
         assertThat(concerns(synchronizing(1), following(2, ZXID), leading(3, ZXID)))
-                .contains("server 1 serves no clients: it has not joined a leader");
+                .contains("server 1 is not serving clients: it has not joined a leader");
     }
 
     @Test
@@ -305,8 +306,8 @@ class StatusTest {
                 .isEmpty();
         assertThat(concerns(ahead(following(1, ZXID), 3_000_200), following(2, ZXID), leading(3, ZXID)))
                 .containsExactly(
-                        "the clock of server 1 is 3,000 ms ahead of that of server 2: times of znodes and in logs"
-                                + " mislead; let NTP keep them");
+                        "the clock of server 1 is 3,000 ms ahead of that of server 2: znode and log timestamps are"
+                                + " unreliable; synchronize the clocks with NTP");
     }
 
     @Test
@@ -315,13 +316,13 @@ class StatusTest {
         assertThat(Concerns.defectOf("3.8.5")).isNull();
         assertThat(Concerns.defectOf("3.9.2")).isNull();
         assertThat(Concerns.defectOf(Reports.OURS)).isNull();
-        assertThat(Concerns.defectOf("3.8.4-1234")).contains("power cut");
-        assertThat(Concerns.defectOf("3.5.10")).contains("power cut");
+        assertThat(Concerns.defectOf("3.8.4-1234")).contains("power failure");
+        assertThat(Concerns.defectOf("3.5.10")).contains("power failure");
         assertThat(Concerns.defectOf("3.9.3")).contains("4925");
         assertThat(concerns(apache(1, PeerState.FOLLOWING, "3.7.2-ab", ZXID), following(2, ZXID), leading(3, ZXID)))
                 .singleElement()
                 .asString()
-                .startsWith("server 1 with 3.7.2: a power cut");
+                .startsWith("server 1 with 3.7.2: a power failure");
     }
 
     @Test

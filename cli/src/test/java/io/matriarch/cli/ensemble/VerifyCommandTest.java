@@ -53,7 +53,7 @@ class VerifyCommandTest {
         QuorumPacket second = told(leaders, 2, "/b", 1);
         try (FakeLeader leader = FakeLeader.of(history(), List.of(first, second))) {
             assertThat(verify("--config", leader.config(directory), "--for", 1)).isEqualTo(1);
-            assertThat(out.toString()).contains("digest DIFFERS after 0x200000002: the leader says 0x", "NOT EQUAL");
+            assertThat(out.toString()).contains("digest DIFFERS after 0x200000002: the leader reports 0x", "NOT EQUAL");
             assertThat(joins(leader)).isEqualTo(1);
         }
     }
@@ -66,7 +66,7 @@ class VerifyCommandTest {
         QuorumPacket second = told(leaders, 2, "/b", 1);
         try (FakeLeader leader = FakeLeader.of(history(first), List.of(second))) {
             assertThat(verify("--config", leader.config(directory), "--for", 1)).isEqualTo(1);
-            assertThat(out.toString()).contains("the tree was sent while it changed: taking another", "NOT EQUAL");
+            assertThat(out.toString()).contains("requesting a new snapshot", "NOT EQUAL");
             assertThat(joins(leader)).isEqualTo(3);
         }
     }
@@ -92,7 +92,7 @@ class VerifyCommandTest {
     void nothingToCompareIsNotEqual() throws Exception {
         try (FakeLeader leader = FakeLeader.of(history(), List.of())) {
             assertThat(verify("--config", leader.config(directory))).isEqualTo(2);
-            assertThat(out.toString()).contains("the leader gives none", "no client address is known", "not verified");
+            assertThat(out.toString()).contains("the leader sends none", "no client address is known", "not verified");
         }
     }
 
@@ -126,7 +126,7 @@ class VerifyCommandTest {
         try (FakeLeader leader = FakeLeader.of(List.of(trunc), List.of())) {
             assertThat(verify("--config", leader.config(directory))).isEqualTo(2);
             assertThat(out.toString())
-                    .contains("NOT COMPARED: no leader found", "server 7 at 127.0.0.1:", "cut its log");
+                    .contains("NOT COMPARED: no leader found", "server 7 at 127.0.0.1:", "TRUNC");
         }
     }
 
@@ -135,10 +135,10 @@ class VerifyCommandTest {
         Path config = directory.resolve("zoo.cfg");
         Files.writeString(config, "dataDir=/d\nclientPort=2181\n");
         assertThat(verify("--config", config)).isEqualTo(2);
-        assertThat(out.toString()).contains("names no server.N");
+        assertThat(out.toString()).contains("has no server.N");
         Files.writeString(config, "sslQuorum=true\nserver.1=a:1:2\n");
         assertThat(verify("--config", config)).isEqualTo(2);
-        assertThat(out.toString()).contains("clear text only");
+        assertThat(out.toString()).contains("only plaintext");
         assertThat(verify("--config", directory.resolve("missing"))).isEqualTo(2);
         assertThat(verify("--servers", "nowhere")).isEqualTo(2);
         assertThat(verify()).isEqualTo(2);

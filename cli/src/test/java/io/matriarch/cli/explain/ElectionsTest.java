@@ -169,7 +169,7 @@ class ElectionsTest {
 
         assertThat(elections).hasSize(1);
         assertThat(ElectionText.of(elections.get(0)))
-                .contains("  Later      server 3 looks since +900.00 ms, and has not joined.");
+                .contains("  Later      server 3 has been looking since +900.00 ms and has not joined.");
     }
 
     @Test
@@ -185,7 +185,8 @@ class ElectionsTest {
         assertThat(elections.get(1).epoch()).isNull();
         assertThat(ElectionText.of(elections.get(1)))
                 .contains(
-                        "  Quorum     No server of these saw a quorum agree.", "  Waited     No decision was reached.");
+                        "  Quorum     No journal shows a quorum for any vote.", "  Wait       No decision was"
+                                + " reached.");
     }
 
     @Test
@@ -213,7 +214,7 @@ class ElectionsTest {
         assertThat(Phase.lastSignMicros(election)).isEqualTo(90_000);
         assertThat(Phase.of(election).get(0)).isEqualTo(new Phase(Phase.NOTICING, 90_000, 100_000));
         assertThat(ElectionText.of(election).get(1))
-                .isEqualTo("  without a leader for 8.00 ms from when that was noticed, and for 18.0 ms at most");
+                .isEqualTo("  no leader for 8.00 ms after detection, at most 18.0 ms in total");
     }
 
     @Test
@@ -246,7 +247,7 @@ class ElectionsTest {
         assertThat(new Reasons(election).others())
                 .containsExactly(
                         new Reasons.Other(1, "its vote (1, 0x5, 1) lacks 2 transactions that the leader has"),
-                        new Reasons.Other(3, "its vote (0, 0x9, 3) is of an older epoch"));
+                        new Reasons.Other(3, "its vote (0, 0x9, 3) has an older epoch"));
     }
 
     @Test
@@ -278,8 +279,8 @@ class ElectionsTest {
 
         assertThat(new Reasons(election).trigger())
                 .containsExactly(
-                        "Server 1 led before. It gave up by itself: lost its quorum.",
-                        "Server 2 noticed first, at +2.00 ms: reset (last heard of 2 ms before).");
+                        "Server 1 was the previous leader. It stepped down: lost its quorum.",
+                        "Server 2 detected the loss first, at +2.00 ms: reset (last contact 2 ms earlier).");
         assertThat(Phase.lastSignMicros(election)).isEqualTo(50_000);
     }
 
@@ -304,11 +305,12 @@ class ElectionsTest {
 
         assertThat(ElectionText.of(election))
                 .contains(
-                        "  Quorum     Nobody voted: the leader before named server 2.",
-                        "  Not        server 1: it was not named.")
+                        "  Quorum     No election: the previous leader transferred leadership to server 2.",
+                        "  Others     server 1: it was not the target of the transfer.")
                 .anyMatch(
-                        line -> line.startsWith("  Trigger    Server 1 led before. It gave up by itself: handed over"))
-                .anyMatch(line -> line.endsWith("1       hands over to server 2, with all up to 0x9 committed"));
+                        line -> line.startsWith("  Trigger    Server 1 was the previous leader. It stepped down:"
+                                + " handed over"))
+                .anyMatch(line -> line.endsWith("1       transfers leadership to server 2, last committed zxid 0x9"));
         assertThat(Phase.of(election)).extracting(Phase::name).containsExactly(Phase.SYNCHRONIZATION);
     }
 
@@ -326,19 +328,20 @@ class ElectionsTest {
 
         assertThat(journal.moments()).containsExactly(new Moment(1, 4, new JournalEntry.Stopped("x")));
         assertThat(journal.notes())
-                .containsExactly("3 entries were torn, or written by another release, and are left out");
+                .containsExactly("has 3 entries that were skipped: incomplete or from another release");
     }
 
     @Test
     void anAnswerThatWasCutOffSaysSo() throws IOException {
-        assertThat(Journal.read(ROSTER, "zk1:2181").notes()).containsExactly("its answer was cut off");
+        assertThat(Journal.read(ROSTER, "zk1:2181").notes()).containsExactly("returned a truncated journal");
     }
 
     @Test
     void whatIsNoJournalIsRefusedWithWhatItSaid() {
         assertThatThrownBy(() -> Journal.read("A standalone server has no elections.\n", "zk1:2181"))
                 .isInstanceOf(IOException.class)
-                .hasMessage("zk1:2181 gave no election journal, but: A standalone server has no elections.");
+                .hasMessage("zk1:2181 returned no election journal; its response was: A standalone server has no"
+                        + " elections.");
     }
 
     @Test
@@ -350,6 +353,6 @@ class ElectionsTest {
                 "zk1:2181");
 
         assertThat(journal.moments().get(2).micros()).isEqualTo(1_000_100);
-        assertThat(journal.notes()).containsExactly("its clock was set by 5000 ms at 1970-01-01 00:00:06.000");
+        assertThat(journal.notes()).containsExactly("had its clock adjusted by 5000 ms at 1970-01-01 00:00:06.000");
     }
 }

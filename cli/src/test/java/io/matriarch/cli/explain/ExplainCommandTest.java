@@ -46,8 +46,8 @@ class ExplainCommandTest {
             assertThat(out.toString())
                     .startsWith("Server " + next.sid() + " leads because ")
                     .contains(
-                            "server " + next.sid() + " leads since",
-                            "Server " + dead.sid() + " led before.",
+                            "server " + next.sid() + " became the leader at",
+                            "Server " + dead.sid() + " was the previous leader.",
                             "phase",
                             "Later      server " + dead.sid() + " joined");
             assertThat(Files.readString(directory.resolve("e.svg"))).contains("</svg>");
@@ -67,10 +67,10 @@ class ExplainCommandTest {
             do {
                 out.getBuffer().setLength(0);
                 status = explain("--data-dir", dirs, "--list");
-            } while (!out.toString().contains(" leads since ") && System.nanoTime() < giveUpNanos);
+            } while (!out.toString().contains(" became the leader at ") && System.nanoTime() < giveUpNanos);
             assertThat(status).isZero();
         }
-        assertThat(out.toString()).startsWith("Epoch 1: server ").contains(" leads since ");
+        assertThat(out.toString()).startsWith("Epoch 1: server ").contains(" became the leader at ");
     }
 
     @Test
@@ -78,7 +78,7 @@ class ExplainCommandTest {
         assertThat(explain("--servers", "127.0.0.1:1", "--data-dir", directory.toString()))
                 .isEqualTo(2);
         assertThat(err.toString())
-                .contains("note: 127.0.0.1:1 gave no journal: ", "there is no election journal in " + directory);
+                .contains("note: 127.0.0.1:1 returned no journal: ", "there is no election journal in " + directory);
     }
 
     @Test
@@ -87,6 +87,6 @@ class ExplainCommandTest {
         assertThat(explain("--servers", "nowhere")).isEqualTo(2);
         assertThat(explain("--data-dir", directory.toString(), "--last", "0")).isEqualTo(2);
         assertThat(err.toString())
-                .contains("--servers or --data-dir is missing", "'nowhere' must read host:port", "--last is 1 to");
+                .contains("--servers or --data-dir is missing", "'nowhere' must read host:port", "Invalid --last");
     }
 }

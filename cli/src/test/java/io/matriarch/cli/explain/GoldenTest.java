@@ -78,7 +78,7 @@ class GoldenTest {
         String svg = Timeline.of(Recorded.last(name));
 
         DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(new InputSource(new StringReader(svg)));
-        assertThat(svg).contains(">server 1<", ">server 2<", ">server 3<", ">voting<", "now votes for");
+        assertThat(svg).contains(">server 1<", ">server 2<", ">server 3<", ">voting<", "adopted vote");
         assertThat(svg.replace("http://www.w3.org/2000/svg", ""))
                 .doesNotContain("http", "href")
                 .contains("fill=\"#fff\"/>");

@@ -113,7 +113,7 @@ class WitnessServiceTest {
         String start = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1)[19];
         leave("owner " + ProcessHandle.current().pid() + " " + start + "\n" + will(), "will")
                 .close();
-        assertThat(said()).contains("lives");
+        assertThat(said()).contains("still running");
         assertThat(owner.exists("/mine", false)).isNotNull();
     }
 
@@ -136,7 +136,7 @@ class WitnessServiceTest {
                 .close();
         leave(
                         will().replace("will ", "will-tls "),
-                        "this witness speaks no TLS: start it with --client-configuration FILE, as for a client")
+                        "this witness is not configured for TLS: start it with --client-configuration FILE")
                 .close();
         leave(will(), "will").close();
     }
@@ -176,7 +176,7 @@ class WitnessServiceTest {
     @Test
     void fileThatIsNoSocket_isKept() throws Exception {
         Path file = Files.writeString(directory.resolve("notes"), "mine");
-        assertThatThrownBy(() -> WitnessService.start(file, words::add)).hasMessageContaining("no socket");
+        assertThatThrownBy(() -> WitnessService.start(file, words::add)).hasMessageContaining("not a socket");
         assertThat(file).hasContent("mine");
     }
 
