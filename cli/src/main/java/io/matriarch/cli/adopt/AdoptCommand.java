@@ -18,14 +18,14 @@ import picocli.CommandLine.Spec;
         name = "adopt",
         mixinStandardHelpOptions = true,
         description = {
-            "Read an installation of Apache ZooKeeper, and say how it can move to Matriarch.%n",
-            "DIR holds its zoo.cfg or conf/zoo.cfg: the directory of a tarball, /etc/zookeeper, or one with the file of "
-                    + "variables of ZooKeeper's official image. Options of the JVM are taken from the running process, "
-                    + "or from java.env, zookeeper-env.sh, /etc/default/zookeeper and the systemd unit. The whole "
-                    + "database is read, which takes as long and as much memory as a start. Nothing is changed, no port "
-                    + "opened and nobody asked, so ZooKeeper may run meanwhile.%n",
-            "Run it on each server, as the user who owns the data or as root. Exit code: 0 it can move, 1 something stops "
-                    + "that, 2 there is no installation.%n"
+            "Inspect an Apache ZooKeeper installation and print the steps to migrate it to Matriarch.%n",
+            "DIR is a directory that contains zoo.cfg or conf/zoo.cfg (an unpacked tarball, /etc/zookeeper), or the"
+                    + " environment file for the official ZooKeeper image. JVM options are read from the running"
+                    + " process, or else from java.env, zookeeper-env.sh, /etc/default/zookeeper and the systemd"
+                    + " unit. The command loads the whole database, which takes as much time and memory as starting a"
+                    + " server. It changes no files and does not use the network, so ZooKeeper can keep running.%n",
+            "Run it on each server, as the user who owns the data or as root. Exit codes: 0 ready to migrate, 1 a"
+                    + " problem blocks the migration, 2 no installation found.%n"
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -39,7 +39,7 @@ public final class AdoptCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "DIR", description = "Where the installation has its configuration, or that file itself.")
+    @Parameters(paramLabel = "DIR", description = "The configuration file, or the directory that contains it.")
     private Path directory = Path.of("");
 
     @Option(names = "--json", description = "Print one JSON object.")

@@ -94,28 +94,29 @@ record Adoption(
     List<String> differences() {
         List<String> differences = new ArrayList<>();
         for (String job : around.cronJobs()) {
-            differences.add(job + " tidies up with ZooKeeper's programs or names; put autopurge.purgeInterval=24 into"
-                    + " zoo.cfg in its place, which both servers know, and remove the job");
+            differences.add(job + " is a cron job that purges ZooKeeper's files; remove it and set"
+                    + " autopurge.purgeInterval=24 in zoo.cfg, which both ZooKeeper and Matriarch support");
         }
         for (Path file : around.logFiles()) {
             boolean isLogback = file.getFileName().toString().startsWith("logback");
             if (!isLogback) {
                 differences.add(file + " is not read; "
-                        + (script == null ? "the log goes to standard output" : "a logback.xml beside it would be"));
+                        + (script == null ? "the log goes to standard output" : "use a logback.xml in the same directory"));
             } else if (script == null) {
-                differences.add(file + " is not read by itself; JVMFLAGS=-Dlogback.configurationFile=" + file
-                        + " has the log written as it says");
+                differences.add(file + " is not read automatically; set JVMFLAGS=-Dlogback.configurationFile=" + file
+                        + " to use it");
             }
         }
         List<String> tuning = options().tuning();
         if (!tuning.isEmpty()) {
-            differences.add("options that were chosen for ZooKeeper's JVM: " + String.join(" ", tuning)
-                    + "; Matriarch needs none of them, and does not start with those that a newer Java refuses");
+            differences.add("ZooKeeper runs with these JVM options: " + String.join(" ", tuning)
+                    + "; Matriarch needs none of them, and fails to start with an option that a newer Java"
+                    + " version rejects");
         }
         ServerConfig config = check.config().config().orElse(null);
         if (config != null && installation.isContainer() && !Files.isDirectory(config.dataLogDir())) {
-            differences.add("the container's " + config.dataLogDir() + " is not to be seen here, so the database was"
-                    + " read without its log; name a directory that holds the volumes as data and datalog");
+            differences.add("the container's " + config.dataLogDir() + " was not found, so the database was loaded"
+                    + " without its transaction log; pass a directory that contains the volumes as data and datalog");
         }
         return differences;
     }

@@ -34,7 +34,7 @@ record Installation(
     /** Looks for it in and below {@code directory}, which may be the configuration file itself. */
     static Installation in(Path directory) throws NoInstallationException {
         if (!Files.exists(directory)) {
-            throw new NoInstallationException("there is no " + directory);
+            throw new NoInstallationException(directory + " does not exist");
         }
         if (Files.isRegularFile(directory)) {
             Installation container = ofEnvironment(directory, directory);
@@ -64,8 +64,8 @@ record Installation(
             return null;
         }
         if (variables.isBitnami()) {
-            throw new NoInstallationException(file + " is for Bitnami's image, which keeps the zoo.cfg that it writes;"
-                    + " copy that out of the container and name the copy: docker cp"
+            throw new NoInstallationException(file + " is for the Bitnami image, which generates its zoo.cfg; copy"
+                    + " the configuration out of the container and run adopt on the copy: docker cp"
                     + " CONTAINER:/opt/bitnami/zookeeper/conf .");
         }
         Path zooCfg = file.toAbsolutePath().resolveSibling("zoo.cfg");
@@ -74,13 +74,13 @@ record Installation(
 
     private static String whyNone(Path directory) {
         if (Files.isDirectory(directory.resolve("version-2")) || directory.endsWith("version-2")) {
-            return directory + " is a data directory; name the one that holds the zoo.cfg of its server, such as"
-                    + " /etc/zookeeper or the conf of a tarball";
+            return directory + " is a data directory; pass the directory that contains zoo.cfg, such as"
+                    + " /etc/zookeeper or the conf directory of a tarball";
         }
         for (String sample : new String[] {"conf/zoo_sample.cfg", "zoo_sample.cfg"}) {
             if (Files.exists(directory.resolve(sample))) {
-                return directory + " was never set up: it has " + sample + ", but no zoo.cfg; if its server reads"
-                        + " another file, name that";
+                return directory + " is not configured: it has " + sample + ", but no zoo.cfg; if the server uses"
+                        + " another configuration file, pass that file";
             }
         }
         List<String> others = new ArrayList<>();
@@ -89,10 +89,10 @@ record Installation(
                 others.add(file.toString());
             }
         }
-        return directory + " has no zoo.cfg, conf/zoo.cfg or file with the variables of a container; "
+        return directory + " has no zoo.cfg, conf/zoo.cfg or container environment file; "
                 + (others.isEmpty()
-                        ? "name the directory that has, such as /etc/zookeeper, or the file itself"
-                        : "if one of these is the server's configuration, name it: " + String.join(", ", others));
+                        ? "pass the configuration file or its directory, such as /etc/zookeeper"
+                        : "if one of these is the server's configuration, pass it: " + String.join(", ", others));
     }
 
     /** Whether its server runs in a container, which is started from the outside. */

@@ -38,20 +38,21 @@ final class MoveSteps {
     List<Step> there() {
         List<Step> steps = new ArrayList<>();
         if (!isAlone) {
-            steps.add(new Step("See who leads: that server is the last to change.", status()));
+            steps.add(new Step("Find the leader, and migrate that server last.", status()));
             steps.add(new Step(
-                    "Make sure that the others can do without this one.",
+                    "Check that the ensemble keeps its quorum without this server.",
                     askAll("matriarch ensemble safe-to-stop " + config.self())));
         }
         steps.add(new Step("Stop ZooKeeper" + untilEnd(), stopZooKeeper()));
         steps.add(startMatriarch());
         steps.add(
                 isAlone
-                        ? new Step("Look at it: clients come back by themselves.", status())
-                        : new Step("Wait until it follows. Then the next server, from the beginning.", status()));
+                        ? new Step("Check the server. Clients reconnect automatically.", status())
+                        : new Step("Wait until the server has rejoined the ensemble. Then repeat these steps on"
+                                + " the next server.", status()));
         if (!isAlone) {
             steps.add(new Step(
-                    "When all have changed, compare their trees.", askAll("matriarch ensemble verify --full")));
+                    "After the last server, verify that all servers have the same data.", askAll("matriarch ensemble verify --full")));
         }
         return steps;
     }
@@ -62,7 +63,8 @@ final class MoveSteps {
         steps.add(stopMatriarch());
         steps.add(startZooKeeper());
         if (!isAlone) {
-            steps.add(new Step("Wait until it follows. Then the next server; the leader is the last.", status()));
+            steps.add(new Step("Wait until the server has rejoined the ensemble. Then repeat on the next server,"
+                    + " the leader last.", status()));
         }
         return steps;
     }
@@ -96,8 +98,8 @@ final class MoveSteps {
     private String untilEnd() {
         RunningServer running = adoption.running();
         return running == null
-                ? ", and wait until its process has ended."
-                : ", and wait until process " + running.pid() + " has ended.";
+                ? ", and wait until its process has exited."
+                : ", and wait until process " + running.pid() + " has exited.";
     }
 
     private @Nullable String stopZooKeeper() {
@@ -123,7 +125,7 @@ final class MoveSteps {
             command = "docker start CONTAINER";
         } else if (changesUnit()) {
             return new Step(
-                    "Put the former script back into " + adoption.around().unit() + ".", restart(service));
+                    "Restore the original script path in " + adoption.around().unit() + ".", restart(service));
         } else if (service != null) {
             command = "systemctl enable --now " + service;
         } else if (script != null) {
@@ -144,11 +146,10 @@ final class MoveSteps {
     private Step startMatriarch() {
         Path script = adoption.script();
         if (adoption.installation().isContainer()) {
-            return new Step("Start a container of Matriarch's image with the same variables, volumes and ports.", null);
+            return new Step("Start the Matriarch image with the same environment variables, volumes and ports.", null);
         } else if (changesUnit()) {
             return new Step(
-                    "In " + adoption.around().unit() + " write " + script + " --config " + configDirectory()
-                            + " in the place of " + adoption.around().scriptInUnit() + ". Then start it.",
+                    "In " + adoption.around().unit() + ", replace " + adoption.around().scriptInUnit() + " with " + script + " --config " + configDirectory() + ". Then start the service.",
                     restart(adoption.around().service()));
         }
         List<String> flags = adoption.flags();
@@ -157,7 +158,7 @@ final class MoveSteps {
         String variables = flags.isEmpty() ? "" : "JVMFLAGS=" + quoted(String.join(" ", flags)) + " ";
         return new Step(
                 "Start Matriarch on the same files" + (user.isEmpty() ? "" : ", as user " + user)
-                        + (hasSecrets ? ", with what is hidden here as ***" : "") + ".",
+                        + (hasSecrets ? ", replacing *** with the real values" : "") + ".",
                 variables + (script == null ? "matriarch server " + zooCfg : ours(script, "start")));
     }
 
@@ -184,7 +185,7 @@ final class MoveSteps {
             command = ours(script, "stop");
         }
         return new Step(
-                "Stop Matriarch" + (command == null ? " with SIGTERM" : "") + ", and wait until its process has ended.",
+                "Stop Matriarch" + (command == null ? " with SIGTERM" : "") + ", and wait until its process has exited.",
                 command);
     }
 

@@ -48,12 +48,13 @@ record Release(int major, int minor, int patch) {
         boolean isLastOf34 = major == 3 && minor == 4 && patch >= 14;
         boolean isOld = major < 3 || (major == 3 && (minor < 5 || (minor == 5 && patch < 10)) && !isLastOf34);
         if (isOld) {
-            return "ZooKeeper " + this + " is too old for a change server by server: bring all servers to 3.4.14,"
+            return "ZooKeeper " + this + " is too old for a rolling migration: upgrade all servers to 3.4.14,"
                     + " 3.5.10 or later first";
         }
         boolean isHoled = major == 3 && minor == 9 && patch == 3;
         return isHoled
-                ? "ZooKeeper 3.9.3 passes on histories with holes (ZOOKEEPER-4925): bring all servers to 3.9.4 or later"
+                ? "ZooKeeper 3.9.3 can replicate a history with missing transactions (ZOOKEEPER-4925): upgrade all"
+                        + " servers to 3.9.4 or later"
                         + " first"
                 : null;
     }

@@ -81,7 +81,8 @@ final class Api {
     CompletableFuture<Bytes> body(String what, HttpRequest request) {
         if (!isRead(request) && !mayWrite) {
             return CompletableFuture.failedFuture(
-                    new ApiException(403, "READ_ONLY", "this console only reads; --allow-writes changes that"));
+                    new ApiException(403, "READ_ONLY", "this console is read-only; enable writes with --allow-writes,"
+                            + " or with console.allowWrites=true on a server"));
         } else if (!request.method().equals("PUT") && !request.method().equals("POST")) {
             return CompletableFuture.completedFuture(Bytes.EMPTY);
         }
@@ -172,7 +173,8 @@ final class Api {
     private JsonNode play(HttpRequest request) throws ApiException {
         Rehearsal place = playground;
         if (place == null) {
-            throw new ApiException(403, "NO_PLAYGROUND", "servers have none; 'matriarch console' has one");
+            throw new ApiException(403, "NO_PLAYGROUND", "the playground is not available on a server's admin port;"
+                    + " run 'matriarch console'");
         }
         return place.run(
                 new Playground.Ensemble(
@@ -185,7 +187,7 @@ final class Api {
         try (InputStream file = Api.class.getResourceAsStream("openapi.json")) {
             return mapper.readTree(file);
         } catch (IOException e) {
-            throw new UncheckedIOException("the jar has no readable openapi.json", e);
+            throw new UncheckedIOException("cannot read openapi.json from the jar", e);
         }
     }
 
@@ -211,7 +213,7 @@ final class Api {
                         request,
                         request.parameter("path") == null ? candidates.list(client) : candidates.at(client, path));
             case "leader" -> leader(request, Line.readLeader(client, path), isRaw);
-            default -> throw new ApiException(404, "NOTHING_HERE", "there is nothing at " + PREFIX + what);
+            default -> throw new ApiException(404, "NOTHING_HERE", "unknown endpoint " + PREFIX + what);
         };
     }
 
@@ -219,7 +221,7 @@ final class Api {
         Chronicle chronicle = observation.chronicle();
         ObjectNode election = chronicle.election(id);
         if (election == null) {
-            throw new ApiException(404, "NO_ELECTION", "no journal tells of an election " + id);
+            throw new ApiException(404, "NO_ELECTION", "election " + id + " was not found in any server's journal");
         }
         return election;
     }
@@ -227,7 +229,7 @@ final class Api {
     private HttpAnswer leader(HttpRequest request, Line line, boolean isRaw) throws ApiException {
         Line.Candidate leader = line.leader();
         if (leader == null) {
-            throw new ApiException(404, "NO_LEADER", "nobody stands under " + line.path());
+            throw new ApiException(404, "NO_LEADER", "there are no candidates under " + line.path());
         } else if (isRaw) {
             return raw(leader.data().toByteArray());
         }
@@ -250,7 +252,8 @@ final class Api {
         }
         int colon = text.indexOf(':');
         if (colon <= 0 || (text.startsWith("digest:") && text.indexOf(':', colon + 1) < 0)) {
-            throw ApiException.badRequest(CREDENTIALS + " must read SCHEME:SECRET, as in digest:USER:PASSWORD");
+            throw ApiException.badRequest(CREDENTIALS + " must have the form SCHEME:SECRET, such as"
+                    + " digest:USER:PASSWORD");
         }
         return List.of(Credentials.of(text.substring(0, colon), text.substring(colon + 1)));
     }
@@ -273,7 +276,7 @@ final class Api {
         try {
             return Integer.parseInt(text);
         } catch (NumberFormatException e) {
-            throw ApiException.badRequest(name + " must be a whole number");
+            throw ApiException.badRequest(name + " must be an integer, not '" + text + "'");
         }
     }
 
@@ -311,7 +314,7 @@ final class Api {
         try {
             mapper.writeValue(out, node);
         } catch (IOException e) {
-            throw new UncheckedIOException("plain values cannot be written as JSON", e);
+            throw new UncheckedIOException("cannot serialize the response as JSON", e);
         }
     }
 

@@ -26,27 +26,28 @@ final class ApiException extends Exception {
         String where = refusal.getPath() == null ? path : refusal.getPath();
         String code = refusal.code().name();
         return switch (refusal.code()) {
-            case NONODE -> new ApiException(404, code, "there is no znode " + where);
-            case NODEEXISTS -> new ApiException(409, code, where + " exists already");
-            case BADVERSION -> new ApiException(409, code, where + " has another version: somebody else has written");
+            case NONODE -> new ApiException(404, code, "znode " + where + " does not exist");
+            case NODEEXISTS -> new ApiException(409, code, where + " already exists");
+            case BADVERSION -> new ApiException(409, code, where + " does not have the expected version; read it"
+                    + " again and retry");
             case NOTEMPTY -> new ApiException(409, code, where + " has children");
             case NOCHILDRENFOREPHEMERALS ->
-                new ApiException(409, code, where + " is below an ephemeral znode, which has no children");
+                new ApiException(409, code, where + " cannot be created: ephemeral znodes cannot have children");
             case NOAUTH ->
-                new ApiException(403, code, "the access list of " + where + " does not let these credentials do that");
+                new ApiException(403, code, "permission denied for " + where + ": the ACL does not allow this operation");
             case AUTHFAILED, SESSIONCLOSEDREQUIRESASLAUTH ->
-                new ApiException(401, code, "the servers do not take these credentials");
-            case INVALIDACL -> new ApiException(400, code, "the servers do not take this access list");
+                new ApiException(401, code, "the servers rejected the credentials");
+            case INVALIDACL -> new ApiException(400, code, "the servers rejected the ACL as invalid");
             case BADARGUMENTS ->
                 new ApiException(
                         400,
                         code,
                         "The servers rejected the request for " + where
                                 + " as invalid, or as too large for jute.maxbuffer.");
-            case QUOTAEXCEEDED -> new ApiException(409, code, where + " would be beyond its quota");
-            case UNIMPLEMENTED -> new ApiException(501, code, "this server is too old for that");
-            case NOTREADONLY -> new ApiException(503, code, "no write is possible: there is no quorum");
-            default -> new ApiException(503, code, "no server answered in time");
+            case QUOTAEXCEEDED -> new ApiException(409, code, where + " would exceed its quota");
+            case UNIMPLEMENTED -> new ApiException(501, code, "the server's version does not support this operation");
+            case NOTREADONLY -> new ApiException(503, code, "the server is read-only because it has no quorum");
+            default -> new ApiException(503, code, "no server responded in time");
         };
     }
 

@@ -66,7 +66,7 @@ final class Assets {
                         "\"" + Long.toHexString(sum.getValue()) + "\"");
                 known.put(name, asset);
             } catch (IOException e) {
-                throw new UncheckedIOException("the jar has no readable " + name, e);
+                throw new UncheckedIOException("cannot read " + name + " from the jar", e);
             }
         }
         return asset;

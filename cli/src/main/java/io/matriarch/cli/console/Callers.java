@@ -103,8 +103,8 @@ final class Callers implements AutoCloseable {
             session.close();
             boolean isRefused = !session.client.getState().isAlive();
             throw isRefused
-                    ? new ApiException(401, "AUTHFAILED", "the servers do not take these credentials")
-                    : new ApiException(503, "NO_SERVER", "no server opened a session in time");
+                    ? new ApiException(401, "AUTHFAILED", "the servers rejected the credentials")
+                    : new ApiException(503, "NO_SERVER", "timed out connecting to the servers");
         }
         return session;
     }
@@ -126,7 +126,7 @@ final class Callers implements AutoCloseable {
             new ClientAccess(access.settings(), caller).present(client);
             return new Session(client, connected);
         } catch (IOException | IllegalArgumentException e) {
-            throw new ApiException(503, "NO_SERVER", "no session can be opened: " + e.getMessage());
+            throw new ApiException(503, "NO_SERVER", "cannot open a session: " + e.getMessage());
         }
     }
 
@@ -136,7 +136,7 @@ final class Callers implements AutoCloseable {
                     .filter(entry -> entry.getValue().users == 0)
                     .min(Comparator.comparingLong(entry -> entry.getValue().usedNanos))
                     .map(Map.Entry::getKey)
-                    .orElseThrow(() -> new ApiException(503, "BUSY", "too many users at a time"));
+                    .orElseThrow(() -> new ApiException(503, "BUSY", "too many sets of credentials are in use; retry later"));
             end(sessions.remove(oldest));
         }
     }

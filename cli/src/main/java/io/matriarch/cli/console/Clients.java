@@ -193,19 +193,19 @@ final class Clients {
     ObjectNode end(List<Credentials> caller, String session) throws ApiException {
         if (server == null) {
             throw new ApiException(
-                    501, "NOT_HERE", "only the console on the admin port of a server of Matriarch can end sessions");
+                    501, "NOT_HERE", "only the console on a Matriarch server's admin port can close sessions");
         } else if (!session.matches("0x[0-9a-f]{1,16}")) {
-            throw ApiException.badRequest("session must read as 0x100001234560000");
+            throw ApiException.badRequest("session must be a hexadecimal id, such as 0x100001234560000");
         }
         PageServer.End end = Past.await(server.endSession(Past.proofs(caller), Past.number(session)), null);
         if (end == null) {
-            throw new ApiException(503, "NO_SERVER", "this server did not answer in time");
+            throw new ApiException(503, "NO_SERVER", "the server did not respond in time");
         }
         return switch (end) {
             case BEGUN -> mapper.createObjectNode().put("session", session);
-            case UNKNOWN -> throw new ApiException(404, "NO_SESSION", "there is no session " + session);
+            case UNKNOWN -> throw new ApiException(404, "NO_SESSION", "session " + session + " does not exist");
             case REFUSED ->
-                throw new ApiException(403, "NOAUTH", "ending sessions takes every permission on the znode /");
+                throw new ApiException(403, "NOAUTH", "closing a session requires all permissions on the root znode");
         };
     }
 

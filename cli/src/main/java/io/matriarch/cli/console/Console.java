@@ -112,7 +112,7 @@ public final class Console implements HttpHandler, AutoCloseable {
             return api.answer(what, request, body);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return HttpAnswer.text(503, "the console ends\n");
+            return HttpAnswer.text(503, "the console is shutting down\n");
         }
     }
 
@@ -130,8 +130,8 @@ public final class Console implements HttpHandler, AutoCloseable {
         } else if (cause instanceof EOFException) {
             return api.refusal(ApiException.badRequest("The request body is incomplete or malformed."));
         }
-        LOG.warn("the console has no answer", cause);
-        return HttpAnswer.text(500, "the console failed to answer; its log tells why\n");
+        LOG.warn("Console request failed", cause);
+        return HttpAnswer.text(500, "internal error; see the console's log for details\n");
     }
 
     private HttpAnswer busy(String message) {
@@ -146,7 +146,7 @@ public final class Console implements HttpHandler, AutoCloseable {
         try {
             streams.look();
         } catch (ApiException | RuntimeException e) {
-            LOG.debug("no election to be seen", e);
+            LOG.debug("Cannot read the latest election", e);
         }
     }
 
@@ -165,11 +165,11 @@ public final class Console implements HttpHandler, AutoCloseable {
                 }
             }
         } catch (ApiException | KeeperException e) {
-            LOG.debug("nothing to be seen", e);
+            LOG.debug("Cannot sample the ensemble", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
-            LOG.warn("the console cannot look at the servers", e);
+            LOG.warn("The console failed to poll the servers", e);
         }
     }
 

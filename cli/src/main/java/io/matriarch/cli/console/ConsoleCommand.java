@@ -33,10 +33,10 @@ import picocli.CommandLine.Spec;
         name = "console",
         mixinStandardHelpOptions = true,
         description = {
-            "Show an ensemble in a browser: who leads, and why, elections as pictures, candidates, znodes, clients."
-                    + " The same by HTTP for curl: docs/console.md.%n",
-            "Only this machine reaches it, unless --address says otherwise; then it needs --tls or --password. Nothing"
-                    + " can be changed through it without --allow-writes. Works with Apache ZooKeeper's servers, as far as they tell.%n",
+            "Serve a web console and an HTTP API for an ensemble: server status, election timelines, candidates,"
+                    + " znodes and sessions. See docs/console.md.%n",
+            "By default the console is read-only and listens on 127.0.0.1. A non-loopback --address requires --tls or"
+                    + " --password. It also works with Apache ZooKeeper servers, which report fewer details.%n",
         },
         optionListHeading = "%nOptions:%n",
         footerHeading = "%nExamples:%n",
@@ -53,59 +53,59 @@ public final class ConsoleCommand implements Callable<Integer> {
     @Mixin
     private ServersOption servers;
 
-    @Option(names = "--port", paramLabel = "PORT", description = "Where to listen; default 8090, 0 takes any.")
+    @Option(names = "--port", paramLabel = "PORT", description = "Port to listen on (default: 8090). 0 picks a free port.")
     private int port = 8090;
 
-    @Option(names = "--name", paramLabel = "NAME", description = "What the page calls the ensemble.")
+    @Option(names = "--name", paramLabel = "NAME", description = "Name of the ensemble to show on the page.")
     private @Nullable String name;
 
     @Option(
             names = "--address",
             paramLabel = "HOST",
-            description = "Of this machine; default 127.0.0.1. 0.0.0.0 for all.")
+            description = "Address to listen on (default: 127.0.0.1). Use 0.0.0.0 for all interfaces.")
     private String address = "127.0.0.1";
 
     @Option(
             names = "--password",
             paramLabel = "SOURCE",
-            description = "Ask everybody for it; an environment variable or a file that holds it.")
+            description = "Require a password, read from this environment variable or file.")
     private @Nullable String passwordSource;
 
     @Option(
             names = "--tls",
             paramLabel = "FILE",
-            description = "Speak HTTPS, with the key and certificate in this .pem, .p12 or .jks.")
+            description = "Serve HTTPS with the key and certificate in this .pem, .p12 or .jks file.")
     private @Nullable Path keyStore;
 
     @Option(
             names = "--tls-password",
             paramLabel = "SOURCE",
-            description = "Opens that file; an environment variable or a file.")
+            description = "Environment variable or file that contains the password of the --tls file.")
     private @Nullable String keyPasswordSource;
 
     @Option(
             names = "--allow-writes",
-            description = "Let people change znodes, each with credentials of his own; without it nothing is changed.")
+            description = "Allow users to modify znodes. Writes use each user's own credentials.")
     private boolean mayWrite;
 
     @Override
     public Integer call() throws InterruptedException {
         if (!servers.isGiven()) {
-            throw new ParameterException(spec.commandLine(), "--servers is missing");
+            throw new ParameterException(spec.commandLine(), "Missing required option --servers");
         }
         String password = secret("--password", passwordSource);
         boolean isLocal = Guard.isLoopback(address);
         if (!isLocal && password == null && keyStore == null) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "others could read everything at " + address + ": add --password, --tls or both");
+                    "--address " + address + " would expose all data to the network: add --password, --tls or both");
         }
         Network network = servers.network(null);
         HttpServer http = new HttpServer("matriarch-console-http");
         String title = name == null ? servers.named().get(0).toString() : name;
         try (Console console = new Console(
                 network, servers.named(), title, "", new Guard(keyStore != null, password), mayWrite, null)) {
-            HttpPort where = new HttpPort("port of the console", address, port, HttpPort.DEFAULT_IDLE_MILLIS, gate());
+            HttpPort where = new HttpPort("console port", address, port, HttpPort.DEFAULT_IDLE_MILLIS, gate());
             int bound = http.listen(where, console).join().getPort();
             tell(new HostPort(address, bound), password != null);
             new CountDownLatch(1).await();
@@ -122,9 +122,9 @@ public final class ConsoleCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         out.println((keyStore == null ? "http://" : "https://") + where + "/");
         if (!Guard.isLoopback(address)) {
-            out.println("Others reach it too: "
-                    + (hasPassword ? "who has the password sees everything" : "whoever comes sees everything")
-                    + (keyStore == null ? ", and it crosses the network in clear text" : "") + ".");
+            out.println("The console is reachable from the network: "
+                    + (hasPassword ? "anyone with the password can read all data" : "anyone who connects can read all data")
+                    + (keyStore == null ? ", and traffic is sent in plaintext" : "") + ".");
         }
         out.flush();
     }
@@ -174,7 +174,7 @@ public final class ConsoleCommand implements Callable<Integer> {
         }
         if (secret == null) {
             throw new ParameterException(
-                    spec.commandLine(), option + ": there is no environment variable and no file " + source);
+                    spec.commandLine(), option + ": there is no environment variable or file named " + source);
         } else if (!secret.isEmpty()) {
             return secret;
         }

@@ -131,7 +131,8 @@ final class Feed implements Watcher {
         stream.send(begin(
                 isKnown && lastId != null ? lastId : "now",
                 null,
-                isLost ? "what came before is told by the console on the admin port of a server of Matriarch" : null));
+                isLost ? "earlier events are available only from the console on a Matriarch"
+                        + " server's admin port" : null));
         if (isKnown && from != null) {
             sendKept(stream, from);
         }

@@ -44,11 +44,11 @@ final class Guard {
     HttpAnswer refusal(HttpRequest request) {
         String host = request.header("Host");
         if (host == null) {
-            return HttpAnswer.text(400, "the request names no host\n");
+            return HttpAnswer.text(400, "the request has no Host header\n");
         } else if (!isTls && password == null && !isLoopback(hostOf(host))) {
-            return HttpAnswer.text(403, "this console is called localhost, not " + hostOf(host) + "\n");
+            return HttpAnswer.text(403, "host " + hostOf(host) + " is not allowed; use localhost\n");
         } else if (isForeign(request, host)) {
-            return HttpAnswer.text(403, "pages of other origins get no answer here\n");
+            return HttpAnswer.text(403, "cross-origin requests are not allowed\n");
         } else if (!knowsPassword(request.header("Authorization"))) {
             return HttpAnswer.text(401, "the password is missing or wrong\n")
                     .with("WWW-Authenticate", "Basic realm=\"Matriarch\", charset=\"UTF-8\"");

@@ -45,7 +45,7 @@ final class JsonList {
             }
             return elements;
         } catch (JsonProcessingException e) {
-            throw ApiException.badRequest("the body is no JSON: " + e.getOriginalMessage());
+            throw ApiException.badRequest("the body is not valid JSON: " + e.getOriginalMessage());
         } catch (IOException e) {
             throw ApiException.badRequest("The body has an invalid encoding: " + e.getMessage());
         }

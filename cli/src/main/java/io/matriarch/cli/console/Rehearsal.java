@@ -48,10 +48,10 @@ final class Rehearsal {
             throws ApiException {
         int servers = ensemble.servers();
         if (servers < 3 || servers > Playground.MAX_SERVERS) {
-            throw ApiException.badRequest("servers are 3 to " + Playground.MAX_SERVERS);
+            throw ApiException.badRequest("servers must be between 3 and " + Playground.MAX_SERVERS);
         }
         if (ensemble.clients() < 0 || ensemble.clients() > Playground.MAX_CLIENTS) {
-            throw ApiException.badRequest("clients are 0 to " + Playground.MAX_CLIENTS);
+            throw ApiException.badRequest("clients must be between 0 and " + Playground.MAX_CLIENTS);
         }
         List<Playground.Happening> all = parse(happenings, servers);
         long last = all.stream().mapToLong(Playground.Happening::atMillis).max().orElse(0);
@@ -77,7 +77,8 @@ final class Rehearsal {
                     || Long.parseLong(parts.group(3)) > MAX_MILLIS
                     || parts.group(2).equals("0")
                     || all.size() == MAX_HAPPENINGS) {
-                throw ApiException.badRequest("happenings read WHAT-SERVER-MILLIS, as in kill-3-5000; at most "
+                throw ApiException.badRequest("happenings must have the form ACTION-SERVER-MILLIS, such as"
+                        + " kill-3-5000; at most "
                         + MAX_HAPPENINGS + " within " + MAX_MILLIS + " ms");
             }
             all.add(new Playground.Happening(

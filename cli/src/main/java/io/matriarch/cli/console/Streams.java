@@ -51,7 +51,7 @@ final class Streams {
 
     private HttpAnswer stream(Consumer<HttpStream> begin) throws ApiException {
         if (!freeStreams.tryAcquire()) {
-            throw new ApiException(503, "BUSY", "there are " + MAX_STREAMS + " streams already");
+            throw new ApiException(503, "BUSY", "the limit of " + MAX_STREAMS + " open streams is reached");
         }
         return HttpAnswer.ofStream(TYPE, stream -> {
                     open.add(stream);
@@ -117,10 +117,10 @@ final class Streams {
         }
         ChangeHistory.Page first = Past.await(log.changes(caller, feed.path(), from), null);
         if (first == null) {
-            throw new ApiException(503, "NO_LOG", "the log of this server cannot be read; its own log tells why");
+            throw new ApiException(503, "NO_LOG", "cannot read the transaction log; see the server's log for details");
         } else if (first.start() != null && isChoice) {
             throw new ApiException(
-                    410, "TOO_OLD", "the log tells only what followed " + first.start() + "; ask from there");
+                    410, "TOO_OLD", "the transaction log only has changes after " + first.start() + "; use that zxid for 'from'");
         }
         return stream -> {
             stream.whenClosed(() -> feed.remove(stream));

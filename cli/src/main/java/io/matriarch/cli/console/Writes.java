@@ -62,13 +62,13 @@ final class Writes {
             return stat(
                     path, limit.send(new SetACLRequest(path, acl, version), () -> client.setACL(path, acl, version)));
         } else if (!what.equals("znode")) {
-            throw new ApiException(405, "BAD_METHOD", method + " is not for " + what);
+            throw new ApiException(405, "BAD_METHOD", method + " is not supported for " + what);
         }
         return switch (method) {
             case "POST" -> create(client, path, request, body);
             case "PUT" -> set(client, path, body.toByteArray(), version(request));
             case "DELETE" -> delete(client, path, request);
-            default -> throw new ApiException(405, "BAD_METHOD", method + " is not for znodes");
+            default -> throw new ApiException(405, "BAD_METHOD", method + " is not supported for znodes");
         };
     }
 
@@ -86,7 +86,7 @@ final class Writes {
 
     private static int version(HttpRequest request) throws ApiException {
         if (request.parameter("version") == null) {
-            throw ApiException.badRequest("version is missing: the one that was read, or -1 for any");
+            throw ApiException.badRequest("version is missing: pass the expected version, or -1 for any");
         }
         return Api.number(request, "version", -1);
     }
@@ -128,7 +128,7 @@ final class Writes {
         } else if (version >= 0 && stat.getVersion() != version) {
             throw KeeperException.create(KeeperException.Code.BADVERSION, path);
         } else if (path.equals("/") || path.equals("/zookeeper")) {
-            throw ApiException.badRequest("the servers need " + path);
+            throw ApiException.badRequest(path + " is reserved and cannot be deleted");
         }
         int count = client.getAllChildrenNumber(path);
         if (count >= MAX_DELETED) {
@@ -178,7 +178,7 @@ final class Writes {
         Api.requirePath(path);
         boolean isCreation = one.path("op").asText().equals("create");
         if (!isCreation && !one.path("version").canConvertToInt()) {
-            throw ApiException.badRequest("an operation on " + path + " has no version: -1 is any");
+            throw ApiException.badRequest("an operation on " + path + " has no version: pass the expected version, or -1 for any");
         }
         int version = one.path("version").asInt();
         return switch (one.path("op").asText()) {
@@ -197,14 +197,14 @@ final class Writes {
                     ? Base64.getDecoder().decode(text)
                     : text.getBytes(StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
-            throw ApiException.badRequest("data is no base64");
+            throw ApiException.badRequest("data is not valid base64");
         }
     }
 
     private static ACL acl(JsonNode one) throws ApiException {
         int perms = Znodes.perms(one.path("perms").asText());
         if (perms < 0) {
-            throw ApiException.badRequest("perms are of the letters rwcda");
+            throw ApiException.badRequest("perms may contain only the letters cdrwa");
         }
         return new ACL(perms, new Id(one.path("scheme").asText(), one.path("id").asText()));
     }

@@ -19,7 +19,7 @@ public record Address(String host, int port) {
     public static Address parse(String text) {
         int colon = text.lastIndexOf(':');
         if (colon <= 0) {
-            throw new IllegalArgumentException("'" + text + "' must read host:port");
+            throw new IllegalArgumentException("'" + text + "' must have the form host:port");
         }
         return new Address(unbracketed(text.substring(0, colon)), port(text.substring(colon + 1)));
     }

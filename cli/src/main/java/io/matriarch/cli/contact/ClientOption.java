@@ -26,13 +26,14 @@ public final class ClientOption {
             names = "--auth",
             paramLabel = "SCHEME:SOURCE",
             description =
-                    "Credentials in a file or an environment variable, as in digest:/run/zk-auth. May be several.")
+                    "Authenticate with credentials from a file or an environment variable, such as"
+                            + " digest:/run/zk-auth. Can be repeated.")
     private List<String> sources = List.of();
 
     @Option(
             names = {"--client-configuration", "-client-configuration"},
             paramLabel = "FILE",
-            description = "Settings of ZooKeeper's client, such as TLS and SASL.")
+            description = "Properties file with ZooKeeper client settings, such as TLS and SASL.")
     private @Nullable Path file;
 
     /**
@@ -73,7 +74,7 @@ public final class ClientOption {
                 String value = lines.getProperty(key).strip();
                 if (key.startsWith("ssl.") || key.startsWith("client.") || key.startsWith("sasl.")) {
                     throw new IllegalArgumentException("--client-configuration " + named + ": " + key
-                            + " has no effect; for a client write zookeeper." + key);
+                            + " has no effect; the client setting is zookeeper." + key);
                 }
                 if (OF_THE_JVM.contains(key) && System.getProperty(key) == null) {
                     System.setProperty(key, value);

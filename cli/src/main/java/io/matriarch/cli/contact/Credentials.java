@@ -27,25 +27,26 @@ public record Credentials(String scheme, Bytes secret) {
         int colon = text.indexOf(':');
         if (colon <= 0 || colon == text.length() - 1) {
             throw new IllegalArgumentException(
-                    "must read SCHEME:FILE or SCHEME:VARIABLE, for instance digest:/run/secrets/zk");
+                    "expected SCHEME:FILE or SCHEME:VARIABLE, such as digest:/run/secrets/zk");
         }
         String scheme = text.substring(0, colon);
         if (scheme.equals("sasl") || scheme.equals("x509")) {
             throw new IllegalArgumentException(scheme
-                    + " is no matter of this option: --client-configuration names the JAAS file or the certificate");
+                    + " is not supported by this option: set the JAAS file or the certificate with"
+                    + " --client-configuration");
         }
         String source = text.substring(colon + 1);
         String secret = secretIn(source, environment);
         if (secret == null) {
             throw new IllegalArgumentException(
                     source.indexOf(':') >= 0
-                            ? "a password does not belong on the command line, where others see it: put it into"
-                                    + " a file or an environment variable, and write " + scheme + ":FILE or " + scheme
+                            ? "do not put a password on the command line, where other users can see it: store it in a"
+                                    + " file or an environment variable, and use " + scheme + ":FILE or " + scheme
                                     + ":VARIABLE"
-                            : "there is no environment variable and no file " + source);
+                            : "there is no environment variable or file named " + source);
         }
         if (scheme.equals("digest") && secret.indexOf(':') <= 0) {
-            throw new IllegalArgumentException("what " + source + " holds must read USER:PASSWORD");
+            throw new IllegalArgumentException(source + " must contain USER:PASSWORD");
         }
         return of(scheme, secret);
     }

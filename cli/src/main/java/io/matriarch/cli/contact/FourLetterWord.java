@@ -41,7 +41,7 @@ public final class FourLetterWord {
             int read = in.read(chunk);
             while (read >= 0) {
                 if (answer.size() + read > MAX_ANSWER_BYTES) {
-                    throw new IOException("its answer to '" + word + "' is longer than " + MAX_ANSWER_BYTES + " bytes");
+                    throw new IOException("the response to '" + word + "' is longer than " + MAX_ANSWER_BYTES + " bytes");
                 }
                 answer.write(chunk, 0, read);
                 read = in.read(chunk);
@@ -50,10 +50,10 @@ public final class FourLetterWord {
             // Compat: Apache hangs up without a word when it is asked for one that it does not know.
             if (text.isEmpty()) {
                 throw new NotAllowedException(
-                        "it does not know the word '" + word.strip() + "', as Apache's servers do not");
+                        "the server does not support '" + word.strip() + "'; it may be an Apache ZooKeeper server");
             } else if (text.contains(word + REFUSED)) {
                 throw new NotAllowedException(
-                        "it does not answer '" + word.strip() + "': add that to 4lw.commands.whitelist in its zoo.cfg");
+                        "the server does not allow '" + word.strip() + "': add it to 4lw.commands.whitelist in its zoo.cfg");
             }
             return text;
         } catch (SocketException | SSLException e) {

@@ -63,14 +63,14 @@ public final class JsonRecord {
 
     private static long number(JsonNode node) {
         if (!node.canConvertToLong()) {
-            throw new IllegalArgumentException("no number");
+            throw new IllegalArgumentException("not a number");
         }
         return node.longValue();
     }
 
     private static Zxid zxid(String text) {
         if (!text.startsWith("0x")) {
-            throw new IllegalArgumentException("no zxid");
+            throw new IllegalArgumentException("not a zxid");
         }
         return new Zxid(Long.parseUnsignedLong(text.substring(2), 16));
     }
@@ -81,6 +81,6 @@ public final class JsonRecord {
                 return constant;
             }
         }
-        throw new IllegalArgumentException("no such " + type.getSimpleName());
+        throw new IllegalArgumentException("unknown " + type.getSimpleName());
     }
 }

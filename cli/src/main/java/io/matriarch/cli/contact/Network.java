@@ -45,7 +45,7 @@ public record Network(@Nullable InetAddress bindAddress, int timeoutMillis, Clie
     public Socket connectInClearText(Address address) throws IOException {
         InetSocketAddress to = address.resolve();
         if (to.isUnresolved()) {
-            throw new IOException("the name " + address.host() + " is not known here");
+            throw new IOException("cannot resolve host " + address.host());
         }
         Socket socket = new Socket();
         try {

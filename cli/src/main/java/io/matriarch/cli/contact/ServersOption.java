@@ -21,13 +21,13 @@ public class ServersOption {
             names = "--servers",
             paramLabel = "HOST:PORT",
             split = ",",
-            description = "Client addresses of servers, of all of them where it can be.")
+            description = "Client addresses of the servers. List all servers if possible.")
     private List<String> servers = List.of();
 
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
-            description = "For each connection and each answer; default ${DEFAULT-VALUE}.")
+            description = "Timeout for each connection and each response (default: ${DEFAULT-VALUE}).")
     private int timeoutSeconds;
 
     @Mixin
@@ -74,7 +74,7 @@ public class ServersOption {
      */
     public final Network network(@Nullable InetAddress bindAddress) {
         if (timeoutSeconds < 1 || timeoutSeconds > MAX_TIMEOUT_SECONDS) {
-            throw wrong("--timeout is 1 to " + MAX_TIMEOUT_SECONDS);
+            throw wrong("--timeout must be between 1 and " + MAX_TIMEOUT_SECONDS + " seconds, not " + timeoutSeconds);
         }
         try {
             return new Network(bindAddress, timeoutSeconds * 1000, access(client));

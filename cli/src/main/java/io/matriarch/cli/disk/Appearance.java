@@ -4,13 +4,13 @@ import picocli.CommandLine.Option;
 
 /** How records are printed. */
 final class Appearance {
-    @Option(names = "--data", description = "Print the data too: as text if it is UTF-8, else in hexadecimal.")
+    @Option(names = "--data", description = "Also print znode data: as text if it is UTF-8, otherwise in hexadecimal.")
     private boolean isWithData;
 
     @Option(names = "--json", description = "Print one JSON object per line.")
     private boolean isJson;
 
-    @Option(names = "--summary", description = "Print no records, only a line for each file and what is wrong.")
+    @Option(names = "--summary", description = "Print only a summary of each file and any problems.")
     private boolean isSummary;
 
     boolean isWithData() {

@@ -18,8 +18,9 @@ record Finding(
         boolean isWrong, String file, long offset, @Nullable Zxid zxid, String what, String remedy) {
     /** For histories that cannot be what the ensemble agreed on. */
     static final String GET_A_SNAPSHOT =
-            "if other servers are healthy, stop this one, move its version-2 away (keep acceptedEpoch and currentEpoch"
-                    + " in place) and start it: the leader sends a snapshot; a single server needs a backup";
+            "if the other servers are healthy, stop this server, move the files in version-2 elsewhere (except"
+                    + " acceptedEpoch and currentEpoch) and start it: the leader sends a snapshot; restore a"
+                    + " standalone server from a backup";
 
     static Finding wrong(StoredFile file, long offset, @Nullable Zxid zxid, String what, String remedy) {
         return new Finding(true, file.path(), offset, zxid, what, remedy);

@@ -17,28 +17,28 @@ import picocli.CommandLine.Parameters;
         name = "log",
         mixinStandardHelpOptions = true,
         description = {
-            "Print transaction logs, of Matriarch or Apache ZooKeeper, and say what is wrong with them.%n",
-            "Each record's checksum is verified; so is the digest that its leader gave it, by replaying the log from a "
-                    + "snapshot beside it; and that no record is missing. No file is changed. The exit code is 0 if "
-                    + "all is well, 1 if something is wrong, 2 for wrong arguments.%n"
+            "Print and verify Matriarch or Apache ZooKeeper transaction logs.%n",
+            "The command verifies the checksum of each record and checks that no record is missing. It also replays"
+                    + " the log on a snapshot to verify the digest in each record. It changes no files. Exit codes: 0"
+                    + " no problems, 1 problems found, 2 invalid arguments.%n"
         },
         footerHeading = "%nExamples:%n",
         footer = {
             "  matriarch log /var/lib/matriarch              all logs of a server",
-            "  matriarch log --summary /var/lib/matriarch    only what is wrong",
+            "  matriarch log --summary /var/lib/matriarch    summaries and problems",
             "  matriarch log --data --from 0x100000005 version-2/log.100000001",
         })
 public final class LogCommand extends PrintCommand {
     @Parameters(
             arity = "1..*",
             paramLabel = "FILE|DIR",
-            description = "A log, or a directory with logs: a dataLogDir or its version-2.")
+            description = "A log file, a dataLogDir, or its version-2 directory.")
     private List<Path> places = List.of();
 
     @Option(
             names = "--snapshots",
             paramLabel = "DIR",
-            description = "Where the snapshots are to replay from; default: beside the logs.")
+            description = "Directory with the snapshots to replay from (default: the log directory).")
     private @Nullable Path snapshotPlace;
 
     @Override
@@ -53,7 +53,7 @@ public final class LogCommand extends PrintCommand {
         String directory = only == null ? place.toString() : only.directory();
         List<StoredFile> logs = new ArrayList<>(StoredFile.logsIn(files, directory));
         if (isDirectory && logs.isEmpty()) {
-            throw new ParameterException(spec.commandLine(), place + " has no transaction log");
+            throw new ParameterException(spec.commandLine(), place + " contains no transaction logs");
         }
         List<StoredFile> snapshots = new ArrayList<>(
                 StoredFile.snapshotsIn(files, snapshotPlace == null ? directory : snapshotPlace.toString()));

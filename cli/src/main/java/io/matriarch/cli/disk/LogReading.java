@@ -16,10 +16,11 @@ import org.jspecify.annotations.Nullable;
 /** Reads the logs of one directory in their order, prints their records and what is wrong with them. */
 final class LogReading implements LogScan.Visitor {
     private static final String CRASH_TAIL =
-            "harmless if the server crashed while it wrote: Matriarch cuts the file there at its next start, which ZooKeeper"
-                    + " can read then too; if the machine did not crash, suspect the disk";
+            "harmless if the server crashed during a write: Matriarch truncates the file here at its next start,"
+                    + " after which ZooKeeper can read it too; if the machine did not crash, check the disk";
     private static final String EMPTY_FILE =
-            "harmless: Matriarch removes it at its next start; before ZooKeeper starts on it, move it away";
+            "harmless: Matriarch removes the file at its next start; to start ZooKeeper instead, move the file"
+                    + " elsewhere first";
 
     private final FileSystem files;
     private final ZxidRange range;
@@ -75,7 +76,7 @@ final class LogReading implements LogScan.Visitor {
                     file,
                     offset,
                     zxid,
-                    "the checksum is right, but it is no transaction: " + unreadable.getMessage(),
+                    "the checksum is correct, but the record is not a valid transaction: " + unreadable.getMessage(),
                     Finding.GET_A_SNAPSHOT));
         }
         if (txn != null && isAsked && !appearance.isSummary() && range.contains(zxid)) {
@@ -93,17 +94,18 @@ final class LogReading implements LogScan.Visitor {
             StoredFile holder = replay.holderOfAllBefore(next);
             String remedy = holder == null
                     ? Finding.GET_A_SNAPSHOT
-                    : "a start does not need it as long as " + holder.path()
-                            + " or a newer snapshot is whole; check the disk";
+                    : "the server does not need this record to start as long as " + holder.path()
+                            + " or a newer snapshot is intact; check the disk";
             find(Finding.wrong(file, damage.offset(), last, what, remedy));
             return;
         }
-        String what = damage.what() + (last == null ? "; the file holds no record" : "; no record follows");
+        String what = damage.what() + (last == null ? "; the file contains no records" : "; no record follows");
         String remedy = !damage.isTorn()
                 ? Finding.GET_A_SNAPSHOT
                 : isLastFile
                         ? damage.hasRecords() ? CRASH_TAIL : EMPTY_FILE
-                        : "harmless if the next file goes on with the next zxid; else that is reported there";
+                        : "harmless if the next file continues with the next zxid; otherwise a gap is reported"
+                                + " for that file";
         find(Finding.wrong(file, damage.offset(), last, what, remedy));
     }
 

@@ -97,7 +97,7 @@ record Operation(
             List<Operation> parts = b.parts().stream().map(Operation::of).toList();
             return new Operation(name, null, false, null, detail("failed", b.isFailed()), parts);
         }
-        throw new IllegalArgumentException("no transaction: " + body);
+        throw new IllegalArgumentException("unknown transaction type: " + body);
     }
 
     private static Operation of(SubTxn part) {

@@ -37,7 +37,7 @@ abstract class PrintCommand implements Callable<Integer> {
         Report report = new Report(spec.commandLine().getOut(), appearance.isJson());
         for (Path place : places()) {
             if (!Files.exists(place)) {
-                throw new ParameterException(spec.commandLine(), "there is no " + place);
+                throw new ParameterException(spec.commandLine(), place + " does not exist");
             }
         }
         for (Path place : places()) {

@@ -25,46 +25,47 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Remove old snapshots and logs. The server may be running.%n",
-            "The newest snapshots are kept, and the logs that lead on from the oldest of them. A snapshot counts only if "
-                    + "it can be read to its end; if none can, nothing is removed. A server of ours does this by itself "
-                    + "if autopurge.purgeInterval is set in its zoo.cfg. The exit code is 0 if all is well, 1 if there "
-                    + "is a broken snapshot or a file cannot be removed, 2 for wrong arguments, 3 if a ZooKeeper "
+            "The command keeps the newest snapshots and the logs needed to recover from the oldest of them. Corrupt"
+                    + " snapshots do not count. If no snapshot is intact, nothing is removed. A Matriarch server"
+                    + " purges automatically if autopurge.purgeInterval is set in zoo.cfg. Exit codes: 0 on success,"
+                    + " 1 if a snapshot is corrupt or a file cannot be removed, 2 for invalid arguments, 3"
+                    + " if a ZooKeeper "
                     + "server uses the directory or it cannot be locked.%n"
         },
         footerHeading = "%nExamples:%n",
         footer = {
-            "  matriarch purge --dry-run /var/lib/matriarch       what would go",
+            "  matriarch purge --dry-run /var/lib/matriarch       preview only",
             "  matriarch purge --retain 5 --log-dir /logs /data",
         })
 public final class PurgeCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "DIR", description = "The dataDir of zoo.cfg, which holds version-2.")
+    @Parameters(paramLabel = "DIR", description = "The server's dataDir, which contains version-2.")
     private Path dataDir = Path.of("");
 
-    @Option(names = "--log-dir", paramLabel = "DIR", description = "The dataLogDir of zoo.cfg; default: the dataDir.")
+    @Option(names = "--log-dir", paramLabel = "DIR", description = "The server's dataLogDir (default: dataDir).")
     private @Nullable Path logDir;
 
     @Option(
             names = {"-n", "--retain"},
             paramLabel = "N",
             defaultValue = "3",
-            description = "How many snapshots to keep, at least 3; default: ${DEFAULT-VALUE}.")
+            description = "Number of snapshots to keep, at least 3 (default: ${DEFAULT-VALUE}).")
     private int retained;
 
-    @Option(names = "--dry-run", description = "Only say what would be removed.")
+    @Option(names = "--dry-run", description = "List the files to remove without removing them.")
     private boolean isDryRun;
 
     @Override
     public Integer call() {
         Path logs = logDir == null ? dataDir : logDir;
         if (retained < Purge.MIN_RETAINED) {
-            throw new ParameterException(spec.commandLine(), "at least " + Purge.MIN_RETAINED + " snapshots are kept");
+            throw new ParameterException(spec.commandLine(), "--retain must be at least " + Purge.MIN_RETAINED + ", not " + retained);
         }
         for (Path dir : new Path[] {dataDir, logs}) {
             if (!Files.isDirectory(dir.resolve("version-2"))) {
-                throw new ParameterException(spec.commandLine(), "there is no " + dir.resolve("version-2"));
+                throw new ParameterException(spec.commandLine(), dir.resolve("version-2") + " is not a directory");
             }
         }
         try {
@@ -96,9 +97,9 @@ public final class PurgeCommand implements Callable<Integer> {
         StorageOptions options = StorageOptions.in(dataDir.toString()).withLogDir(logs.toString());
         Purge purge = new Purge(new RealFileSystem(), options, retained);
         Purge.Plan plan = purge.plan();
-        plan.kept().forEach(path -> out.println("keeps " + path));
-        plan.broken().forEach(path -> out.println("broken, and not counted: " + path));
-        plan.removable().forEach(path -> out.println((isDryRun ? "would remove " : "removes ") + path));
+        plan.kept().forEach(path -> out.println("keeping " + path));
+        plan.broken().forEach(path -> out.println("corrupt, not counted: " + path));
+        plan.removable().forEach(path -> out.println((isDryRun ? "would remove " : "removing ") + path));
         if (!isDryRun) {
             purge.perform(plan);
             if (plan.removable().stream().map(Path::of).anyMatch(Files::exists)) {

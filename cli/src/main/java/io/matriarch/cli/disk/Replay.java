@@ -139,10 +139,10 @@ final class Replay {
                     file,
                     offset,
                     zxid,
-                    "the record gives the tree's digest as " + Report.hex(digest.value()) + ", but replaying from "
+                    "the record has digest " + Report.hex(digest.value()) + ", but replaying from "
                             + base
-                            + " leads to " + Report.hex(onto.digest())
-                            + ": the snapshot, or a transaction since, is not what the leader had",
+                            + " gives " + Report.hex(onto.digest())
+                            + ": the snapshot or a later transaction differs from the leader's",
                     Finding.GET_A_SNAPSHOT));
             tree = null;
         }
@@ -155,13 +155,13 @@ final class Replay {
         boolean isSame = second != null && second.equals(first);
         boolean isError = first != null && second != null && second.type() == -1;
         if (isSame || isError || (first == null && second != null && !snapshots.isEmpty())) {
-            findings.accept(Finding.note(file, offset, zxid, "a second record of this zxid; it is skipped"));
+            findings.accept(Finding.note(file, offset, zxid, "duplicate record for this zxid; skipped"));
         } else {
             findings.accept(Finding.wrong(
                     file,
                     offset,
                     zxid,
-                    "a second, different record of this zxid, behind " + last,
+                    "conflicting second record for this zxid, after " + last,
                     Finding.GET_A_SNAPSHOT));
         }
     }
@@ -172,7 +172,7 @@ final class Replay {
         findings.accept(
                 holder == null
                         ? Finding.wrong(file, offset, zxid, what, Finding.GET_A_SNAPSHOT)
-                        : Finding.note(file, offset, zxid, what + ", but " + holder.path() + " holds what they did"));
+                        : Finding.note(file, offset, zxid, what + ", but " + holder.path() + " contains their changes"));
     }
 
     /** The oldest snapshot that holds everything before {@code zxid}; null if none does. */
@@ -205,7 +205,7 @@ final class Replay {
         SnapshotScan scan = SnapshotScan.read(files, snapshot, loader::accept);
         if (scan.damage() != null) {
             findings.accept(Finding.note(
-                    snapshot, scan.goodBytes(), snapshot.zxid(), "not replayed from here: " + scan.damage()));
+                    snapshot, scan.goodBytes(), snapshot.zxid(), "cannot replay from this snapshot: " + scan.damage()));
             return;
         }
         begin(snapshot, scan, loader.finish(snapshot.zxidOrZero()));

@@ -27,7 +27,7 @@ final class Report {
         try {
             out.println(mapper.writeValueAsString(line.fields()));
         } catch (JsonProcessingException e) {
-            throw new UncheckedIOException("plain values cannot be written as JSON", e);
+            throw new UncheckedIOException("cannot serialize the line as JSON", e);
         }
     }
 

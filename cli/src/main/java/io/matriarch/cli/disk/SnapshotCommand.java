@@ -16,14 +16,14 @@ import picocli.CommandLine.Parameters;
         name = "snapshot",
         mixinStandardHelpOptions = true,
         description = {
-            "Print snapshots, of Matriarch or Apache ZooKeeper, and say what is wrong with them.%n",
-            "Plain, gzip and snappy files are read. Their checksums are verified, that they make a tree, and that the "
-                    + "log beside them goes on from that tree by the digests in its records. No file is changed. The "
-                    + "exit code is 0 if all is well, 1 if something is wrong, 2 for wrong arguments.%n"
+            "Print and verify Matriarch or Apache ZooKeeper snapshots.%n",
+            "The command reads uncompressed, gzip and snappy files. It verifies the checksums and the tree structure,"
+                    + " and checks the tree against the digests in the transaction log. It changes no files. Exit"
+                    + " codes: 0 no problems, 1 problems found, 2 invalid arguments.%n"
         },
         footerHeading = "%nExamples:%n",
         footer = {
-            "  matriarch snapshot --summary /var/lib/matriarch    which snapshots are whole",
+            "  matriarch snapshot --summary /var/lib/matriarch    check all snapshots",
             "  matriarch snapshot --data version-2/snapshot.100000001",
             "  matriarch snapshot --json version-2/snapshot.5.gz  one object per line",
         })
@@ -31,13 +31,13 @@ public final class SnapshotCommand extends PrintCommand {
     @Parameters(
             arity = "1..*",
             paramLabel = "FILE|DIR",
-            description = "A snapshot, or a directory with snapshots: a dataDir or its version-2.")
+            description = "A snapshot file, a dataDir, or its version-2 directory.")
     private List<Path> places = List.of();
 
     @Option(
             names = "--logs",
             paramLabel = "DIR",
-            description = "Where the logs are that go on from the snapshots; default: beside them.")
+            description = "Directory with the transaction logs (default: the snapshot directory).")
     private @Nullable Path logPlace;
 
     @Override
@@ -52,7 +52,7 @@ public final class SnapshotCommand extends PrintCommand {
         String directory = only == null ? place.toString() : only.directory();
         List<StoredFile> snapshots = only == null ? StoredFile.snapshotsIn(files, directory) : List.of(only);
         if (snapshots.isEmpty()) {
-            throw new ParameterException(spec.commandLine(), place + " has no snapshot");
+            throw new ParameterException(spec.commandLine(), place + " contains no snapshots");
         }
         List<StoredFile> logs = StoredFile.logsIn(files, logPlace == null ? directory : logPlace.toString());
         for (StoredFile snapshot : snapshots) {

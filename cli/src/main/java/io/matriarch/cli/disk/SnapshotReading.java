@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 /** Reads one snapshot, prints what it holds and what is wrong with it. */
 final class SnapshotReading {
     private static final String ANOTHER_BASE =
-            "a start falls back to the next older snapshot and the log above it, if that reaches as far; keep those, move"
-                    + " this file away; if there is none older: " + Finding.GET_A_SNAPSHOT;
+            "at startup the server falls back to the previous snapshot, provided the logs after it are complete; keep"
+                    + " those files and move this one elsewhere; without an older snapshot: " + Finding.GET_A_SNAPSHOT;
 
     private final FileSystem files;
     private final StoredFile file;
@@ -140,9 +140,10 @@ final class SnapshotReading {
                             file,
                             -1,
                             file.zxid(),
-                            "the trailer gives the digest " + Report.hex(scan.digest()) + ", the znodes make "
+                            "the trailer has digest " + Report.hex(scan.digest()) + ", but the znodes give "
                                     + Report.hex(digest)
-                                    + ": a busy ZooKeeper writes such ones; only the log above it could tell, and is not here"));
+                                    + ": this is normal for a snapshot that ZooKeeper took under load; verifying it"
+                                    + " requires the log after the snapshot, which was not found"));
         }
         return "digest not verified";
     }
@@ -203,7 +204,7 @@ final class SnapshotReading {
         PrintedLine line = new PrintedLine("summary")
                 .json("file", file.path())
                 .shown("sessions", sessionCount, sessionCount + " sessions")
-                .shown("acls", aclCount, aclCount + " access lists")
+                .shown("acls", aclCount, aclCount + " ACLs")
                 .shown("znodes", nodeCount, nodeCount + " znodes")
                 .shown("dataBytes", dataBytes, dataBytes + " bytes of data");
         Zxid end = scan.endOf(file.zxidOrZero());

@@ -14,10 +14,10 @@ final class ZxidRange {
             names = "--from",
             paramLabel = "ZXID",
             converter = Hexadecimal.class,
-            description = "Print nothing below; hexadecimal, with or without 0x.")
+            description = "Lowest zxid to print, in hexadecimal with or without 0x.")
     private @Nullable Zxid from;
 
-    @Option(names = "--to", paramLabel = "ZXID", converter = Hexadecimal.class, description = "Print nothing above.")
+    @Option(names = "--to", paramLabel = "ZXID", converter = Hexadecimal.class, description = "Highest zxid to print.")
     private @Nullable Zxid to;
 
     boolean contains(Zxid zxid) {
@@ -33,7 +33,8 @@ final class ZxidRange {
             try {
                 return new Zxid(Long.parseUnsignedLong(digits, HEX));
             } catch (NumberFormatException notHexadecimal) {
-                throw new TypeConversionException("'" + text + "' is no zxid; write it like 0x100000002");
+                throw new TypeConversionException("'" + text + "' is not a zxid; expected a hexadecimal number such"
+                        + " as 0x100000002");
             }
         }
     }

@@ -28,8 +28,8 @@ final class AclText {
         }
         if (acl.isEmpty() || end < text.length()) {
             throw ShellException.usage("'" + text.substring(end)
-                    + "' is no ACL; write scheme:id:perms[,…] with perms of the letters " + LETTERS
-                    + ", as in world:anyone:r,auth::cdrwa");
+                    + "' is not a valid ACL; expected scheme:id:perms[,…] with perms from the letters " + LETTERS
+                    + ", such as world:anyone:r,auth::cdrwa");
         }
         return acl;
     }

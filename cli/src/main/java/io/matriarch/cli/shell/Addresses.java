@@ -29,8 +29,8 @@ final class Addresses {
         try {
             return new Addresses(servers, new ConnectStringParser(servers).getServerAddresses(), access);
         } catch (IllegalArgumentException e) {
-            throw ShellException.usage("'" + servers + "' is no list of servers (" + e.getMessage()
-                    + "); write host:port[,host:port…][/chroot]");
+            throw ShellException.usage("'" + servers + "' is not a valid server list (" + e.getMessage()
+                    + "); expected host:port[,host:port…][/chroot]");
         }
     }
 
@@ -41,34 +41,34 @@ final class Addresses {
     /** One line for each server. */
     String whyNot() {
         List<String> lines = new ArrayList<>();
-        lines.add("No session could be opened with " + servers + ":");
+        lines.add("Cannot open a session with " + servers + ":");
         for (InetSocketAddress address : all) {
             lines.add("  " + address.getHostString() + ":" + address.getPort() + " " + look(address));
         }
-        lines.add("Name the servers with --servers host:port[,…]; is one of them running, and its quorum?");
+        lines.add("Check --servers host:port[,…], and that the servers are running and have a quorum.");
         return String.join("\n", lines);
     }
 
     private static final String LISTENS =
-            "listens, but opened no session: it has no quorum, starts, or wants TLS on this port";
+            "is listening but did not open a session: it has no quorum, is starting, or requires TLS on this port";
 
     private String look(InetSocketAddress address) {
         InetSocketAddress found = new InetSocketAddress(address.getHostString(), address.getPort());
         if (found.isUnresolved()) {
-            return "is unknown: there is no such host";
+            return "cannot be resolved: unknown host";
         }
         try (Socket socket = new Socket()) {
             socket.connect(found, DIAL_MILLIS);
             return access.isSecure() ? lookInto(socket, address.getHostString()) : LISTENS;
         } catch (ConnectException e) {
-            return "refuses: nobody listens there";
+            return "refused the connection";
         } catch (IOException e) {
-            return "does not answer: " + e.getMessage();
+            return "is not responding: " + e.getMessage();
         }
     }
 
     private String lookInto(Socket socket, String host) throws IOException {
         String why = TlsSocket.whyNot(socket, host, access.settings());
-        return why == null ? LISTENS : "opened no session: " + why;
+        return why == null ? LISTENS : "did not open a session: " + why;
     }
 }

@@ -84,7 +84,7 @@ final class Limiting {
         @Override
         public void run(Shell shell) throws ShellException, KeeperException, InterruptedException {
             if (!limit.isSensible()) {
-                throw ShellException.usage("setquota: a limit is at least 1; delquota removes one");
+                throw ShellException.usage("setquota: the limit must be at least 1; use delquota to remove a limit");
             }
             ZooKeeper zooKeeper = shell.zooKeeper();
             requireAllowed(zooKeeper);
@@ -99,7 +99,7 @@ final class Limiting {
                     .orElse(0L);
             if (counted < 1) {
                 shell.screen()
-                        .remark("The quota is stored, but this server does not count usage: nothing is limited by it.");
+                        .remark("The quota was stored, but it has no effect because this server does not track usage.");
             }
             Map<String, Object> fields = fields();
             fields.put("quota", limits.toString());
@@ -109,10 +109,10 @@ final class Limiting {
 
         private void requireAllowed(ZooKeeper zooKeeper) throws ShellException, KeeperException, InterruptedException {
             if (path.equals("/")) {
-                throw ShellException.usage("setquota: the root can have no quota");
+                throw ShellException.usage("setquota: cannot set a quota on the root");
             }
             if (path.equals("/zookeeper") || path.startsWith("/zookeeper/")) {
-                throw ShellException.usage("setquota: below /zookeeper there are no quotas");
+                throw ShellException.usage("setquota: cannot set a quota on /zookeeper or its descendants");
             }
             if (zooKeeper.exists(path, false) == null) {
                 throw new NoNodeException(path);
@@ -135,8 +135,8 @@ final class Limiting {
             if (limits(zooKeeper, other).isPresent()) {
                 throw ShellException.failed(
                         "QUOTA_NESTED",
-                        other + ", " + where + " " + path + ", has a quota, and quotas cannot be nested: delquota "
-                                + other + " removes it");
+                        other + ", " + where + " " + path + ", has a quota, and quotas cannot be nested: remove it"
+                                + " with delquota " + other);
             }
         }
 

@@ -137,10 +137,10 @@ final class MemberCommands {
         public void run(Shell shell) throws ShellException, KeeperException, InterruptedException {
             if (whole != null && (joining != null || leaving != null)) {
                 throw ShellException.usage(
-                        "reconfig: -file or -members name all members; -add and -remove change some");
+                        "reconfig: -file and -members cannot be combined with -add or -remove");
             }
             if (whole == null && joining == null && leaving == null) {
-                throw ShellException.usage("reconfig: nothing is asked for; usage: "
+                throw ShellException.usage("reconfig: no change specified; usage: "
                         + Verbs.named("reconfig").orElseThrow().synopsis());
             }
             Stat stat = new Stat();
@@ -170,7 +170,8 @@ final class MemberCommands {
             try {
                 return Long.parseLong(wanted.startsWith("0x") ? wanted.substring(2) : wanted, 16);
             } catch (NumberFormatException e) {
-                throw ShellException.usage("reconfig: '" + wanted + "' is no version in hex, as config shows it");
+                throw ShellException.usage("reconfig: '" + wanted + "' is not a hexadecimal version; config shows"
+                        + " the current one");
             }
         }
     }

@@ -114,7 +114,7 @@ final class Reading {
         @Override
         public void run(Shell shell) throws ShellException, KeeperException, InterruptedException {
             if (isBase64 && isHex) {
-                throw ShellException.usage("get: -b and -x exclude each other");
+                throw ShellException.usage("get: -b and -x cannot be combined");
             }
             Stat stat = new Stat();
             byte[] bytes = shell.zooKeeper().getData(path, isWatching, stat);

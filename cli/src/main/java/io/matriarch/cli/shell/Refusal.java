@@ -16,35 +16,36 @@ final class Refusal {
         return switch (e.code()) {
             case NONODE -> "Node does not exist: " + path;
             case NODEEXISTS -> "Node already exists: " + path;
-            case NOTEMPTY -> "Node not empty: " + path + "; deleteall removes it with what is below it";
+            case NOTEMPTY -> "Node not empty: " + path + "; use deleteall to delete it recursively";
             case NOCHILDRENFOREPHEMERALS -> "Ephemerals cannot have children: " + path;
             case BADVERSION ->
-                "version No is not valid : " + path + "; somebody changed it meanwhile: see stat " + path;
+                "version No is not valid : " + path + "; for the current version, run stat " + path;
             case BADARGUMENTS -> "Arguments are not valid : " + path;
             case INVALIDACL ->
-                "Acl is not valid : " + path + "; an ACL is scheme:id:perms[,…], as in world:anyone:cdrwa";
+                "Acl is not valid : " + path + "; an ACL is scheme:id:perms[,…], such as world:anyone:cdrwa";
             case NOAUTH -> "Insufficient permission : " + path + "; see getAcl " + path + ", whoami and addauth";
             case AUTHFAILED ->
-                "Authentication failed; the server does not know the scheme, or the credentials are wrong."
-                        + " The session is over: connect opens another";
+                "Authentication failed; the scheme is unknown or the credentials are wrong. The session is closed:"
+                        + " run connect to open a new one";
             case SESSIONCLOSEDREQUIRESASLAUTH ->
-                "The server serves only clients that authenticate: see --auth and --client-configuration";
+                "The server requires authentication: see --auth and --client-configuration";
             case NOTREADONLY ->
-                "Not a read-only call: " + path + "; the server has no quorum and only reads are served";
+                "Not a read-only call: " + path + "; the server has no quorum and serves only reads";
             case QUOTAEXCEEDED -> "Quota has exceeded : " + path + "; see listquota";
-            case NOWATCHER -> "No watch of this kind is on " + path + " in this session";
+            case NOWATCHER -> "This session has no watch of that type on " + path;
             case UNIMPLEMENTED ->
-                "The server does not do this: it is older, or the feature is off"
-                        + " (time to live needs extendedTypesEnabled=true)";
+                "The server does not support this operation, or the feature is disabled (TTL znodes require"
+                        + " extendedTypesEnabled=true)";
             case CONNECTIONLOSS ->
-                "Connection lost before the answer came; whether it was done is not known"
+                "Connection lost before the response arrived; the operation may or may not have been applied"
                         + (path.isEmpty() ? "" : ": " + path);
-            case SESSIONEXPIRED -> "The session expired, and its ephemeral znodes are gone: connect opens another";
-            case RECONFIGDISABLED -> "Reconfiguration is switched off: reconfigEnabled=true in every zoo.cfg allows it";
+            case SESSIONEXPIRED -> "The session expired, and its ephemeral znodes were deleted: run connect to"
+                    + " open a new one";
+            case RECONFIGDISABLED -> "Reconfiguration is disabled: set reconfigEnabled=true in zoo.cfg on every server";
             case NEWCONFIGNOQUORUM -> "No quorum of the new configuration is connected and in sync";
             case RECONFIGINPROGRESS -> "Another reconfiguration is in progress; try again";
-            case THROTTLEDOP -> "The server is overloaded and has put it off; try again";
-            case REQUESTTIMEOUT -> "No answer came in time (zookeeper.request.timeout)";
+            case THROTTLEDOP -> "The server is overloaded and throttled the request; try again";
+            case REQUESTTIMEOUT -> "The request timed out (zookeeper.request.timeout)";
             default -> e.code() + (path.isEmpty() ? "" : ": " + path);
         };
     }

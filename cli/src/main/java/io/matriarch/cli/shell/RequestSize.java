@@ -23,7 +23,7 @@ final class RequestSize {
                     "TOO_LARGE",
                     path + ": the request has " + length + " bytes, and jute.maxbuffer allows " + limit
                             + "; write less, or raise -Djute.maxbuffer on every server and client"
-                            + " (here in JVMFLAGS)");
+                            + " (for this shell, in JVMFLAGS)");
         }
     }
 

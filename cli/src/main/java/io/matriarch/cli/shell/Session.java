@@ -60,7 +60,7 @@ final class Session implements AutoCloseable {
     ZooKeeperAdmin zooKeeper() throws ShellException {
         ZooKeeperAdmin open = zooKeeper;
         if (open == null) {
-            throw ShellException.failed("NOT_CONNECTED", "There is no session: connect " + servers + " opens one");
+            throw ShellException.failed("NOT_CONNECTED", "Not connected: run connect " + servers + " to open a session");
         }
         return open;
     }
@@ -126,14 +126,14 @@ final class Session implements AutoCloseable {
             watchFired(event);
         } else if (event.getState() == Watcher.Event.KeeperState.Expired) {
             screen.happened(
-                    "The session expired, and its ephemeral znodes are gone: connect opens another",
+                    "The session expired, and its ephemeral znodes were deleted: run connect to open a new one",
                     Map.of("session", "EXPIRED"));
         } else if (event.getState() == Watcher.Event.KeeperState.AuthFailed && isAlive()) {
             screen.happened(
-                    "The client could not log in as its JAAS configuration says, and goes on without",
+                    "SASL login with the JAAS configuration failed; continuing without SASL",
                     Map.of("login", "FAILED"));
         } else if (event.getState() == Watcher.Event.KeeperState.Disconnected) {
-            screen.happened("Connection lost; looking for another server", Map.of("session", "DISCONNECTED"));
+            screen.happened("Connection lost; reconnecting", Map.of("session", "DISCONNECTED"));
         }
     }
 

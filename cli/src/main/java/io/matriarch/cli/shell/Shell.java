@@ -116,7 +116,7 @@ final class Shell {
         String name = words.get(0);
         Entry entry = Verbs.named(name)
                 .orElseThrow(() -> ShellException.usage(
-                        "there is no command '" + name + "'" + nearest(name) + "; help lists all"));
+                        "unknown command '" + name + "'" + nearest(name) + "; run help for a list"));
         Verb verb = entry.verb().get();
         try {
             new CommandLine(verb)
@@ -134,7 +134,7 @@ final class Shell {
                 throw e;
             }
             throw ShellException.usage(
-                    entry.name() + ": " + e.getMessage() + "; a path begins with / and does not end with one");
+                    entry.name() + ": " + e.getMessage() + "; a path must start with / and must not end with /");
         }
     }
 
@@ -142,8 +142,8 @@ final class Shell {
         if (e instanceof UnmatchedArgumentException unmatched) {
             String first = unmatched.getUnmatched().get(0);
             return first.startsWith("-")
-                    ? "there is no option " + first + " (before data that begins with - write --)"
-                    : "'" + first + "' is too much";
+                    ? "unknown option " + first + " (put -- before data that starts with -)"
+                    : "unexpected argument '" + first + "'";
         }
         if (e instanceof MissingParameterException missing
                 && !missing.getMissing().isEmpty()) {

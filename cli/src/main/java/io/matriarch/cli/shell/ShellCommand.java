@@ -25,18 +25,19 @@ import picocli.CommandLine.Spec;
         name = "shell",
         mixinStandardHelpOptions = true,
         description = {
-            "Read and change znodes: the commands and options of zkCli, on any ZooKeeper ensemble.%n",
-            "With a COMMAND it does that one and ends. Otherwise it reads commands: at a terminal with completion of "
-                    + "commands and of znode paths and with a history, from a pipe one per line, up to the first that fails.%n"
+            "Read and modify znodes with zkCli-compatible commands, on any ZooKeeper ensemble.%n",
+            "With COMMAND, the shell runs that command and exits. Otherwise it reads commands from standard input. In"
+                    + " a terminal it provides history and completes commands and znode paths. From a pipe it reads"
+                    + " one command per line and stops at the first failure.%n"
         },
-        footerHeading = "%nExit codes: 0 done; 1 it failed; 2 wrong arguments.%n%nExamples:%n",
+        footerHeading = "%nExit codes: 0 success, 1 command failed, 2 invalid arguments.%n%nExamples:%n",
         footer = {
-            "  matriarch shell                                    at localhost:2181",
-            "  matriarch shell --servers a:2181,b:2181/app        below /app of an ensemble",
+            "  matriarch shell                                    use localhost:2181",
+            "  matriarch shell --servers a:2181,b:2181/app        use /app as the root",
             "  matriarch shell --servers a:2181 get -s /config    one command",
-            "  matriarch shell --json ls / | jq -r .children[]    for programs",
-            "  matriarch shell < commands.txt                     a script; # begins a comment",
-            "  matriarch shell help                               all commands",
+            "  matriarch shell --json ls / | jq -r .children[]    JSON output",
+            "  matriarch shell < commands.txt                     run a script",
+            "  matriarch shell help                               list all commands",
         })
 public final class ShellCommand implements Callable<Integer> {
     private static final int DEFAULT_WAIT_MILLIS = 10_000;
@@ -47,14 +48,14 @@ public final class ShellCommand implements Callable<Integer> {
             names = {"--servers", "-server"},
             paramLabel = "HOSTS",
             defaultValue = "localhost:2181",
-            description = "host:port[,host:port...][/chroot]; default localhost:2181.")
+            description = "Connect string: host:port[,host:port...][/chroot] (default: localhost:2181).")
     private String servers = "";
 
     @Option(
             names = {"--timeout", "-timeout"},
             paramLabel = "MILLIS",
             defaultValue = "30000",
-            description = "Session timeout; default 30000.")
+            description = "Session timeout (default: 30000).")
     private int timeoutMillis;
 
     @Option(
@@ -63,27 +64,29 @@ public final class ShellCommand implements Callable<Integer> {
             arity = "0..1",
             fallbackValue = "60000",
             preprocessor = OptionalMillis.class,
-            description = "How long to wait for a server; default 10000, or until nobody is found to listen.")
+            description = "How long to wait for a connection (default: 10000, or about 1000 if no server"
+                    + " is listening).")
     private @Nullable Integer waitMillis;
 
     @Option(
             names = {"--read-only", "-r"},
-            description = "A server without a quorum will do, for reading.")
+            description = "Allow connecting to a read-only server that has no quorum.")
     private boolean isReadOnly;
 
     @Mixin
     private ClientOption client;
 
-    @Option(names = "--plain", description = "No colours. There are none anyway unless this is a terminal.")
+    @Option(names = "--plain", description = "Disable colors. Colors are used only in a terminal.")
     private boolean isPlain;
 
-    @Option(names = "--json", description = "One JSON object per line, errors too.")
+    @Option(names = "--json", description = "Print results and errors as one JSON object per line.")
     private boolean isJson;
 
-    @Option(names = "--keep-going", description = "Read on after a command of a pipe failed; the first failure counts.")
+    @Option(names = "--keep-going", description = "Continue a script after a command fails. The first failure sets"
+            + " the exit code.")
     private boolean isKeepingGoing;
 
-    @Parameters(paramLabel = "COMMAND", arity = "0..*", description = "A command of the shell, with its arguments.")
+    @Parameters(paramLabel = "COMMAND", arity = "0..*", description = "A shell command and its arguments.")
     private List<String> command = new ArrayList<>();
 
     /** What follows the command's name is the command's, whatever it looks like. */
@@ -165,7 +168,7 @@ public final class ShellCommand implements Callable<Integer> {
 
     private void requirePositive(String option, int millis) {
         if (millis < 1) {
-            throw new ParameterException(spec.commandLine(), option + " is " + millis + "; at least 1 is needed");
+            throw new ParameterException(spec.commandLine(), option + " must be at least 1, not " + millis);
         }
     }
 }

@@ -73,7 +73,7 @@ final class Steering {
             }
             String line = all.get(number);
             if (line.startsWith("redo")) {
-                throw ShellException.usage("redo: command " + number + " is a redo itself");
+                throw ShellException.usage("redo: command " + number + " is itself a redo");
             }
             shell.again(line);
         }
@@ -86,7 +86,7 @@ final class Steering {
             String client = Info.MAJOR + "." + Info.MINOR + "." + Info.MICRO;
             shell.screen()
                     .tell(
-                            shell.version() + ", with the client of ZooKeeper " + client,
+                            shell.version() + ", with ZooKeeper client " + client,
                             Map.of("version", shell.version(), "client", client));
         }
     }
@@ -101,7 +101,7 @@ final class Steering {
                 String name = about;
                 Verbs.Entry entry = Verbs.named(name)
                         .orElseThrow(
-                                () -> ShellException.usage("help: there is no command '" + name + "'; help lists all"));
+                                () -> ShellException.usage("help: unknown command '" + name + "'; run help for a list"));
                 shell.screen()
                         .tell(
                                 entry.synopsis() + "\n    " + entry.what(),
@@ -117,7 +117,8 @@ final class Steering {
             }
             lines.add(
                     Wrapping.atTerminal(
-                            "help COMMAND shows options. A word with spaces: \"…\" or '…'. Data that begins with -: after --."));
+                            "Run help COMMAND for its options. Quote arguments that contain spaces. Put -- before"
+                                    + " data that starts with -."));
             screen.tell(
                     lines.toString(),
                     Map.of(

@@ -44,7 +44,7 @@ final class Verbs {
     private Verbs() {}
 
     static {
-        add("ls", "ls [-s] [-w] [-R] PATH", "List children; -s with Stat, -w watch, -R all below.", Reading.Ls::new);
+        add("ls", "ls [-s] [-w] [-R] PATH", "List children; -s with Stat, -w watch, -R recursive.", Reading.Ls::new);
         add("ls2", "ls2 [-w] [-R] PATH", "The old name of ls -s.", Reading.Ls::withStat);
         add(
                 "get",
@@ -52,68 +52,68 @@ final class Verbs {
                 "Show data; -s with Stat, -w watch, -b as base64, -x as hex dump.",
                 Reading.Get::new);
         add("stat", "stat [-w] PATH", "Show the Stat; -w watch.", Reading.ShowStat::new);
-        add("getAllChildrenNumber", "getAllChildrenNumber PATH", "Count the znodes below.", Reading.CountBelow::new);
+        add("getAllChildrenNumber", "getAllChildrenNumber PATH", "Count all descendants.", Reading.CountBelow::new);
         add("getEphemerals", "getEphemerals [PATH]", "List this session's ephemeral znodes.", Reading.Ephemerals::new);
         add(
                 "create",
                 "create [-s] [-e] [-c] [-t TTL] PATH [DATA] [ACL]",
-                "Create one; -s sequential, -e ephemeral, -c container, -t gone after TTL ms.",
+                "Create a znode; -s sequential, -e ephemeral, -c container, -t TTL in ms.",
                 Writing.Create::new);
         add(
                 "set",
                 "set [-s] [-v VERSION] [-b] PATH DATA",
-                "Replace data; -s with Stat, -v only this version, -b DATA is base64.",
+                "Replace data; -s with Stat, -v expected version, -b DATA is base64.",
                 Writing.Overwrite::new);
-        add("delete", "delete [-v VERSION] PATH", "Delete a znode; -v only this version.", Writing.Delete::new);
+        add("delete", "delete [-v VERSION] PATH", "Delete a znode; -v expected version.", Writing.Delete::new);
         add(
                 "deleteall",
                 "deleteall [-b BATCH] PATH",
-                "Delete a znode with all below; -b so many at a time.",
+                "Delete a znode and its descendants; -b batch size.",
                 Writing.DeleteAll::new);
-        add("sync", "sync PATH", "Wait until this server has what the leader has.", Writing.Sync::new);
+        add("sync", "sync PATH", "Wait until this server has caught up with the leader.", Writing.Sync::new);
         add("getAcl", "getAcl [-s] PATH", "Show the ACL; -s with Stat.", Access.GetAcl::new);
         add(
                 "setAcl",
                 "setAcl [-s] [-v VERSION] [-R] PATH ACL",
-                "Replace the ACL; -s with Stat, -v only this ACL version, -R also below.",
+                "Replace the ACL; -s with Stat, -v expected ACL version, -R recursive.",
                 Access.SetAcl::new);
         add("addauth", "addauth SCHEME [AUTH]", "Authenticate this session.", Access.AddAuth::new);
-        add("whoami", "whoami", "Show as whom this session is authenticated.", Access.WhoAmI::new);
+        add("whoami", "whoami", "Show this session's authenticated identities.", Access.WhoAmI::new);
         add(
                 "addWatch",
                 "addWatch [-m MODE] PATH",
-                "Watch until removed; MODE PERSISTENT or (default) PERSISTENT_RECURSIVE.",
+                "Add a watch; MODE is PERSISTENT or PERSISTENT_RECURSIVE (default).",
                 Watching.AddWatch::new);
         add(
                 "removewatches",
                 "removewatches [-c|-d|-a|-p|-r] [-l] PATH",
-                "Remove watches of children, data, any, persistent, recursive; -l offline.",
+                "Remove child, data, any, persistent or recursive watches; -l even if disconnected.",
                 Watching.RemoveWatches::new);
-        add("printwatches", "printwatches [on|off]", "Whether to tell when watches fire.", Watching.PrintWatches::new);
+        add("printwatches", "printwatches [on|off]", "Turn printing of watch events on or off.", Watching.PrintWatches::new);
         add(
                 "setquota",
                 "setquota -n|-b|-N|-B VALUE PATH",
                 "Limit znodes (-n, hard -N) or bytes (-b, hard -B).",
                 Limiting.SetQuota::new);
-        add("listquota", "listquota PATH", "Show limits and usage.", Limiting.ListQuota::new);
-        add("delquota", "delquota [-n|-b|-N|-B] PATH", "Remove one limit, or all.", Limiting.DelQuota::new);
+        add("listquota", "listquota PATH", "Show the quota and current usage.", Limiting.ListQuota::new);
+        add("delquota", "delquota [-n|-b|-N|-B] PATH", "Remove one limit or the whole quota.", Limiting.DelQuota::new);
         add(
                 "config",
                 "config [-c] [-w] [-s]",
-                "Show the members; -c only where clients connect, -w watch, -s with Stat.",
+                "Show the members; -c client addresses only, -w watch, -s with Stat.",
                 MemberCommands.Config::new);
         add(
                 "reconfig",
                 "reconfig [-s] [-v VERSION] [-file FILE | -members LIST] [-add LIST] [-remove IDS]",
-                "Change the members; -v only if the configuration is this one, in hex.",
+                "Change the members; -v expected configuration version, in hex.",
                 MemberCommands.Reconfig::new);
-        add("connect", "connect [SERVERS]", "End the session and open another.", Steering.Connect::new);
-        add("close", "close", "End the session.", Steering.Close::new);
-        add("history", "history", "Show the last commands.", Steering.History::new);
-        add("redo", "redo N", "Do command N of the history again.", Steering.Redo::new);
+        add("connect", "connect [SERVERS]", "Close the session and open a new one.", Steering.Connect::new);
+        add("close", "close", "Close the session.", Steering.Close::new);
+        add("history", "history", "Show recent commands.", Steering.History::new);
+        add("redo", "redo N", "Repeat command N from the history.", Steering.Redo::new);
         add("version", "version", "Show versions.", Steering.ShowVersion::new);
         add("help", "help [COMMAND]", "List commands, or explain one.", Steering.Help::new);
-        add("quit", "quit", "End the session and leave.", Steering.Quit::new);
+        add("quit", "quit", "Close the session and exit.", Steering.Quit::new);
     }
 
     private static void add(String name, String synopsis, String what, Supplier<Verb> verb) {

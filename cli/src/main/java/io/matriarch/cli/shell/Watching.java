@@ -25,7 +25,7 @@ final class Watching {
                 wanted = AddWatchMode.valueOf(mode.toUpperCase(Locale.ROOT));
             } catch (IllegalArgumentException e) {
                 throw ShellException.usage(
-                        "addWatch: '" + mode + "' is no mode; there are PERSISTENT and PERSISTENT_RECURSIVE");
+                        "addWatch: '" + mode + "' is not a valid mode; expected PERSISTENT or PERSISTENT_RECURSIVE");
             }
             shell.zooKeeper().addWatch(path, wanted);
             shell.screen().tell("", Map.of("watching", path, "mode", wanted.name()));
@@ -89,7 +89,7 @@ final class Watching {
         public void run(Shell shell) throws ShellException {
             if (wish != null) {
                 if (!wish.equals("on") && !wish.equals("off")) {
-                    throw ShellException.usage("printwatches: on or off, not '" + wish + "'");
+                    throw ShellException.usage("printwatches: expected on or off, not '" + wish + "'");
                 }
                 shell.session().printWatches(wish.equals("on"));
             }

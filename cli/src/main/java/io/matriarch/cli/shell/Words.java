@@ -40,7 +40,7 @@ final class Words {
 
     private void take(char c) throws ShellException {
         if (c == '\\') {
-            word.append(next("a backslash at the end of the line; write \\\\ for the character itself"));
+            word.append(next("the line ends with a backslash; use \\\\ for a literal backslash"));
         } else if (c == '"' || c == '\'') {
             quoted(c);
         } else {

@@ -85,10 +85,11 @@ final class Writing {
 
         private CreateMode mode() throws ShellException {
             if (isContainer && (isEphemeral || isSequential)) {
-                throw ShellException.usage("create: a container (-c) is neither ephemeral (-e) nor sequential (-s)");
+                throw ShellException.usage("create: a container (-c) cannot be ephemeral (-e) or sequential (-s)");
             }
             if (ttlMillis >= 0 && (isEphemeral || isContainer)) {
-                throw ShellException.usage("create: a time to live (-t) is for persistent znodes, not for -e or -c");
+                throw ShellException.usage("create: a TTL (-t) requires a persistent znode and cannot be combined"
+                        + " with -e or -c");
             }
             if (ttlMillis >= 0) {
                 return isSequential ? CreateMode.PERSISTENT_SEQUENTIAL_WITH_TTL : CreateMode.PERSISTENT_WITH_TTL;
@@ -139,7 +140,7 @@ final class Writing {
             try {
                 return Base64.getDecoder().decode(content);
             } catch (IllegalArgumentException e) {
-                throw ShellException.usage("set: DATA is no base64: " + e.getMessage());
+                throw ShellException.usage("set: DATA is not valid base64: " + e.getMessage());
             }
         }
     }
@@ -164,10 +165,10 @@ final class Writing {
         @Override
         public void run(Shell shell) throws ShellException, KeeperException, InterruptedException {
             if (batch < 1 || batch > MAX_BATCH) {
-                throw ShellException.usage("deleteall: a batch has 1 to " + MAX_BATCH + " znodes, not " + batch);
+                throw ShellException.usage("deleteall: the batch size must be between 1 and " + MAX_BATCH + ", not " + batch);
             }
             if (path.equals("/")) {
-                throw ShellException.usage("deleteall: the root cannot be deleted; name the znodes below it");
+                throw ShellException.usage("deleteall: the root cannot be deleted; delete its children instead");
             }
             ZooKeeper zooKeeper = shell.zooKeeper();
             List<String> all = new ArrayList<>(ZKUtil.listSubTreeBFS(zooKeeper, path));
@@ -225,7 +226,7 @@ final class Writing {
             try {
                 return done.get();
             } catch (ExecutionException e) {
-                throw new IllegalStateException("an answer that is never exceptional", e);
+                throw new IllegalStateException("the sync callback never completes exceptionally", e);
             }
         }
     }
