@@ -1,11 +1,11 @@
 package io.matriarch.candidate;
 
-/** What a campaign wants of its place in the line. */
+/** The goal of a campaign. */
 enum Aim {
-    /** To lead whenever it is its turn. */
+    /** Lead whenever this candidate is first in the queue. */
     LEAD,
-    /** To lead once; the campaign ends with that leadership. */
+    /** Lead once. The campaign ends with that leadership. */
     LEAD_ONCE,
-    /** Only to be there. */
+    /** Keep a znode, but never lead. */
     BE_THERE
 }

@@ -2,25 +2,25 @@ package io.matriarch.candidate;
 
 import org.apache.zookeeper.KeeperException.Code;
 
-/** What the codes of the servers' answers mean for those who wait for something better. */
+/** Classifies and describes the result codes of requests. */
 final class Answers {
     /** Stands for a list of children that exceeds {@code jute.maxbuffer}; see {@link ChildLists}. No server sends this code. */
     static final Code LIST_TOO_LARGE = Code.DATAINCONSISTENCY;
 
     private Answers() {}
 
-    /** The code with that number; a number that this client does not know is an error all the same. */
+    /** Maps a number to its code. An unknown number is treated as SYSTEMERROR. */
     static Code codeOf(int number) {
         Code code = Code.get(number);
         return code == null ? Code.SYSTEMERROR : code;
     }
 
-    /** Whether the connection or the session went away, which is told by itself and says nothing about what was asked. */
+    /** Whether the connection or the session was lost. A separate event reports that, and the request's outcome is unknown. */
     static boolean isLoss(Code code) {
         return code == Code.CONNECTIONLOSS || code == Code.SESSIONEXPIRED;
     }
 
-    /** Whether asking again helps only after somebody has changed something at the servers. */
+    /** Whether a retry can succeed only after an operator has changed something, such as an ACL. */
     static boolean isRefusal(Code code) {
         return code == Code.NOCHILDRENFOREPHEMERALS
                 || code == Code.BADARGUMENTS
@@ -28,7 +28,7 @@ final class Answers {
                 || isDenial(code);
     }
 
-    /** Whether the servers refuse because of who this client is, or is not. */
+    /** Whether the servers rejected the client's identity or permissions. */
     static boolean isDenial(Code code) {
         return switch (code) {
             case NOAUTH, INVALIDACL, AUTHFAILED, SESSIONCLOSEDREQUIRESASLAUTH -> true;
@@ -36,12 +36,12 @@ final class Answers {
         };
     }
 
-    /** Why nothing can be under the root of a connection, which nobody can make from there. */
+    /** The message for a missing chroot, which the client itself cannot create. */
     static String rootMissing(String chroot) {
         return "the root of this connection is missing: create " + chroot + ", which the connect string ends with";
     }
 
-    /** For the reader of a message: what is wrong, with the code to search for. */
+    /** Describes an error for a message, including the code's name for searching. */
     static String text(Code code) {
         if (code == LIST_TOO_LARGE) {
             return "the list of children is larger than this client's jute.maxbuffer. Delete children, spread them over several parents,"

@@ -15,10 +15,11 @@ import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A place where a number of processes wait for one another: {@link #enter} returns once all have come, {@link #leave} once
- * all that are still alive have gone. Whoever sees all of them there first leaves a mark, so that nobody misses the moment
- * when a quick one goes again. A party that dies is not waited for at the way out; at the way in its place counts for nothing
- * until it comes again. One {@code Barrier} object is one party, and may be used again after {@code leave}.
+ * A double barrier for a fixed number of processes. {@link #enter} returns when all parties have arrived, and {@link #leave} when all live
+ * parties have left. A party that dies is not counted until it enters again.
+ *
+ * <p>The first party that sees all others creates a marker znode, so that a slow party does not miss the moment if a fast one leaves. One
+ * {@code Barrier} object represents one party. It is not thread-safe, and may be reused after {@code leave}.
  */
 public final class Barrier implements AutoCloseable {
     private static final String MARK = "all-here";
@@ -29,7 +30,7 @@ public final class Barrier implements AutoCloseable {
     private final int parties;
     private @Nullable Candidacy membership;
 
-    /** Zxid at which the last one of the present round had come. */
+    /** The czxid of the last party to arrive in the current round. */
     private volatile long lastOfRound = Long.MAX_VALUE;
 
     Barrier(ElectionSession session, String path, int parties) {
@@ -42,9 +43,9 @@ public final class Barrier implements AutoCloseable {
     }
 
     /**
-     * Comes, and waits until all parties have come; says false, and goes again, if that took longer than {@code patience}.
+     * Enters the barrier and waits until all parties have arrived. After the timeout, leaves again and returns false.
      *
-     * @throws IllegalStateException if this party is in already, the servers refuse, or the session is closed, with the reason
+     * @throws IllegalStateException if this party has already entered, the servers reject a request, or the session is closed
      */
     public boolean enter(Duration patience) throws InterruptedException {
         Objects.requireNonNull(patience, "patience");
@@ -65,12 +66,12 @@ public final class Barrier implements AutoCloseable {
         return isComplete;
     }
 
-    /** Goes, and waits until all have gone; says false if that took longer than {@code patience}. */
+    /** Leaves the barrier and waits until all parties have left. Returns false after the timeout. */
     public boolean leave(Duration patience) throws InterruptedException {
         Objects.requireNonNull(patience, "patience");
         close();
         long last = lastOfRound;
-        // Quick ones may be back for the next round.
+        // Fast parties may already have entered the next round.
         Waiting waiting = new Waiting() {
             @Override
             public void changed(List<Member> members, List<String> others) {
@@ -82,7 +83,7 @@ public final class Barrier implements AutoCloseable {
         if (!await(waiting, patience)) {
             return false;
         }
-        // Everybody does this, and before coming again: the next round's mark cannot be there yet.
+        // Every party deletes the marker before it enters again, so the next round's marker cannot exist yet.
         Waiting erasing = new Waiting() {
             @Override
             public void changed(List<Member> members, List<String> others) {
@@ -96,7 +97,7 @@ public final class Barrier implements AutoCloseable {
         return await(erasing, patience);
     }
 
-    /** Goes without waiting for the others. */
+    /** Leaves the barrier without waiting for the other parties. */
     @Override
     public void close() {
         Candidacy joined = membership;
@@ -121,7 +122,7 @@ public final class Barrier implements AutoCloseable {
         }
     }
 
-    /** Somebody waits here until something is seen on the path. */
+    /** A condition on the barrier's children that a caller waits for. */
     private abstract static class Waiting implements GroupWatch.View {
         final CompletableFuture<Void> reached = new CompletableFuture<>();
 
@@ -168,7 +169,7 @@ public final class Barrier implements AutoCloseable {
                         path + "/" + MARK, -1, (code, p, context) -> answer.accept(Answers.codeOf(code)), null));
     }
 
-    /** Changes the mark, on the session's thread, again and again until an answer says what became of it. */
+    /** Creates or deletes the marker, on the session's thread. Retries until the outcome is known. */
     private void change(Waiting party, String what, BiConsumer<ZooKeeper, Consumer<Code>> request) {
         if (party.reached.isDone()) {
             return;

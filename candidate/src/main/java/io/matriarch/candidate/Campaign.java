@@ -9,30 +9,29 @@ import org.apache.zookeeper.KeeperException.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules of one candidacy, as a state machine: events in, effects out; no thread, no socket. One caller at a time.
+ * The state machine of one candidacy. It consumes events and produces effects, has no thread or socket, and is not thread-safe.
  *
- * <p>The way of a candidate (CLIENT-20.1): make the parents, create the {@linkplain OwnZnode own znode}, list, and then
- * either read the own znode, have it confirmed and lead ({@link Tenure}), or read the predecessor's and wait for it to change.
- * Whatever happens later, it lists again; it never deletes its znode to begin anew, because two candidates that do so can
- * keep each other busy for ever.
+ * <p>A candidate creates the parent znodes and its {@linkplain OwnZnode own znode}, and lists the candidates (CLIENT-20.1). If it is first,
+ * it reads and confirms its znode, and leads ({@link Tenure}). Otherwise it watches its predecessor. After any later event it lists again.
+ * It never recovers by deleting and recreating its znode, because two candidates that do so can livelock.
  *
- * <p>Leadership ends by itself when nothing confirms it, and publicly before anything that lets another candidate lead.
+ * <p>A leadership expires unless it is confirmed. Its end is always reported before any effect that lets another candidate lead.
  */
 final class Campaign {
-    /** How long to wait before an operation that failed for a reason of its own is tried again. */
+    /** The delay before a failed operation is retried, unless a lost connection caused the failure. */
     static final long RETRY_MILLIS = 1000;
 
-    /** How long a candidate that cannot lead lets others go first. */
+    /** The time that a candidate stays out of the election when it cannot lead. */
     private static final long REST_MILLIS = 10_000;
 
     private enum Intent {
-        /** Stand, and lead when it is our turn. */
+        /** Take part, and lead when first in the queue. */
         STAND,
-        /** Take the znode back, rest, then stand again. */
+        /** Delete the znode, pause, and rejoin. */
         RESIGN,
-        /** Let a named candidate lead, then stand again behind it. */
+        /** Hand the leadership to a named candidate, and rejoin behind it. */
         STEP_ASIDE,
-        /** Take the znode back and end. */
+        /** Delete the znode and finish. */
         LEAVE
     }
 
@@ -43,7 +42,7 @@ final class Campaign {
     private final Place place;
     private final CampaignEvent.Handler handler = new Happenings();
 
-    /** The time of this step, monotonic nanoseconds. */
+    /** The time of the current step, in monotonic nanoseconds. */
     private long now;
 
     private Intent intent = Intent.STAND;
@@ -56,15 +55,17 @@ final class Campaign {
     private int timeoutMillis;
     private long retryAtNanos = Deadline.NEVER;
 
-    /** Until when a candidate that resigned does not stand; NEVER while nobody rests. */
+    /** The time at which a candidate that resigned rejoins, or NEVER if it is not pausing. */
     private long restUntilNanos = Deadline.NEVER;
 
     private long restNanos;
     private @Nullable String successor;
 
     /**
-     * @param chance gives ids that nobody else has
-     * @param clock monotonic nanoseconds, for those who ask a leadership whether it still holds
+     * Creates a campaign that has no session yet.
+     *
+     * @param chance supplies unique ids for znode names
+     * @param clock monotonic nanoseconds, used by leases to check for expiry
      */
     Campaign(Settings settings, Supplier<UUID> chance, LongSupplier clock) {
         this.settings = settings;
@@ -74,14 +75,14 @@ final class Campaign {
     }
 
     /**
-     * Takes one event at {@code nowNanos}, a monotonic time that is not after the moment at which the effects are begun. The
-     * list is only valid until the next call.
+     * Processes one event and returns its effects. The list is valid until the next call. {@code nowNanos} is monotonic, and must not be
+     * later than the time at which the effects are started.
      */
     List<CampaignEffect> step(long nowNanos, CampaignEvent event) {
         now = nowNanos;
         outbox.open();
         if (!isFinished) {
-            // Also before an answer that would make it longer: a lease that was over stays so.
+            // Checked before the event, so that a late confirmation cannot revive an expired lease.
             endLapsedLease();
             if (!(event instanceof CampaignEvent.Answer answer) || outbox.isAwaited(answer.generation())) {
                 event.happenTo(handler);
@@ -93,19 +94,19 @@ final class Campaign {
         return outbox.effects();
     }
 
-    /** When to step TimePassed, monotonic nanoseconds; {@link Deadline#NEVER} for not at all. */
+    /** The monotonic time at which TimePassed is due, or {@link Deadline#NEVER}. */
     long deadlineNanos() {
         return isFinished
                 ? Deadline.NEVER
                 : Deadline.earlier(Deadline.earlier(retryAtNanos, restUntilNanos), tenure.deadlineNanos(isConnected));
     }
 
-    /** Whether the candidacy ended. Every event is ignored from then on. */
+    /** Whether the candidacy has ended. All later events are ignored. */
     boolean isFinished() {
         return isFinished;
     }
 
-    /** The leadership that was told last, or null since it was told to have ended. */
+    /** The current lease, or null after its end has been reported. */
     @Nullable
     Lease lease() {
         return tenure.lease();
@@ -118,8 +119,7 @@ final class Campaign {
             timeoutMillis = event.timeoutMillis();
             isConnected = true;
             outbox.tell(new CandidacyEvent.Connected(sessionId));
-            // A create whose answer was lost may be on its way through the leader: a list that may miss it proves
-            // nothing.
+            // A create whose reply was lost may still be in flight at the ensemble's leader, so the list needs a sync.
             list(own.isUncertain());
         }
 
@@ -168,7 +168,7 @@ final class Campaign {
             own.created(event.code(), event.path(), sessionId);
             switch (event.code()) {
                 case OK -> list(false);
-                // An empty container may have been taken away in between.
+                // The server may have deleted the empty container in the meantime.
                 case NONODE -> own.createWithParents();
                 default -> failed(event.code(), "creating a candidate under " + settings.parent());
             }
@@ -228,7 +228,7 @@ final class Campaign {
                         outbox.ask(generation -> new CampaignEffect.ReadOwnNode(generation, own.path()));
                     }
                 }
-                // It left in between.
+                // The predecessor left after the list was read.
                 case NONODE -> list(false);
                 default -> failed(event.code(), "reading " + place.watched());
             }
@@ -267,7 +267,7 @@ final class Campaign {
         @Override
         public void on(CampaignEvent.Yielded event) {
             switch (event.code()) {
-                // Either all is done, or somebody left in between: the list says what is to be done now.
+                // The handover succeeded, or a candidate left in the meantime. A new list decides the next step.
                 case OK, NONODE -> list(false);
                 default -> failed(event.code(), "making way under " + settings.parent());
             }
@@ -278,7 +278,7 @@ final class Campaign {
             if (place.isWatched(event.path())) {
                 list(false);
                 if (isConnected && intent == Intent.STAND && !event.path().equals(own.path())) {
-                    // The list is likely to show that it is this candidate's turn.
+                    // The list will probably show that this candidate is first.
                     tenure.prepare(now, own.path(), timeoutMillis);
                 }
             }
@@ -329,7 +329,7 @@ final class Campaign {
         }
     }
 
-    // --- from the list to leading or waiting -----------------------------------------------------------------------
+    // --- From the list to leading or waiting ---
 
     private void list(boolean isAfterSync) {
         place.leave();
@@ -352,7 +352,7 @@ final class Campaign {
         }
     }
 
-    /** The own znode is not there, for certain: makes it by {@code making} unless the intent is another. */
+    /** Handles a znode that is known not to exist. Creates it with {@code making} unless the candidate is leaving or pausing. */
     private void missing(Runnable making) {
         tenure.end("the own znode is gone");
         tenure.forget();
@@ -373,7 +373,7 @@ final class Campaign {
         }
     }
 
-    // --- leaving -----------------------------------------------------------------------------------------------------
+    // --- Leaving ---
 
     private void close() {
         if (intent != Intent.LEAVE) {
@@ -383,19 +383,19 @@ final class Campaign {
         }
     }
 
-    /** Goes on towards the end of the own znode, as far as that is possible now. */
+    /** Takes the next possible step toward deleting the candidate's znode. */
     private void leaveOrList() {
         if (sessionId == 0) {
             isGoneAsIntended();
         } else if (own.isKnown() || (intent == Intent.LEAVE && settings.isSessionOwn())) {
-            // Also without a connection: the host may end the session, or waits for the connection.
+            // Also without a connection: the host either closes the session or waits for the reconnect.
             withdraw();
         } else {
             leaveUnseen();
         }
     }
 
-    /** Nobody knows of an own znode: looks for it, unless nothing was done that could have made it. */
+    /** Leaves while no znode is known. Searches for it if a create may have been applied. */
     private void leaveUnseen() {
         if (own.isPossible()) {
             list(own.isUncertain());
@@ -406,7 +406,7 @@ final class Campaign {
         }
     }
 
-    /** The own znode is of no use to a candidate that may not read it, and would keep all others waiting. */
+    /** Deletes a znode that the candidate may not read. It could never lead, and would block all others. */
     private void giveWay(String what) {
         String why = what + ": " + Answers.text(Code.NOAUTH) + "; its access list must let this candidate read it";
         outbox.tell(new CandidacyEvent.Troubled(why + "; others go first"));
@@ -426,8 +426,8 @@ final class Campaign {
     }
 
     /**
-     * The own znode is not there, and nothing is on its way that could make it: ends the candidacy, or rests, if that was
-     * wanted; says false if it was not.
+     * Finishes or starts the pause, given that the znode does not exist and no create is in flight. Returns false if the candidate intends
+     * neither.
      */
     private boolean isGoneAsIntended() {
         if (intent == Intent.LEAVE) {
@@ -455,11 +455,11 @@ final class Campaign {
         }
     }
 
-    // --- failures ----------------------------------------------------------------------------------------------------
+    // --- Failures ---
 
     private void failed(Code code, String what) {
-        // An expired session is told separately. After a lost connection the answer is to list once it is back, but an
-        // answer may also be lost on a connection that lives.
+        // Expiry and reconnect have their own events, which trigger a new list. A reply can also be lost while the
+        // connection stays up, and that needs a timer.
         if (code == Code.CONNECTIONLOSS && isConnected) {
             retryAfterPause();
         } else if (Answers.isRefusal(code)) {

@@ -2,17 +2,17 @@ package io.matriarch.candidate;
 
 import java.util.List;
 
-/** What a {@link Campaign} asks of its host, to be begun in order. */
+/** An action that a {@link Campaign} requests from its host. The host starts effects in order. */
 sealed interface CampaignEffect {
-    /** Gives itself to the handler's method for its kind. */
+    /** Dispatches to the handler's method for this type. */
     void performOn(Handler handler);
 
-    /** A question; its answer carries the same generation. */
+    /** A request to the servers. Its reply carries the same generation number. */
     sealed interface Question extends CampaignEffect {
         int generation();
     }
 
-    /** Create {@code path} without data, as a container or as a persistent znode; answered by ParentCreated. */
+    /** Creates {@code path} without data, as a container or a persistent znode. The reply is ParentCreated. */
     record CreateParent(int generation, String path, boolean isContainer) implements Question {
         @Override
         public void performOn(Handler handler) {
@@ -20,7 +20,7 @@ sealed interface CampaignEffect {
         }
     }
 
-    /** Create an EPHEMERAL_SEQUENTIAL znode; answered by NodeCreated. */
+    /** Creates an EPHEMERAL_SEQUENTIAL znode. The reply is NodeCreated. */
     record CreateNode(int generation, String pathPrefix) implements Question {
         @Override
         public void performOn(Handler handler) {
@@ -29,9 +29,9 @@ sealed interface CampaignEffect {
     }
 
     /**
-     * List the candidates, without a watch; answered by Listed.
+     * Lists the candidates without a watch. The reply is Listed.
      *
-     * @param isAfterSync first have the server catch up with the leader
+     * @param isAfterSync whether a sync must precede the list
      */
     record ListCandidates(int generation, boolean isAfterSync) implements Question {
         @Override
@@ -40,7 +40,7 @@ sealed interface CampaignEffect {
         }
     }
 
-    /** Ask, after a sync, which znode of this session has a path that starts with {@code pathPrefix}; answered by OwnFound. */
+    /** Syncs, and finds the ephemeral znode of this session whose path starts with {@code pathPrefix}. The reply is OwnFound. */
     record FindOwn(int generation, String pathPrefix) implements Question {
         @Override
         public void performOn(Handler handler) {
@@ -48,7 +48,7 @@ sealed interface CampaignEffect {
         }
     }
 
-    /** End the session and begin another; answered by SessionExpired. */
+    /** Closes the session and opens a new one. SessionExpired follows. */
     record RenewSession() implements CampaignEffect {
         @Override
         public void performOn(Handler handler) {
@@ -56,7 +56,7 @@ sealed interface CampaignEffect {
         }
     }
 
-    /** Read the own znode and watch it; answered by OwnNodeRead, later perhaps by NodeChanged. */
+    /** Reads and watches the candidate's znode. The reply is OwnNodeRead, and NodeChanged may follow. */
     record ReadOwnNode(int generation, String path) implements Question {
         @Override
         public void performOn(Handler handler) {
@@ -64,7 +64,7 @@ sealed interface CampaignEffect {
         }
     }
 
-    /** Read another candidate's znode and watch it if it is there; answered by PredecessorRead, later NodeChanged. */
+    /** Reads and watches the predecessor's znode. The reply is PredecessorRead, and NodeChanged may follow. */
     record ReadPredecessor(int generation, String path) implements Question {
         @Override
         public void performOn(Handler handler) {
@@ -72,10 +72,7 @@ sealed interface CampaignEffect {
         }
     }
 
-    /**
-     * A write that changes nothing and needs a quorum: a transaction that only checks that {@code path} exists. Answered by
-     * Confirmed.
-     */
+    /** Checks that {@code path} exists, in a transaction that changes nothing but needs a quorum. The reply is Confirmed. */
     record Confirm(int generation, String path) implements CampaignEffect {
         @Override
         public void performOn(Handler handler) {
@@ -84,9 +81,9 @@ sealed interface CampaignEffect {
     }
 
     /**
-     * Once the listener has returned from everything told so far: delete the own znode; answered by Withdrawn.
+     * Deletes the candidate's znode after the listener has handled all earlier events. The reply is Withdrawn.
      *
-     * @param isLast nothing follows; a host that has the session for this campaign alone may end it instead
+     * @param isLast whether the campaign ends with this; a host with a dedicated session may close the session instead
      */
     record Withdraw(int generation, String path, boolean isLast) implements Question {
         @Override
@@ -96,8 +93,8 @@ sealed interface CampaignEffect {
     }
 
     /**
-     * Once the listener has returned from everything told so far, in one transaction: check that {@code successor} exists,
-     * and delete {@code paths}; answered by Yielded.
+     * Checks that {@code successor} exists and deletes {@code paths} in one transaction, after the listener has handled all earlier events.
+     * The reply is Yielded.
      */
     record Yield(int generation, List<String> paths, String successor) implements Question {
         @Override
@@ -114,9 +111,9 @@ sealed interface CampaignEffect {
     }
 
     /**
-     * The servers refused what cannot succeed before somebody changes something there; it is tried again all the same.
+     * Reports an error that persists until an operator changes something. The campaign keeps retrying.
      *
-     * @param isDenial because of who this client is, or is not
+     * @param isDenial whether the cause is the client's identity or permissions
      */
     record Refused(String why, boolean isDenial) implements CampaignEffect {
         @Override
@@ -125,7 +122,7 @@ sealed interface CampaignEffect {
         }
     }
 
-    /** The campaign ended, and its znode is gone or goes with its session. */
+    /** Reports that the campaign has ended. Its znode is deleted, or will be with its session. */
     record Finish() implements CampaignEffect {
         @Override
         public void performOn(Handler handler) {
@@ -133,7 +130,7 @@ sealed interface CampaignEffect {
         }
     }
 
-    /** One method per kind of effect. */
+    /** A visitor for effects. */
     interface Handler {
         void on(CreateParent effect);
 

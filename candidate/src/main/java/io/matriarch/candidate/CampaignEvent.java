@@ -4,17 +4,17 @@ import java.util.List;
 import org.apache.zookeeper.KeeperException.Code;
 import org.jspecify.annotations.Nullable;
 
-/** What can happen to a {@link Campaign}. */
+/** An input to a {@link Campaign}. */
 sealed interface CampaignEvent {
-    /** Gives itself to the handler's method for its kind. */
+    /** Dispatches to the handler's method for this type. */
     void happenTo(Handler handler);
 
-    /** An answer. It carries the generation of its question, and is void once a later question was asked. */
+    /** A reply, with the generation number of its request. It is ignored once a later request has been sent. */
     sealed interface Answer extends CampaignEvent {
         int generation();
     }
 
-    /** A session is connected; {@code timeoutMillis} is the session timeout that the server granted. */
+    /** The session is connected. {@code timeoutMillis} is the session timeout that the server granted. */
     record Connected(long sessionId, int timeoutMillis) implements CampaignEvent {
         @Override
         public void happenTo(Handler handler) {
@@ -50,7 +50,7 @@ sealed interface CampaignEvent {
         }
     }
 
-    /** Answer to {@link CampaignEffect.FindOwn}; {@code path} is null if there is no such znode. */
+    /** The reply to {@link CampaignEffect.FindOwn}. {@code path} is null if there is no such znode. */
     record OwnFound(int generation, Code code, @Nullable String path) implements Answer {
         @Override
         public void happenTo(Handler handler) {
@@ -65,7 +65,7 @@ sealed interface CampaignEvent {
         }
     }
 
-    /** The candidate's own znode was read; {@code ephemeralOwner} is the session that owns it. */
+    /** The result of reading the candidate's znode. {@code ephemeralOwner} is the session that owns it. */
     record OwnNodeRead(int generation, Code code, long ephemeralOwner, long czxid) implements Answer {
         @Override
         public void happenTo(Handler handler) {
@@ -80,7 +80,7 @@ sealed interface CampaignEvent {
         }
     }
 
-    /** The write that proves the own znode was committed, or not. */
+    /** The result of the transaction that confirms the candidate's znode. */
     record Confirmed(int generation, Code code) implements CampaignEvent {
         @Override
         public void happenTo(Handler handler) {
@@ -88,7 +88,7 @@ sealed interface CampaignEvent {
         }
     }
 
-    /** The own znode was taken back; NONODE is as good. */
+    /** The result of deleting the candidate's znode. NONODE counts as success. */
     record Withdrawn(int generation, Code code) implements Answer {
         @Override
         public void happenTo(Handler handler) {
@@ -96,7 +96,7 @@ sealed interface CampaignEvent {
         }
     }
 
-    /** Answer to {@link CampaignEffect.Yield}. */
+    /** The reply to {@link CampaignEffect.Yield}. */
     record Yielded(int generation, Code code) implements Answer {
         @Override
         public void happenTo(Handler handler) {
@@ -112,7 +112,7 @@ sealed interface CampaignEvent {
         }
     }
 
-    /** The deadline has come. */
+    /** The campaign's deadline has been reached. */
     record TimePassed() implements CampaignEvent {
         @Override
         public void happenTo(Handler handler) {
@@ -120,7 +120,7 @@ sealed interface CampaignEvent {
         }
     }
 
-    /** Stop leading, and do not stand again for a while. */
+    /** A request to step down and to rejoin after a pause. */
     record ResignRequested(long restNanos) implements CampaignEvent {
         @Override
         public void happenTo(Handler handler) {
@@ -128,7 +128,7 @@ sealed interface CampaignEvent {
         }
     }
 
-    /** Let {@code successor}, a candidate's name or path, be the next leader. */
+    /** A request to hand the leadership to {@code successor}, which is a candidate's name or path. */
     record StepAsideRequested(String successor) implements CampaignEvent {
         @Override
         public void happenTo(Handler handler) {
@@ -143,7 +143,7 @@ sealed interface CampaignEvent {
         }
     }
 
-    /** One method per kind of event. */
+    /** A visitor for events. */
     interface Handler {
         void on(Connected event);
 

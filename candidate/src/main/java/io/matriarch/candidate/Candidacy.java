@@ -15,8 +15,8 @@ import org.apache.zookeeper.KeeperException.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One candidate in an election among clients. It enters the election and stays in it, through lost connections and lost
- * sessions, until it is closed:
+ * A candidate in a leader election among clients. It stays in the election through lost connections and expired sessions until it is
+ * closed. Thread-safe.
  *
  * <pre>{@code
  * try (Candidacy candidacy = Candidacy.builder("127.0.0.1:2181", "/candidates")
@@ -32,9 +32,8 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>A leadership ends by itself before another candidate can lead: see {@link Leadership}. The listener is told in order,
- * one event at a time; those who would rather ask use {@link #ifLeading}, {@link #nextLeadership} or
- * {@link #awaitLeadership}.
+ * <p>A {@link Leadership} expires before another candidate can lead. The listener receives events in order, one at a time. To poll or wait
+ * instead, use {@link #ifLeading}, {@link #nextLeadership} or {@link #awaitLeadership}.
  */
 public final class Candidacy implements AutoCloseable {
     private static final String CLOSED = "the candidacy is closed";
@@ -57,13 +56,13 @@ public final class Candidacy implements AutoCloseable {
     private final SessionKeeper.Follower follower = new SessionEvents();
     private final CampaignEffect.Handler effects = new Effects();
 
-    /** Those who wait for the next leadership; used on the campaign's thread. */
+    /** The callers that wait for the next leadership. Used on the session's thread. */
     private final NextLeadership waiting;
 
-    /** The session is being closed, and this ends with it. */
+    /** Whether the session is being closed, which also ends this candidacy. */
     private boolean isSessionClosing;
 
-    /** With its session, perhaps before it has entered the election. */
+    /** Whether the candidacy has ended. It can end with its session before it has joined the election. */
     private boolean hasEnded;
 
     private boolean isHealthy = true;
@@ -83,10 +82,10 @@ public final class Candidacy implements AutoCloseable {
     }
 
     /**
-     * Begins the settings of a candidacy with a session of its own.
+     * Returns a builder for a candidacy with its own session.
      *
-     * @param connectString servers as the Apache client takes them, {@code host:port,host:port}
-     * @param path where the candidates' znodes are; made as a container if it is missing
+     * @param connectString the servers, in the format of ZooKeeper's client: {@code host:port,host:port}
+     * @param path the parent of the candidates' znodes; created as a container if it is missing
      */
     public static CandidacyBuilder builder(String connectString, String path) {
         return new CandidacyBuilder(ElectionSession.builder(connectString), null, path);
@@ -96,22 +95,22 @@ public final class Candidacy implements AutoCloseable {
         return new CandidacyBuilder(null, session, path);
     }
 
-    /** The leadership of this candidate, or empty if it does not lead, or no longer for certain. */
+    /** Returns the current leadership, or empty if this candidate does not lead or its lease has expired. */
     public Optional<Leadership> leadership() {
         Lease current = held;
         return current != null && current.isCurrent() ? Optional.of(current) : Optional.empty();
     }
 
-    /** Runs {@code action} if this candidate leads as it begins; says whether it did. */
+    /** Runs {@code action} if this candidate leads at the time of the call. Returns whether it ran. */
     public boolean ifLeading(Runnable action) {
         Lease current = held;
         return current != null && current.ifLeading(action);
     }
 
     /**
-     * Complete as soon as this candidate leads, at once if it does. Fails with IllegalStateException when the candidacy is
-     * closed before that, and with the reason when the servers turn it away: for its credentials, or a permission that it lacks. It
-     * goes on trying all the same.
+     * Returns a future that completes when this candidate leads, immediately if it already does. The future fails with
+     * IllegalStateException if the candidacy is closed first, or if the servers reject the client's credentials or permissions. After a
+     * rejection, the candidacy keeps retrying.
      */
     public CompletableFuture<Leadership> nextLeadership() {
         CompletableFuture<Leadership> next = new CompletableFuture<>();
@@ -131,21 +130,21 @@ public final class Candidacy implements AutoCloseable {
         return next;
     }
 
-    /** The servers turn this client away; nobody should wait for what cannot come. */
+    /** Fails the waiting callers, because the servers have rejected this client. */
     private void denied(String why) {
         refused.complete(why);
         waiting.fail(why);
     }
 
-    /** Complete with the reason once the servers refused what cannot succeed until somebody changes something there. */
+    /** Completes with the reason for the first error that a retry alone cannot fix. */
     CompletableFuture<String> whenRefused() {
         return refused;
     }
 
     /**
-     * Waits until this candidate leads; empty if that took longer than {@code patience}.
+     * Waits until this candidate leads. Returns empty after the timeout.
      *
-     * @throws IllegalStateException if the candidacy was closed, or the servers turn this client away, with the reason
+     * @throws IllegalStateException if the candidacy is closed, or the servers reject the client's credentials or permissions
      */
     public Optional<Leadership> awaitLeadership(Duration patience) throws InterruptedException {
         return NextLeadership.await(nextLeadership(), patience);
@@ -163,28 +162,28 @@ public final class Candidacy implements AutoCloseable {
         return queued;
     }
 
-    /** Changes what the candidate's znode holds: now, if it is there, and when it is made anew. */
+    /** Sets the content of the candidate's znode, and of any znode that replaces it. Does not wait. */
     public void publish(byte[] content) {
         byte[] own = Limits.content(content, Limits.bytes(path));
         session.execute(() -> publication.change(own));
     }
 
-    /** The path of the election. */
+    /** Returns the path of the election. */
     public String path() {
         return path;
     }
 
-    /** Whether a {@link Witness} closes the session at once if this process dies. */
+    /** Returns whether a {@link Witness} will close the session immediately if this process dies. */
     public boolean hasLastWill() {
         return session.hasLastWill();
     }
 
-    /** Stops leading, or gives the place in the line up, and stands again at its end. */
+    /** Steps down or gives up the place in the queue, and rejoins at its end. Does not wait. */
     public void resign() {
         resign(Duration.ZERO);
     }
 
-    /** As {@link #resign()}, but stands again only after {@code rest}; for a leader that found that it cannot do its work. */
+    /** As {@link #resign()}, but rejoins only after {@code rest}. Use it when the leader cannot do its work. */
     public void resign(Duration rest) {
         long restNanos = Deadline.nanos(Objects.requireNonNull(rest, "rest"));
         session.execute(() -> {
@@ -209,10 +208,10 @@ public final class Candidacy implements AutoCloseable {
     }
 
     /**
-     * Steps down so that {@code candidate} leads next. Those between the two keep their places behind it, in a new order.
+     * Steps down so that {@code candidate} leads next. The candidates between the two rejoin behind it, in any order.
      *
-     * @param candidate the name or path of a znode that waits under the same path; if it is none, the listener is told
-     *     {@link CandidacyEvent.Troubled} and this candidate goes on leading
+     * @param candidate the name or path of a waiting candidate's znode; if there is none, the listener receives {@link
+     *     CandidacyEvent.Troubled} and this candidate continues to lead
      */
     public void stepAsideFor(String candidate) {
         happen(new CampaignEvent.StepAsideRequested(Objects.requireNonNull(candidate, "candidate")));
@@ -233,19 +232,19 @@ public final class Candidacy implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (TimeoutException | ExecutionException e) {
-            // It goes on in the background; the session ends by its timeout at the latest.
+            // Closing continues in the background. At the latest, the session expires.
         }
     }
 
-    /** Leaves the election without waiting; complete once the znode is gone, or the session that it goes with. */
+    /** Leaves the election without waiting. The future completes when the znode has been deleted or its session has ended. */
     public CompletableFuture<Void> closeAsync() {
         if (!happen(new CampaignEvent.CloseRequested())) {
-            closed.complete(null); // with the session
+            closed.complete(null); // the session is already closed
         }
         return closed;
     }
 
-    /** Complete once the candidacy has ended, for whatever reason. */
+    /** Returns a future that completes when the candidacy has ended for any reason. */
     public CompletableFuture<Void> whenClosed() {
         return closed.copy();
     }
@@ -255,7 +254,7 @@ public final class Candidacy implements AutoCloseable {
         session.follow(follower);
     }
 
-    /** Takes an event on any thread; says false if the session is closed. */
+    /** Submits an event from any thread. Returns false if the session is closed. */
     private boolean happen(CampaignEvent event) {
         return session.execute(() -> happened(event));
     }
@@ -423,7 +422,7 @@ public final class Candidacy implements AutoCloseable {
                 hasStopped.complete(null);
             } else {
                 listener.afterwards(() -> hasStopped.complete(null));
-                // Behind the overrun, which is due at the same time.
+                // One nanosecond later, so that the overrun callback is started first.
                 session.later(leading.timeToStop().toNanos() + 1, () -> hasStopped.complete(null));
             }
             return hasStopped;

@@ -15,7 +15,7 @@ import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.data.ACL;
 import org.jspecify.annotations.Nullable;
 
-/** Settings of a {@link Candidacy}. */
+/** A builder for a {@link Candidacy}. Not thread-safe. */
 public final class CandidacyBuilder {
     private final ElectionSession.@Nullable Builder ownSession;
     private final @Nullable ElectionSession sharedSession;
@@ -36,10 +36,10 @@ public final class CandidacyBuilder {
     /** Null for the default. */
     private @Nullable Duration healthTimeout;
 
-    /** What a leader does, see {@link #whileLeading}. */
+    /** The work of a leader; see {@link #whileLeading}. */
     @FunctionalInterface
     public interface Task {
-        /** Leads until it is interrupted. */
+        /** Does the leader's work until the thread is interrupted. */
         void lead(Leadership leadership) throws Exception;
     }
 
@@ -50,46 +50,46 @@ public final class CandidacyBuilder {
         this.path = ElectionSession.checked(path);
     }
 
-    /** Default 10 seconds; the servers may grant another. Only for a candidacy with a session of its own. */
+    /** Sets the requested session timeout. The default is 10 seconds, and the servers may grant another value. Not for a shared session. */
     public CandidacyBuilder sessionTimeout(Duration timeout) {
         own("sessionTimeout").sessionTimeout(timeout);
         return this;
     }
 
     /**
-     * Decides to which server the client connects, instead of a random order of the connect string. Asked once for
-     * each new session. Only for a candidacy with a session of its own.
+     * Sets the provider that chooses the server, instead of a random order of the connect string. The supplier is called once for each new
+     * session. Not for a shared session.
      */
     public CandidacyBuilder hosts(Supplier<HostProvider> hosts) {
         own("hosts").hosts(hosts);
         return this;
     }
 
-    /** Settings of the Apache client; see {@link ElectionSession.Builder#clientConfig}. Only for a session of its own. */
+    /** Configures ZooKeeper's client; see {@link ElectionSession.Builder#clientConfig}. Not for a shared session. */
     public CandidacyBuilder clientConfig(ZKClientConfig settings) {
         own("clientConfig").clientConfig(settings);
         return this;
     }
 
-    /** See {@link ElectionSession.Builder#ownWitness}. Only for a candidacy with a session of its own. */
+    /** Enables a last will; see {@link ElectionSession.Builder#ownWitness}. Not for a shared session. */
     public CandidacyBuilder ownWitness() {
         own("ownWitness").ownWitness();
         return this;
     }
 
-    /** Makes the clients; see {@link ElectionSession.Builder#clientFactory}. Only for a session of its own. */
+    /** Sets the factory for clients; see {@link ElectionSession.Builder#clientFactory}. Not for a shared session. */
     public CandidacyBuilder clientFactory(ClientFactory factory) {
         own("clientFactory").clientFactory(factory);
         return this;
     }
 
-    /** Presents credentials; see {@link ElectionSession.Builder#addAuth(String, String)}. Only for a session of its own. */
+    /** Adds credentials; see {@link ElectionSession.Builder#addAuth(String, String)}. Not for a shared session. */
     public CandidacyBuilder addAuth(String scheme, String credentials) {
         own("addAuth").addAuth(scheme, credentials);
         return this;
     }
 
-    /** As {@link #addAuth(String, String)}, for credentials that are no text. */
+    /** As {@link #addAuth(String, String)}, for binary credentials. */
     public CandidacyBuilder addAuth(String scheme, byte[] credentials) {
         own("addAuth").addAuth(scheme, credentials);
         return this;
@@ -103,15 +103,15 @@ public final class CandidacyBuilder {
         return builder;
     }
 
-    /** What the candidate's znode holds, often {@code host:port}; default nothing. */
+    /** Sets the content of the candidate's znode as UTF-8 text, often {@code host:port}. The default is empty. */
     public CandidacyBuilder content(String text) {
         return content(text.getBytes(StandardCharsets.UTF_8));
     }
 
     /**
-     * What the candidate's znode holds; default nothing.
+     * Sets the content of the candidate's znode. The default is empty.
      *
-     * @throws IllegalArgumentException if it does not fit into a request, by the {@code jute.maxbuffer} of this JVM (1 MB)
+     * @throws IllegalArgumentException if the content does not fit into a request of this JVM's {@code jute.maxbuffer} (1 MB by default)
      */
     public CandidacyBuilder content(byte[] bytes) {
         content = Limits.content(bytes, Limits.bytes(path));
@@ -119,26 +119,27 @@ public final class CandidacyBuilder {
     }
 
     /**
-     * Who may do what with the znodes that are made; default what the session says, which is everybody everything unless
-     * {@link ElectionSession.Builder#acl} was called. The candidate itself must be allowed to read its own, and those behind it, too.
+     * Sets the ACL of new znodes. The default is the {@linkplain ElectionSession.Builder#acl session's ACL}. It must let this candidate and
+     * the candidates behind it read the znode.
      *
-     * @throws IllegalArgumentException if there are no entries
+     * @throws IllegalArgumentException if the list is empty
      */
     public CandidacyBuilder acl(List<ACL> entries) {
         acl = ClientTerms.checked(entries);
         return this;
     }
 
-    /** How the candidates under the path are named; default {@link Layout#MATRIARCH}. */
+    /** Sets the naming scheme of the candidates' znodes. The default is {@link Layout#MATRIARCH}. */
     public CandidacyBuilder layout(Layout names) {
         layout = Objects.requireNonNull(names, "names");
         return this;
     }
 
     /**
-     * 0 to 9999, default 0. A candidate whose turn it is, and who sees one of higher priority in the line, goes behind it.
+     * Sets the priority, from 0 (the default) to 9999. A candidate that is about to lead rejoins the queue if another has a higher
+     * priority.
      *
-     * @throws IllegalArgumentException if it is out of range
+     * @throws IllegalArgumentException if the value is out of range
      */
     public CandidacyBuilder priority(int value) {
         if (value < 0 || value > Layout.MAX_PRIORITY) {
@@ -148,7 +149,7 @@ public final class CandidacyBuilder {
         return this;
     }
 
-    /** Lets a leader step down when a candidate of higher priority comes; default it leads on. */
+    /** Sets whether a leader steps down when a candidate with a higher priority joins. The default is false. */
     public CandidacyBuilder preemptible(boolean value) {
         isPreemptible = value;
         return this;
@@ -161,8 +162,9 @@ public final class CandidacyBuilder {
     }
 
     /**
-     * Told of every event, one at a time. It may block; until it returns, nothing more is told. What it throws is told to its thread's
-     * handler of uncaught exceptions and as {@link CandidacyEvent.Troubled}; one that throws when told that it leads resigns.
+     * Sets the listener, which receives all events one at a time. It may block, which delays later events. An exception goes to the
+     * thread's uncaught exception handler and is reported as {@link CandidacyEvent.Troubled}. If the listener throws on {@link
+     * CandidacyEvent.Leading}, the candidate resigns.
      */
     public CandidacyBuilder listener(Consumer<CandidacyEvent> listener) {
 
@@ -226,8 +228,8 @@ public final class CandidacyBuilder {
     }
 
     /**
-     * Where the listener runs; by default on threads that are made when there is something to tell. What the executor refuses, or took
-     * and did not begin within a quarter of the session timeout, runs there, too.
+     * Sets the executor for the listener. By default the library starts threads on demand. It also uses them for tasks that the executor
+     * rejects, or does not start within a quarter of the session timeout.
      */
     public CandidacyBuilder executor(Executor executor) {
         this.executor = executor;
@@ -261,7 +263,7 @@ public final class CandidacyBuilder {
         return content;
     }
 
-    /** Where a campaign's questions go; what they find out is told to {@code events}. */
+    /** Creates the port that sends a campaign's requests and passes the replies to {@code events}. */
     ClientPort port(ElectionSession session, Publication publication, Consumer<CampaignEvent> events) {
         List<ACL> own = acl;
         return new ClientPort(session, path, publication, own == null ? session.acl() : own, events);
@@ -272,10 +274,10 @@ public final class CandidacyBuilder {
     }
 
     /**
-     * Starts the candidacy. Servers need not be there yet.
+     * Starts the candidacy. The servers need not be reachable yet.
      *
-     * @throws IllegalArgumentException if the settings do not go together
-     * @throws IllegalStateException if the session that it shares is closed
+     * @throws IllegalArgumentException if the settings conflict
+     * @throws IllegalStateException if the shared session is closed
      */
     public Candidacy start() {
         if (priority != 0 && !layout.isProtected()) {
@@ -284,7 +286,7 @@ public final class CandidacyBuilder {
         ElectionSession shared = sharedSession;
         boolean isSessionOwn = shared == null;
         if (isSessionOwn && listener != null) {
-            own("session").troubled(what -> {}); // the listener is told
+            own("session").troubled(what -> {}); // the listener receives these warnings
         }
         ElectionSession session = shared == null ? own("session").start() : shared;
         Candidacy candidacy = new Candidacy(this, session, isSessionOwn);

@@ -1,34 +1,33 @@
 package io.matriarch.candidate;
 
-/** What a {@link Candidacy} tells its listener, in the order in which it happened. */
+/** An event of a {@link Candidacy}. The listener receives events in the order in which they occurred. */
 public sealed interface CandidacyEvent {
-    /** The candidate's znode is there. */
+    /** The candidate's znode has been created. */
     record Entered(String path, long sequence, long sessionId) implements CandidacyEvent {}
 
-    /** Somebody else leads, and {@code predecessor} is the only znode that this candidate watches. */
+    /** Another candidate is ahead. This candidate watches only the znode {@code predecessor}. */
     record Waiting(String path, String predecessor) implements CandidacyEvent {}
 
-    /** This candidate leads from now on. */
+    /** This candidate has become the leader. */
     record Leading(Leadership leadership) implements CandidacyEvent {}
 
     /**
-     * This candidate leads no longer. Its znode is not taken back before the listener has returned from this event; a
-     * session that ended waits for nobody.
+     * This candidate has lost the leadership. Its znode is deleted only after the listener has returned, unless the session expires first.
      */
     record SteppedDown(Leadership leadership, String reason) implements CandidacyEvent {}
 
-    /** The connection to the ensemble is gone; the session may well live on, and a leadership lasts as long as its lease. */
+    /** The connection was lost. The session may survive, and a leadership lasts until its lease expires. */
     record Disconnected() implements CandidacyEvent {}
 
     /** The session is connected, for the first time or again. */
     record Connected(long sessionId) implements CandidacyEvent {}
 
-    /** The session ended at the server. The candidacy goes on with a new session and a new znode. */
+    /** The session has expired. The candidacy continues with a new session and a new znode. */
     record SessionLost(long sessionId) implements CandidacyEvent {}
 
-    /** Something failed that will be tried again; {@code what} names the operation, the path and the cause. */
+    /** An operation failed and will be retried. {@code what} gives the operation, the path and the cause. */
     record Troubled(String what) implements CandidacyEvent {}
 
-    /** The candidacy ended, because it was closed or had but one leadership to win. Nothing follows. */
+    /** The candidacy has ended, because it was closed or its single leadership is over. This is the last event. */
     record Closed() implements CandidacyEvent {}
 }

@@ -4,15 +4,15 @@ import java.io.IOException;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
 
-/** Makes the clients of an {@link ElectionSession}; see {@link ElectionSession.Builder#clientFactory}. */
+/** Creates the clients of an {@link ElectionSession}; see {@link ElectionSession.Builder#clientFactory}. */
 @FunctionalInterface
 public interface ClientFactory {
     /**
-     * Makes a client that opens a session of its own.
+     * Creates a client with a new session.
      *
-     * @param connectString as it was given to {@link ElectionSession#builder}
-     * @param sessionTimeoutMillis to ask for
-     * @param watcher must be the client's default watcher
+     * @param connectString the value passed to {@link ElectionSession#builder}
+     * @param sessionTimeoutMillis the session timeout to request
+     * @param watcher must become the client's default watcher
      */
     ZooKeeper newClient(String connectString, int sessionTimeoutMillis, Watcher watcher) throws IOException;
 }

@@ -12,10 +12,7 @@ import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Performs a campaign's questions over the Apache client. Every answer and every watch becomes an event, on the thread of
- * the session.
- */
+/** Sends a campaign's requests through ZooKeeper's client. Replies and watch notifications become events on the session's thread. */
 final class ClientPort {
     private static final byte[] NO_CONTENT = new byte[0];
     private static final int OK = Code.OK.intValue();
@@ -104,7 +101,7 @@ final class ClientPort {
                                         names)));
     }
 
-    /** What is asked next on the same connection is answered behind this, and is worth nothing if this failed. */
+    /** Sends a sync. The next request's reply arrives after this one, and must be discarded if the sync failed. */
     private AtomicInteger sync(ZooKeeper client) {
         AtomicInteger outcome = new AtomicInteger(Code.SYSTEMERROR.intValue());
         client.sync(parent, (code, path, context) -> outcome.set(code), null);
@@ -169,7 +166,7 @@ final class ClientPort {
         CampaignEvent of(Code code, @Nullable Stat stat);
     }
 
-    /** getData, not exists: it leaves no watch behind where there is no znode (CLIENT-6.4). */
+    /** Uses getData, because exists would leave a watch on a missing znode (CLIENT-6.4). */
     private void read(String path, ReadAnswer answer) {
         ZooKeeper client = keeper.client();
         watches.getData(client, path, (code, bytes, stat) -> tell(client, answer.of(code, stat)));

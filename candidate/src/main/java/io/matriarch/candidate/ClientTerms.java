@@ -15,14 +15,14 @@ import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.data.ACL;
 import org.jspecify.annotations.Nullable;
 
-/** How the clients of an {@link ElectionSession} are made, one for each session with the servers, and who they say they are. */
+/** The settings and credentials from which an {@link ElectionSession} creates a ZooKeeper client for each session. */
 final class ClientTerms {
     private static final String NETTY = "org.apache.zookeeper.ClientCnxnSocketNetty";
 
-    /** The client's own time-outs are parts of the session's: with less none of them lasts for a connection. */
+    /** The client's connect and read timeouts are fractions of the session timeout. Below this they are too short to connect. */
     private static final Duration SHORTEST = Duration.ofMillis(100);
 
-    /** The client counts 4/3 of it in milliseconds, as an int. */
+    /** The client computes 4/3 of the timeout in milliseconds, which must fit into an int. */
     private static final Duration LONGEST = Duration.ofDays(6);
 
     private final String connectString;
@@ -31,10 +31,10 @@ final class ClientTerms {
     private @Nullable ZKClientConfig settings;
     private @Nullable ClientFactory factory;
 
-    /** Around the one that the user gave for the present session. */
+    /** Wraps the user's HostProvider for the current session. */
     private volatile @Nullable SeenHosts seenHosts;
 
-    /** Each presents one. */
+    /** Each element adds one set of credentials to a client. */
     private final List<Consumer<ZooKeeper>> credentials = new ArrayList<>();
 
     ClientTerms(String connectString) {
@@ -49,7 +49,7 @@ final class ClientTerms {
         return timeoutMillis;
     }
 
-    /** Throws IllegalArgumentException if the client cannot work with it. */
+    /** Sets the session timeout. Throws IllegalArgumentException if it is out of range. */
     void timeout(Duration timeout) {
         Objects.requireNonNull(timeout, "timeout");
         if (timeout.compareTo(SHORTEST) < 0 || timeout.compareTo(LONGEST) > 0) {
@@ -58,7 +58,7 @@ final class ClientTerms {
         timeoutMillis = Math.toIntExact(timeout.toMillis());
     }
 
-    /** @throws IllegalArgumentException if there are no entries */
+    /** Returns a copy of the ACL. Throws IllegalArgumentException if it is empty. */
     static List<ACL> checked(List<ACL> acl) {
         if (acl.isEmpty()) {
             throw new IllegalArgumentException(
@@ -85,9 +85,9 @@ final class ClientTerms {
     }
 
     /**
-     * The servers that are named, as far as they are known here.
+     * Returns the servers of the connect string. There may be none if a provider or factory chooses them.
      *
-     * @throws IllegalArgumentException if there are none, or the settings do not go together
+     * @throws IllegalArgumentException if no server is configured, or the settings conflict
      */
     Servers servers() {
         if (factory != null && (hosts != null || settings != null)) {
@@ -101,7 +101,7 @@ final class ClientTerms {
         return servers;
     }
 
-    /** Finds out why no server is reached; takes up to some seconds. */
+    /** Returns a probe that finds out why no server is reachable. It may block for some seconds. */
     Supplier<String> cause(Servers servers) {
         if (hosts != null) {
             return () -> "none that the HostProvider names opens a session";
@@ -141,7 +141,7 @@ final class ClientTerms {
         ZKClientConfig inForce = settingsInForce();
         if (inForce.getBoolean(ZKClientConfig.SECURE_CLIENT)
                 && inForce.getProperty(ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET) == null) {
-            // Compat: the client's default socket would ignore the wish, and speak clear text.
+            // Compat: the client's default socket ignores the TLS setting and would send plaintext.
             inForce.setProperty(ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, NETTY);
         }
         Supplier<? extends @Nullable HostProvider> chosen = hosts;
@@ -154,7 +154,7 @@ final class ClientTerms {
         return new ZooKeeper(connectString, timeoutMillis, watcher, false, seen, inForce);
     }
 
-    /** What closes the session of {@code client}, whatever becomes of this process. */
+    /** Returns the last will for the session of {@code client}. */
     LastWill willOf(ZooKeeper client, List<InetSocketAddress> named) {
         SeenHosts seen = seenHosts;
         return new LastWill(

@@ -5,12 +5,12 @@ import java.util.function.Consumer;
 import org.apache.zookeeper.KeeperException.Code;
 import org.jspecify.annotations.Nullable;
 
-/** What goes wrong with a session, for those who want to hear of it. */
+/** Routes a session's warnings and permission errors to the user's listeners. */
 final class Complaints implements SessionKeeper.Follower {
     private final Troubles troubles;
     private final @Nullable Troubles denials;
 
-    /** @param denied told in the place of {@code troubled} that the servers turn this client away; may be missing */
+    /** Creates the router. {@code denied} receives permission errors instead of {@code troubled}, unless it is null. */
     Complaints(Consumer<String> troubled, @Nullable Consumer<String> denied, Executor threads) {
         this.troubles = new Troubles(troubled, threads);
         this.denials = denied == null ? null : new Troubles(denied, threads);
@@ -20,14 +20,14 @@ final class Complaints implements SessionKeeper.Follower {
         troubles.tell(what);
     }
 
-    /** What failed with {@code code}, and is tried again. */
+    /** Reports an operation that failed with {@code code} and will be retried. */
     void failure(Code code, String why) {
         if (!Answers.isDenial(code) || !denial(why)) {
             trouble(why + "; trying again");
         }
     }
 
-    /** Says false if nobody hears of denials. */
+    /** Reports a permission error. Returns false if there is no listener for those. */
     boolean denial(String why) {
         Troubles heard = denials;
         if (heard != null) {

@@ -6,10 +6,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The candidates under one path, first comer first: the order of the number that the server appended to each name. Names
- * without such a number belong to somebody else and are left out.
- */
+/** The candidates under one path, ordered by sequence number. Names without a sequence number are ignored. */
 final class Contenders {
     private record Contender(String name, long sequence) {}
 
@@ -29,20 +26,19 @@ final class Contenders {
         }
         if (!found.isEmpty()) {
             long reference = found.get(0).sequence();
-            // Two labels can bear the same number only after the parent was made anew; the name then decides for
-            // everybody.
+            // Sequence numbers can be equal only after the parent was recreated. The name breaks the tie in the same
+            // way for all clients.
             found.sort(Comparator.<Contender>comparingInt(c -> SequenceNumber.distance(c.sequence(), reference))
                     .thenComparing(Contender::name));
         }
         return new Contenders(found);
     }
 
-    /** All names, in order. */
     List<String> names() {
         return inOrder.stream().map(Contender::name).toList();
     }
 
-    /** The first of all, or null if there is nobody. */
+    /** The first name, or null if there are no candidates. */
     @Nullable
     String first() {
         return inOrder.isEmpty() ? null : inOrder.get(0).name();
@@ -63,7 +59,7 @@ final class Contenders {
         return null;
     }
 
-    /** The last one before {@code name} for which {@code blocks} holds, or null. */
+    /** The nearest name ahead of {@code name} that matches {@code blocks}, or null. */
     @Nullable
     String before(String name, Predicate<String> blocks) {
         String previous = null;
@@ -78,13 +74,13 @@ final class Contenders {
         throw new IllegalArgumentException(name + " is not a candidate");
     }
 
-    /** All before {@code name}, in order. */
+    /** All names ahead of {@code name}, in order. */
     List<String> allBefore(String name) {
         List<String> names = names();
         return names.subList(0, names.indexOf(name));
     }
 
-    /** The first of those with the highest priority, if that is above {@code priority}; else null. */
+    /** The first candidate with the highest priority, or null unless that priority exceeds {@code priority}. */
     @Nullable
     String preferredTo(int priority) {
         String best = null;

@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooKeeper;
 
-/** Follows what one znode holds, through lost connections and sessions. Everything here happens on the session's thread. */
+/** Reports the content of one znode, across reconnects and session expiries. Its state belongs to the session's thread. */
 public final class ContentWatch implements AutoCloseable, SessionKeeper.Follower {
     private static final long RETRY_NANOS = 1_000_000_000;
 
@@ -37,7 +37,7 @@ public final class ContentWatch implements AutoCloseable, SessionKeeper.Follower
         return watch;
     }
 
-    /** Nothing is told from then on. */
+    /** Stops the notifications and removes the watch. */
     @Override
     public void close() {
         isClosed = true;
@@ -79,7 +79,7 @@ public final class ContentWatch implements AutoCloseable, SessionKeeper.Follower
         }));
     }
 
-    /** What could not be asked says nothing: what was told stays so until an answer comes. */
+    /** A failed read says nothing about the content, so the last reported value stands until a retry succeeds. */
     private void retryLater(Code code) {
         if (Answers.isLoss(code)) {
             return; // connected() follows

@@ -2,9 +2,9 @@ package io.matriarch.candidate;
 
 import java.time.Duration;
 
-/** Moments of a monotonic clock, in nanoseconds, that can only be compared by their distance. */
+/** Arithmetic on monotonic times in nanoseconds. They can overflow, so only their differences are meaningful. */
 final class Deadline {
-    /** Longer than anybody waits, and short enough to be added to any moment. */
+    /** Effectively infinite, but small enough to add to any time. */
     private static final long LONGEST_NANOS = Long.MAX_VALUE / 4;
 
     /** No deadline. */
@@ -12,7 +12,7 @@ final class Deadline {
 
     private Deadline() {}
 
-    /** A time that somebody gave, of any length, in nanoseconds; none if it is negative. */
+    /** Converts a duration of any length to nanoseconds. A negative duration becomes zero. */
     static long nanos(Duration time) {
         if (time.isNegative()) {
             return 0;

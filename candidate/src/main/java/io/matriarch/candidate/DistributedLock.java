@@ -8,9 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * A lock that processes share: a line of ephemeral, sequential znodes under one path. Who holds it is who would lead an
- * election there, with everything that this means: a lease, a fencing token, and an end that comes by itself when the
- * ensemble cannot be reached.
+ * A fair lock across processes, implemented as a queue of ephemeral sequential znodes. Holding it is the same as leading an election: the
+ * holder has a lease and a fencing token, and loses the lock when the ensemble is unreachable. Thread-safe.
  *
  * <pre>{@code
  * try (HeldLock held = session.lock("/locks/ledger").acquire()) {
@@ -37,10 +36,9 @@ public final class DistributedLock {
     }
 
     /**
-     * Waits until the lock is held, however long that takes; {@link ElectionSession.Builder#troubled} hears of servers that cannot
-     * be reached.
+     * Waits without a timeout until the lock is held. Unreachable servers are reported to {@link ElectionSession.Builder#troubled}.
      *
-     * @throws IllegalStateException if the servers refuse, or the session is closed, with the reason
+     * @throws IllegalStateException if the servers reject the request or the session is closed
      */
     public HeldLock acquire() throws InterruptedException {
         return tryAcquire(ChronoUnit.FOREVER.getDuration()).orElseThrow();

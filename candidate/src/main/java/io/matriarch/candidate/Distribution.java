@@ -16,15 +16,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Which instance has which parts: evenly, and with as few moves as that allows. */
+/** Assigns parts to instances evenly, and moves as few as possible. */
 final class Distribution {
     private Distribution() {}
 
     /**
-     * Gives each part to one of the instances, so that no two differ by more than one part. A part moves only if its instance is gone, or
-     * has more than its share.
+     * Assigns each part to an instance, so that their counts differ by at most one. A part moves only if its instance has left or has too
+     * many.
      *
-     * @param before by part, may name others
+     * @param before the previous instance of each part; may contain unknown parts and instances
      */
     static Map<String, String> of(List<String> parts, Collection<String> instances, Map<String, String> before) {
         Map<String, String> next = new TreeMap<>();
@@ -37,7 +37,7 @@ final class Distribution {
                 .filter(Objects::nonNull)
                 .filter(instances::contains)
                 .forEach(has -> counts.merge(has, 1, Integer::sum));
-        // Those that have most already are the ones that may have one more than others.
+        // The instances with the most parts keep the remainder, which minimizes moves.
         List<String> byCount = instances.stream()
                 .distinct()
                 .sorted((a, b) -> counts.getOrDefault(b, 0) == (int) counts.getOrDefault(a, 0)
@@ -127,7 +127,7 @@ final class Distribution {
         return next;
     }
 
-    /** Lines of a znode's content: part, tab, instance. */
+    /** Formats a plan with one line per part: the part, a tab and the instance. */
     static String textOf(Map<String, String> distribution) {
         return distribution.entrySet().stream()
                 .map(e -> String.format(Locale.ROOT, "%s\t%s%n", e.getKey(), e.getValue()))

@@ -12,12 +12,11 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows an election without taking part. It watches the first of the line only, or the path while nobody is there, so that
- * a change of leader wakes it once, and a change further back not at all. Leaders are told in the order in which they led:
- * after a leader has been told, none of an earlier term is, whatever a lagging server says.
+ * Reports the leader of an election without taking part. It watches only the first candidate, or the path while there is none, so changes
+ * further back in the queue do not wake it. Leaders are reported in the order of their terms, even by a lagging server.
  *
- * <p>The one who is told is the first of the line: who leads, or will within a round trip. Layouts of other libraries are
- * understood without being named.
+ * <p>The reported leader is the first candidate in the queue. It leads already, or will within a round trip. Every {@link Layout} is
+ * supported.
  */
 public final class ElectionFollower implements AutoCloseable {
     private static final long RETRY_MILLIS = 1000;
@@ -48,12 +47,12 @@ public final class ElectionFollower implements AutoCloseable {
         this.watches = WatchScope.onSessionThread(session, changed -> list(false));
     }
 
-    /** Begins to follow with a session of its own. */
+    /** Returns a builder for a follower with its own session. */
     public static Builder builder(String connectString, String path) {
         return new Builder(connectString, path);
     }
 
-    /** Nothing is told from then on. */
+    /** Stops the notifications, and closes the session unless it is shared. */
     @Override
     public void close() {
         isClosed = true;
@@ -74,8 +73,7 @@ public final class ElectionFollower implements AutoCloseable {
         ZooKeeper client = session.keeper().client();
         AtomicInteger synced = new AtomicInteger(Code.OK.intValue());
         if (isSyncNeeded) {
-            // Answered before the list on the same connection: without it a lagging server could say that nobody
-            // stands.
+            // Without the sync, a lagging server could report that there are no candidates.
             synced.set(Code.SYSTEMERROR.intValue());
             client.sync(path, (code, p, context) -> synced.set(code), null);
         }
@@ -110,7 +108,7 @@ public final class ElectionFollower implements AutoCloseable {
         }
     }
 
-    /** What could not be asked says nothing about who leads: what was told stays so until an answer comes. */
+    /** A failed read says nothing about the leader, so the last reported one stands until a retry succeeds. */
     private void retryLater(Code code, String what) {
         if (!Answers.isLoss(code)) {
             session.complaints().failure(code, what + ": " + Answers.text(code));
@@ -146,7 +144,7 @@ public final class ElectionFollower implements AutoCloseable {
         }
     }
 
-    /** Nobody stands: the first child that comes is what to wait for. */
+    /** Waits for the first candidate to join. */
     private void watchEmpty(ZooKeeper client) {
         int asked = ++generation;
         session.services().childLists().list(client, path, watchOnly(path), (code, names) -> session.keeper()
@@ -215,7 +213,7 @@ public final class ElectionFollower implements AutoCloseable {
     private final class SessionEvents implements SessionKeeper.Follower {
         @Override
         public void connected(long sessionId, int timeoutMillis) {
-            // Another server may lag behind what was told.
+            // The new server may lag behind the state that was already reported.
             list(true);
         }
 
@@ -236,11 +234,11 @@ public final class ElectionFollower implements AutoCloseable {
 
         @Override
         public void openFailed(String what) {
-            // The session tries again and tells it, and connected() follows.
+            // The session retries and reports the failure itself. Then connected() follows.
         }
     }
 
-    /** Settings of an {@link ElectionFollower}. */
+    /** A builder for an {@link ElectionFollower}. */
     public static final class Builder {
         private final @Nullable ElectionSession session;
         private final String connectString;
@@ -260,15 +258,15 @@ public final class ElectionFollower implements AutoCloseable {
         }
 
         /**
-         * Told who is first, now and after each change, and also when only its content changes; empty if nobody stands. Runs on
-         * a thread of its own, one call at a time. While the servers cannot be asked, nothing is told.
+         * Sets the listener. It receives the first candidate, initially and whenever that candidate or its content changes, and empty if
+         * there is none. It runs on its own thread, one call at a time, and is not called while the servers are unreachable.
          */
         public Builder listener(Consumer<Optional<Member>> listener) {
             this.listener = Objects.requireNonNull(listener, "listener");
             return this;
         }
 
-        /** Starts to follow. Servers need not be there yet. */
+        /** Starts following. The servers need not be reachable yet. */
         public ElectionFollower start() {
             ElectionSession shared = session;
             ElectionSession used =

@@ -20,8 +20,8 @@ import org.apache.zookeeper.data.ACL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session with the ensemble that candidacies, locks, groups and barriers share, and that is opened anew when it has
- * expired. It has one thread of its own; servers need not be there yet when it is started.
+ * A ZooKeeper session that elections and recipes share. It is replaced by a new session when it expires. The servers need not be reachable
+ * when it starts. Thread-safe.
  *
  * <pre>{@code
  * try (ElectionSession session = ElectionSession.builder("127.0.0.1:2181").start()) {
@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  *     ...
  * }
  * }</pre>
+ *
+ * <p>Every method that takes a path throws IllegalArgumentException if it is invalid. Only {@link #watchTree} accepts the root.
  */
 public final class ElectionSession implements AutoCloseable {
     private final SessionThread thread;
@@ -57,51 +59,51 @@ public final class ElectionSession implements AutoCloseable {
     }
 
     /**
-     * Begins the settings of a session.
+     * Returns a builder for a session.
      *
-     * @param connectString servers as the Apache client takes them, {@code host:port,host:port}
+     * @param connectString the servers, in the format of ZooKeeper's client: {@code host:port,host:port}
      */
     public static Builder builder(String connectString) {
         return new Builder(connectString);
     }
 
-    /** Begins the settings of a candidacy under {@code path} on this session. */
+    /** Returns a builder for a candidacy in the election under {@code path}. */
     public CandidacyBuilder candidacy(String path) {
         return Candidacy.on(this, path);
     }
 
-    /** A lock that one at a time holds. */
+    /** Returns an exclusive lock. */
     public DistributedLock lock(String path) {
         return new DistributedLock(this, checked(path), Layout.WRITE);
     }
 
-    /** Two locks: many may hold the first together, or one the second alone. */
+    /** Returns a lock for many readers or one writer. */
     public ReadWriteLock readWriteLock(String path) {
         return new ReadWriteLock(this, checked(path));
     }
 
-    /** Several locks, held together or not at all. */
+    /** Returns a set of locks that are acquired together or not at all. */
     public MultiLock multiLock(List<String> paths) {
         return new MultiLock(this, paths.stream().distinct().map(this::lock).toList());
     }
 
-    /** A number of permits, each held like a lock. */
+    /** Returns a semaphore with a fixed number of permits. */
     public Semaphore semaphore(String path, int permits) {
         return new Semaphore(this, checked(path), permits);
     }
 
-    /** A number that all may add to. */
+    /** Returns a shared counter. */
     public Counter counter(String path) {
         return new Counter(this, checked(path));
     }
 
-    /** The members that are there under {@code path}. */
+    /** Returns the group whose members are the children of {@code path}. */
     public Group group(String path) {
         return new Group(this, checked(path));
     }
 
     /**
-     * Keeps an ephemeral znode at that path, also through lost sessions.
+     * Maintains an ephemeral znode at {@code path}, across session expiries.
      *
      * @throws IllegalArgumentException if the content does not fit into a request
      */
@@ -109,39 +111,39 @@ public final class ElectionSession implements AutoCloseable {
         return KeptZnode.start(this, checked(path), content);
     }
 
-    /** Things to be done, each by one instance at a time. */
+    /** Returns a work queue. */
     public WorkQueue queue(String path) {
         return new WorkQueue(this, checked(path));
     }
 
-    /** The services that register under {@code path}, as with Curator's x-discovery. Needs Jackson's databind beside this library. */
+    /** Returns a service registry that is compatible with Curator's x-discovery. Requires jackson-databind. */
     public ServiceDirectory services(String path) {
         return new ServiceDirectory(this, checked(path));
     }
 
-    /** A place where {@code parties} wait for one another. */
+    /** Returns one party of a barrier for {@code parties} processes. */
     public Barrier barrier(String path, int parties) {
         return new Barrier(this, checked(path), parties);
     }
 
     /**
-     * Tells what a znode holds, now and after each change; empty while it does not exist. Changes that follow quickly are told as one.
-     * While the servers cannot be asked, nothing is told.
+     * Reports the content of a znode, initially and after each change, and empty while it does not exist. Quick changes may be reported as
+     * one. Nothing is reported while the servers are unreachable.
      *
-     * @param listener runs on a thread of its own, one call at a time
+     * @param listener runs on its own thread, one call at a time
      */
     public ContentWatch watchContent(String path, Consumer<Optional<byte[]>> listener) {
         return ContentWatch.start(this, checked(path), Objects.requireNonNull(listener, "listener"));
     }
 
-    /** Tells what is in a whole subtree, now and after each change; {@code listener} as in {@link #watchContent}. */
+    /** Caches a subtree and reports each change. The listener runs on its own thread, one call at a time. */
     public TreeWatch watchTree(String path, Consumer<TreeEvent> listener) {
         return TreeWatch.start(this, Limits.path(path), Objects.requireNonNull(listener, "listener"));
     }
 
     /**
-     * Shares {@code parts}, for instance the partitions of a queue, evenly among all instances that call this; each part has at most one
-     * instance at a time. All must name the same parts.
+     * Distributes {@code parts}, such as partitions, evenly across all instances that call this method. Each part runs on at most one
+     * instance at a time. All instances should pass the same parts.
      */
     public Shares share(String path, Collection<String> parts, Shares.Work work) {
         return share(path, parts).start(work);
@@ -152,7 +154,7 @@ public final class ElectionSession implements AutoCloseable {
         return new Shares.Builder(this, checked(path), parts);
     }
 
-    /** Takes part in a job that one instance runs, once for each moment at which it is due. All must name the same schedule. */
+    /** Takes part in a job that runs once for each scheduled time, on one instance. All instances must pass the same schedule. */
     public ScheduledJob job(String path, Schedule schedule, ScheduledJob.Work work) {
         Objects.requireNonNull(work, "work");
         return job(path, schedule).start((due, leadership) -> work.run(due));
@@ -163,12 +165,12 @@ public final class ElectionSession implements AutoCloseable {
         return new ScheduledJob.Builder(this, checked(path), Objects.requireNonNull(schedule, "schedule"));
     }
 
-    /** Follows the election under {@code path} without taking part. */
+    /** Returns a builder for a follower of the election under {@code path}. */
     public ElectionFollower.Builder follow(String path) {
         return new ElectionFollower.Builder(this, path);
     }
 
-    /** @throws IllegalArgumentException if the path is none under which an election, a lock or a group can be */
+    /** Returns the path. Throws IllegalArgumentException if it is invalid or the root. */
     static String checked(String path) {
         if (Limits.path(path).equals("/")) {
             throw new IllegalArgumentException("an election needs a path of its own, not /");
@@ -176,7 +178,7 @@ public final class ElectionSession implements AutoCloseable {
         return path;
     }
 
-    /** Whether a {@link Witness} closes the session at once if this process dies. */
+    /** Returns whether a {@link Witness} will close the session immediately if this process dies. */
     public boolean hasLastWill() {
         return will.isLeft();
     }
@@ -196,32 +198,31 @@ public final class ElectionSession implements AutoCloseable {
         }
     }
 
-    /** Where users' code runs. */
+    /** The threads for user code. */
     UserThreads userThreads() {
         return userThreads;
     }
 
-    /** What is asked for, milliseconds; the servers may have granted another. */
+    /** The requested session timeout. The servers may have granted another value. */
     int requestedTimeoutMillis() {
         return timeoutMillis;
     }
 
-    /** The znode that is the root of this session's paths; empty if it is the servers' own. */
+    /** The chroot of the connect string, or an empty string. */
     String chroot() {
         return chroot;
     }
 
-    /** Who may do what with the znodes that are made on this session, where nothing else is said. */
+    /** The default ACL of new znodes. */
     List<ACL> acl() {
         return acl;
     }
 
-    /** Who hears of what fails. */
     Complaints complaints() {
         return complaints;
     }
 
-    /** Tells what no listener hears of: {@link Builder#troubled}. */
+    /** Reports a warning to {@link Builder#troubled}. */
     void tellTrouble(String what) {
         complaints.trouble(what);
     }
@@ -230,25 +231,25 @@ public final class ElectionSession implements AutoCloseable {
         return thread.isCurrent();
     }
 
-    /** Runs on the session's thread; says false, and never does, once the session is closed. */
+    /** Runs the task on the session's thread. Returns false, and drops the task, if the session is closed. */
     boolean execute(Runnable task) {
         return thread.run(task);
     }
 
-    /** Follows the session; throws IllegalStateException if it is closed. */
+    /** Registers a listener for session events. Throws IllegalStateException if the session is closed. */
     void follow(SessionKeeper.Follower follower) {
         if (!execute(() -> keeper.follow(follower))) {
             requireOpen();
         }
     }
 
-    /** Runs on the session's thread after that time, unless cancelled or the session is closed before. */
+    /** Runs the task on the session's thread after a delay, unless it is canceled or the session is closed first. */
     @Nullable
     ScheduledFuture<?> after(long nanos, Runnable task) {
         return thread.after(nanos, task);
     }
 
-    /** As {@link #after}, for a task that nobody cancels. */
+    /** As {@link #after}, for a task that is never canceled. */
     void later(long nanos, Runnable task) {
         thread.later(nanos, task);
     }
@@ -260,9 +261,8 @@ public final class ElectionSession implements AutoCloseable {
     }
 
     /**
-     * Ends the session, and with it all that was entered on it. Listeners are told before, and those that led have the rest of their
-     * {@link Leadership#timeToStop()} to return. Waits until the server was told, or could not be, at most a session timeout; and not
-     * at all inside a listener.
+     * Closes the session and all its elections and recipes. Leaders step down first, and their work gets the rest of {@link
+     * Leadership#timeToStop()} to return. Waits for the server's reply for at most a session timeout. Inside a listener it does not wait.
      */
     @Override
     public void close() {
@@ -277,7 +277,7 @@ public final class ElectionSession implements AutoCloseable {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (TimeoutException | ExecutionException e) {
-                // It goes on in the background; the session ends by its timeout at the latest.
+                // Closing continues in the background. At the latest, the session expires.
             }
         }
     }
@@ -288,7 +288,7 @@ public final class ElectionSession implements AutoCloseable {
         execute(keeper::open);
     }
 
-    /** Settings of an {@link ElectionSession}. */
+    /** A builder for an {@link ElectionSession}. Not thread-safe. */
     public static final class Builder {
         private final ClientTerms client;
         private List<ACL> acl = ZooDefs.Ids.OPEN_ACL_UNSAFE;
@@ -301,7 +301,7 @@ public final class ElectionSession implements AutoCloseable {
         }
 
         /**
-         * Default 10 seconds; the servers may grant another.
+         * Sets the requested session timeout. The default is 10 seconds, and the servers may grant another value.
          *
          * @throws IllegalArgumentException if it is shorter than 100 ms or longer than 6 days
          */
@@ -310,15 +310,15 @@ public final class ElectionSession implements AutoCloseable {
             return this;
         }
 
-        /** Decides to which server the client connects; asked once for each new session. */
+        /** Sets the provider that chooses the server. The supplier is called once for each new session. */
         public Builder hosts(Supplier<HostProvider> provider) {
             client.hosts(Objects.requireNonNull(provider, "provider"));
             return this;
         }
 
         /**
-         * Settings of the Apache client, for instance {@code zookeeper.client.secure} for TLS, or {@code zookeeper.sasl.clientconfig},
-         * the section of the JAAS configuration for SASL; default what the system properties say.
+         * Configures ZooKeeper's client, for example {@code zookeeper.client.secure} for TLS or {@code zookeeper.sasl.clientconfig} for the
+         * JAAS section. By default the system properties apply.
          */
         public Builder clientConfig(ZKClientConfig settings) {
             client.settings(Objects.requireNonNull(settings, "settings"));
@@ -336,26 +336,26 @@ public final class ElectionSession implements AutoCloseable {
         }
 
         /**
-         * Presents credentials on each connection, as {@code addAuthInfo} of the Apache client. May be called several times.
+         * Adds credentials that are sent on each connection, as with {@code ZooKeeper.addAuthInfo}. May be called several times.
          *
-         * @param scheme often {@code digest}
-         * @param credentials of that scheme: {@code user:password}
+         * @param scheme for example {@code digest}
+         * @param credentials for {@code digest}, {@code user:password}
          */
         public Builder addAuth(String scheme, String credentials) {
             return addAuth(scheme, credentials.getBytes(StandardCharsets.UTF_8));
         }
 
-        /** As {@link #addAuth(String, String)}, for credentials that are no text. */
+        /** As {@link #addAuth(String, String)}, for binary credentials. */
         public Builder addAuth(String scheme, byte[] credentials) {
             client.add(Objects.requireNonNull(scheme, "scheme"), credentials);
             return this;
         }
 
         /**
-         * Who may do what with the znodes that candidacies, locks, groups and barriers on this session make; default everybody
-         * everything. With {@code ZooDefs.Ids.CREATOR_ALL_ACL} only those who have the same credentials can take part.
+         * Sets the ACL of the znodes that this session creates. The default is {@code world:anyone:cdrwa}. With {@code
+         * ZooDefs.Ids.CREATOR_ALL_ACL}, only clients with the same credentials can take part.
          *
-         * @throws IllegalArgumentException if there are no entries
+         * @throws IllegalArgumentException if the list is empty
          */
         public Builder acl(List<ACL> entries) {
             acl = ClientTerms.checked(entries);
@@ -363,9 +363,8 @@ public final class ElectionSession implements AutoCloseable {
         }
 
         /**
-         * Told what fails and is tried again where no listener of a candidacy hears of it: servers that cannot be reached, locks,
-         * groups, barriers and followers that lack a permission. Default: a warning by the {@link System.Logger}
-         * {@code io.matriarch.candidate}, each text once a minute.
+         * Sets the listener for warnings, such as unreachable servers or a recipe that lacks a permission. It receives each distinct
+         * message at most once a minute. The default logs to the {@link System.Logger} named {@code io.matriarch.candidate}.
          */
         public Builder troubled(Consumer<String> listener) {
             troubled = Objects.requireNonNull(listener, "listener");
@@ -396,8 +395,8 @@ public final class ElectionSession implements AutoCloseable {
         }
 
         /**
-         * Told that the servers turn this client away: its credentials are wrong, or it lacks a permission. It goes on trying; a program
-         * may rather end. Default: {@link #troubled} is told.
+         * Sets the listener for rejected credentials and missing permissions. The session keeps retrying, but a program may prefer to exit.
+         * By default {@link #troubled} receives these errors.
          */
         public Builder denied(Consumer<String> listener) {
             denied = Objects.requireNonNull(listener, "listener");
@@ -405,9 +404,9 @@ public final class ElectionSession implements AutoCloseable {
         }
 
         /**
-         * Starts to connect.
+         * Starts the session, which connects in the background.
          *
-         * @throws IllegalArgumentException if the connect string is none
+         * @throws IllegalArgumentException if the connect string is invalid
          */
         public ElectionSession start() {
             ElectionSession session = new ElectionSession(this);

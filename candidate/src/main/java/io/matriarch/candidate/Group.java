@@ -7,8 +7,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who is there: each member has an ephemeral znode under one path, which is made again when it was lost. Everybody who
- * watches is woken by every change, which is what a group is for.
+ * A membership list. Each member has an ephemeral znode under one path, which is recreated if it is lost. Every change notifies every
+ * watcher. Thread-safe.
  */
 public final class Group {
     private final ElectionSession session;
@@ -20,9 +20,9 @@ public final class Group {
     }
 
     /**
-     * Joins, for as long as the returned candidacy is open.
+     * Joins the group until the returned candidacy is closed.
      *
-     * @param content what others should know of this member
+     * @param content the data that other members see
      */
     public Candidacy join(byte[] content) {
         return session.candidacy(path)
@@ -33,12 +33,11 @@ public final class Group {
     }
 
     /**
-     * Tells the members, first comer first, now and after each change; changes that follow quickly are told as one.
+     * Reports the members in the order in which they joined, initially and after each change. Quick changes may be reported as one.
      *
-     * <p>While the members cannot be asked for, nothing is told; {@link ElectionSession.Builder#troubled} hears of a missing
-     * permission.
+     * <p>Nothing is reported while the members cannot be read. A missing permission goes to {@link ElectionSession.Builder#troubled}.
      *
-     * @param listener runs on a thread of its own, one call at a time
+     * @param listener runs on its own thread, one call at a time
      * @throws IllegalStateException if the session is closed
      */
     public GroupWatch watch(Consumer<List<Member>> listener) {

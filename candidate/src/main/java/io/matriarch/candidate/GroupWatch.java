@@ -13,7 +13,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
-/** Follows who is under a path. Everything here happens on the session's thread. */
+/** Tracks the members under a path. Its state belongs to the session's thread. */
 public final class GroupWatch implements AutoCloseable, SessionKeeper.Follower {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -21,7 +21,7 @@ public final class GroupWatch implements AutoCloseable, SessionKeeper.Follower {
     private final String path;
     private final View listener;
 
-    /** What is known of those on the last list, by name; a content does not change but through its own watch. */
+    /** The members that have been read, by name. An entry stays valid until the member's data watch fires. */
     private final Map<String, Member> known = new HashMap<>();
 
     private final WatchScope watches;
@@ -40,12 +40,12 @@ public final class GroupWatch implements AutoCloseable, SessionKeeper.Follower {
 
     private volatile boolean isClosed;
 
-    /** What is there, on the session's thread. */
+    /** Receives the state of the group on the session's thread. */
     interface View {
-        /** The members, and the names of children that are none. */
+        /** Reports the members, and the names of the children that are not members. */
         void changed(List<Member> members, List<String> others);
 
-        /** Nothing can be told until somebody changes something at the servers, or never on a session that was closed. */
+        /** Reports an error that a retry alone cannot fix, or that the session is closed. */
         default void refused(String why) {}
     }
 
@@ -64,7 +64,7 @@ public final class GroupWatch implements AutoCloseable, SessionKeeper.Follower {
         return isClosed;
     }
 
-    /** Nothing is told from then on. */
+    /** Stops the notifications and removes the watches. */
     @Override
     public void close() {
         isClosed = true;
@@ -106,7 +106,7 @@ public final class GroupWatch implements AutoCloseable, SessionKeeper.Follower {
 
     @Override
     public void openFailed(String what) {
-        // The session tries again and tells it, and connected() follows.
+        // The session retries and reports the failure itself. Then connected() follows.
     }
 
     @Override
@@ -129,7 +129,7 @@ public final class GroupWatch implements AutoCloseable, SessionKeeper.Follower {
 
     private void list() {
         if (!session.keeper().hasClient()) {
-            return; // it is being closed, or connected() follows
+            return; // the session is closing, or connected() follows
         }
         int asked = ++generation;
         ZooKeeper client = session.keeper().client();
@@ -148,7 +148,7 @@ public final class GroupWatch implements AutoCloseable, SessionKeeper.Follower {
         }
     }
 
-    /** Nobody has ever joined, or not for long: the path's creation is what to wait for. */
+    /** Waits for the group's path to be created. It does not exist before the first member joins, or after it was empty for a while. */
     private void awaitFirst(ZooKeeper client, int asked) {
         watches.exists(client, path, code -> session.keeper().runFor(client, () -> {
             if (asked != generation || isClosed) {
@@ -184,7 +184,7 @@ public final class GroupWatch implements AutoCloseable, SessionKeeper.Follower {
         });
     }
 
-    /** What could not be asked says nothing about who is there: what was told stays so until an answer comes. */
+    /** A failed read says nothing about the members, so the last reported list stands until a retry succeeds. */
     private void failed(Code code, String what) {
         if (!Answers.isLoss(code)) {
             String why = what + ": " + Answers.text(code);

@@ -6,7 +6,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.zookeeper.Op;
 
-/** A lock that is held, until it is closed or its lease ends. */
+/** An acquired lock. It is held until it is closed or its lease expires. Thread-safe. */
 public final class HeldLock implements AutoCloseable {
     private final Candidacy candidacy;
     private final Leadership leadership;
@@ -45,28 +45,28 @@ public final class HeldLock implements AutoCloseable {
         }
     }
 
-    /** Whether the lock is certainly held at this moment. Once false it stays false. */
+    /** Returns whether the lock is still held. Once false, it stays false. */
     public boolean isHeld() {
         return !isClosed && leadership.isCurrent();
     }
 
-    /** Grows from holder to holder; see {@link Leadership#fencingToken()}. */
+    /** Returns a number that grows with each holder; see {@link Leadership#fencingToken()}. */
     public long fencingToken() {
         return leadership.fencingToken();
     }
 
-    /** A condition for a {@code multi}: it fails once the lock is given back; see {@link Leadership#guard()}. */
+    /** Returns a check for a {@code multi} that fails once the lock's znode is gone; see {@link Leadership#guard()}. */
     public Op guard() {
         return leadership.guard();
     }
 
-    /** Complete once the lock is held no longer, because it was closed or lost. */
+    /** Returns a future that completes when the lock is closed or lost. */
     public CompletableFuture<Void> whenReleased() {
         // Each caller's actions get their own thread, so that one that hangs delays no other.
         return released.isDone() ? released.copy() : released.thenRunAsync(() -> {}, userThreads);
     }
 
-    /** Gives the lock back; waits until the ensemble has it, at most a session timeout. */
+    /** Releases the lock. Waits until its znode is deleted, for at most a session timeout. */
     @Override
     public void close() {
         boolean isLast;

@@ -3,7 +3,7 @@ package io.matriarch.candidate;
 import java.util.List;
 import org.apache.zookeeper.Op;
 
-/** The locks of a {@link MultiLock}, held until they are closed or the lease of one ends. */
+/** The acquired locks of a {@link MultiLock}. They are held until they are closed or one lease expires. Thread-safe. */
 public final class HeldLocks implements AutoCloseable {
     private final List<HeldLock> locks;
 
@@ -11,17 +11,17 @@ public final class HeldLocks implements AutoCloseable {
         this.locks = List.copyOf(locks);
     }
 
-    /** Whether all are certainly held at this moment. Once false it stays false. */
+    /** Returns whether all locks are still held. Once false, it stays false. */
     public boolean isHeld() {
         return locks.stream().allMatch(HeldLock::isHeld);
     }
 
-    /** Conditions for a {@code multi}: it fails once one of the locks is given back; see {@link Leadership#guard()}. */
+    /** Returns checks for a {@code multi} that fail once any lock's znode is gone; see {@link Leadership#guard()}. */
     public List<Op> guards() {
         return locks.stream().map(HeldLock::guard).toList();
     }
 
-    /** Gives them back, the last one first. */
+    /** Releases the locks in reverse order. */
     @Override
     public void close() {
         for (int i = locks.size() - 1; i >= 0; i--) {

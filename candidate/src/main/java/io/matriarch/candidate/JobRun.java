@@ -9,18 +9,18 @@ import java.util.stream.Collectors;
 /**
  * One run of a {@link ScheduledJob}.
  *
- * @param due the moment of the schedule that it is for
- * @param begun when it began, by the clock of its instance
- * @param took how long it ran; zero unless it is {@link Outcome#DONE} or {@link Outcome#FAILED}
- * @param instance which one ran it
+ * @param due the scheduled time
+ * @param begun the start time, by the clock of the instance
+ * @param took the duration; zero unless the outcome is {@link Outcome#DONE} or {@link Outcome#FAILED}
+ * @param instance the process and host that ran it
  */
 public record JobRun(Instant due, Instant begun, Duration took, Outcome outcome, String instance) {
-    /** What became of it. */
+    /** The state of a run. */
     public enum Outcome {
-        /** It runs. */
+        /** In progress. */
         RUNNING,
         DONE,
-        /** It threw something. */
+        /** The work threw an exception. */
         FAILED,
         /** Abandoned: its instance died or lost the leadership. See {@link ScheduledJob.Builder#retryAbandoned}. */
         LEFT
@@ -47,7 +47,7 @@ public record JobRun(Instant due, Instant begun, Duration took, Outcome outcome,
         return due.equals(other.due) && begun.equals(other.begun);
     }
 
-    /** Lines of a znode's content: due, begun, milliseconds, outcome, instance. */
+    /** Formats one line per run: due time, start time, duration in milliseconds, outcome and instance. */
     static String textOf(List<JobRun> runs) {
         return runs.stream()
                 .map(run -> String.format(
@@ -61,7 +61,7 @@ public record JobRun(Instant due, Instant begun, Duration took, Outcome outcome,
                 .collect(Collectors.joining());
     }
 
-    /** Throws IllegalStateException if somebody else has written there. */
+    /** Parses {@link #textOf}. Throws IllegalStateException for an invalid line. */
     static List<JobRun> parse(String text) {
         return text.lines()
                 .map(line -> {
@@ -73,7 +73,7 @@ public record JobRun(Instant due, Instant begun, Duration took, Outcome outcome,
                                 Duration.ofMillis(Long.parseLong(fields[2])),
                                 Outcome.valueOf(fields[3].toUpperCase(Locale.ROOT)),
                                 fields[4]);
-                    } catch (RuntimeException e) { // each of these throws another kind
+                    } catch (RuntimeException e) { // each parser throws a different type
                         throw new IllegalStateException("'" + line + "' is no run of a job", e);
                     }
                 })

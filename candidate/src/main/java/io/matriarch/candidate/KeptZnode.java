@@ -12,8 +12,8 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An ephemeral znode at a path of its own that is there as long as its owner wants it: it is made again when its session ended or somebody
- * deleted it. One that another session has there is left alone until that session ends.
+ * An ephemeral znode at a fixed path that is recreated after a session expiry or a deletion. If another session owns the path, this one
+ * waits until that znode is gone. Thread-safe.
  */
 public final class KeptZnode implements AutoCloseable, SessionKeeper.Follower {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -22,7 +22,7 @@ public final class KeptZnode implements AutoCloseable, SessionKeeper.Follower {
     private final Calls calls;
     private final String path;
 
-    /** What talks to the servers, one after the other; it may wait for them. */
+    /** Runs the blocking requests one at a time. */
     private final SerialExecutor work;
 
     private final WatchScope watches;
@@ -31,7 +31,7 @@ public final class KeptZnode implements AutoCloseable, SessionKeeper.Follower {
     private volatile byte[] content;
     private volatile boolean isClosed;
 
-    /** What the servers are known to have; null if that is uncertain. Used by {@link #work} only. */
+    /** The content that the servers are known to have, or null. Used only by {@link #work}. */
     private byte @Nullable [] written;
 
     private KeptZnode(ElectionSession session, String path, byte[] content) {
@@ -49,15 +49,15 @@ public final class KeptZnode implements AutoCloseable, SessionKeeper.Follower {
         return znode;
     }
 
-    /** The znode's path. */
+    /** Returns the path of the znode. */
     public String path() {
         return path;
     }
 
     /**
-     * Changes what it holds, now or as soon as it is there.
+     * Sets the content of the znode, now or as soon as it exists. Does not wait.
      *
-     * @throws IllegalArgumentException if it does not fit into a request
+     * @throws IllegalArgumentException if the content does not fit into a request
      */
     public void publish(byte[] next) {
         content = Limits.content(next, Limits.bytes(path));

@@ -9,12 +9,12 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * The session that is to be closed if this process dies, and what is needed for that.
+ * The information that a {@link Witness} needs to close a session when its process dies.
  *
- * @param password a secret: whoever has it can take the session over
- * @param timeoutMillis of the session: after so long it has ended by itself
- * @param servers where it can be closed
- * @param isSecure whether the servers are spoken to over TLS
+ * @param password a secret that allows taking over the session
+ * @param timeoutMillis the session timeout, after which the session expires anyway
+ * @param servers the servers on which the session can be closed
+ * @param isSecure whether the servers require TLS
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record LastWill(
@@ -23,17 +23,17 @@ public record LastWill(
     private static final int FIRST_SERVER = 4;
     private static final int PASSWORD_BYTES = 16;
 
-    /** Begins the line; over TLS a witness needs settings of its own, so that it can refuse what it cannot do. */
+    /** The first word of a line. TLS has a different one, so that a witness without TLS settings can reject the will. */
     private static final String CLEAR = "will";
 
     private static final String SECURE = "will-tls";
 
     /**
-     * As witnesses read it, with a line feed at its end: {@code will TIMEOUT SESSION PASSWORD HOST:PORT...}, the session and the
-     * password as 16 and 32 hexadecimal digits. For servers that are spoken to over TLS it begins with {@code will-tls}.
+     * Returns the line that witnesses read, with a trailing line feed: {@code will TIMEOUT SESSION PASSWORD HOST:PORT...}. The session ID
+     * has 16 hexadecimal digits and the password 32. For TLS, the line starts with {@code will-tls}.
      */
     public String line() {
-        // Certificates hold names.
+        // TLS needs host names to verify certificates.
         String addresses = servers.stream()
                 .map(isSecure ? LastWill::nameOf : LastWill::textOf)
                 .collect(Collectors.joining(" "));
@@ -48,10 +48,10 @@ public record LastWill(
     }
 
     /**
-     * What {@link #line} says.
+     * Parses the format of {@link #line}.
      *
-     * @param line with or without its end
-     * @throws IllegalArgumentException if it is none
+     * @param line with or without the line feed
+     * @throws IllegalArgumentException if the line is invalid
      */
     public static LastWill parse(String line) {
         String[] words = line.strip().split(" +", -1);
@@ -69,7 +69,7 @@ public record LastWill(
                 return new LastWill(sessionId, password, timeoutMillis, servers, words[0].equals(SECURE));
             }
         } catch (IllegalArgumentException e) {
-            // Told with the others below; what is wrong may be the password.
+            // Reported below without details, which could reveal the password.
         }
         throw new IllegalArgumentException(FORM);
     }
@@ -81,7 +81,7 @@ public record LastWill(
         return InetSocketAddress.createUnresolved(bare, Integer.parseInt(text.substring(colon + 1)));
     }
 
-    /** Looked up now where that is possible: later, somebody waits for it. */
+    /** Resolves the address now if possible, so that no DNS lookup delays a failover. */
     private static String textOf(InetSocketAddress server) {
         InetAddress address = server.isUnresolved()
                 ? new InetSocketAddress(server.getHostString(), server.getPort()).getAddress()
@@ -97,7 +97,7 @@ public record LastWill(
         return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
     }
 
-    /** Without the password. */
+    /** Omits the password. */
     @Override
     public String toString() {
         return "last will for session 0x" + Long.toHexString(sessionId);

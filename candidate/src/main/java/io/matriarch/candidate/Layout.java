@@ -7,15 +7,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the candidates under a path are named, so that candidates of other libraries can take part in one election with
- * ours (CLIENT-20.4). All who compete under one path must use one layout. Whatever the layout, the number that the
- * server appends decides.
+ * The naming scheme of candidates' znodes. It lets Matriarch share an election with other libraries (CLIENT-20.4). All candidates under one
+ * path must use the same layout. In every layout, the sequence number decides the order.
  */
 public enum Layout {
-    /** {@code _c_<uuid>-candidate-NNNNNNNNNN}: our own. */
+    /** {@code _c_<uuid>-candidate-NNNNNNNNNN}: the default. */
     MATRIARCH("_c_", "-candidate-"),
 
-    /** {@code _c_<uuid>-latch-NNNNNNNNNN}: Curator's LeaderLatch; so also Marathon and Chronos. */
+    /** {@code _c_<uuid>-latch-NNNNNNNNNN}: Curator's LeaderLatch, which Marathon and Chronos use. */
     CURATOR_LATCH("_c_", "-latch-"),
 
     /** {@code _c_<uuid>-lock-NNNNNNNNNN}: Curator's LeaderSelector and InterProcessMutex. */
@@ -25,21 +24,21 @@ public enum Layout {
     KAZOO("", "__lock__"),
 
     /**
-     * {@code json.info_NNNNNNNNNN}: Mesos masters. The content must be their JSON. Such a name holds nothing of its
-     * candidate's own, so that priorities cannot be used.
+     * {@code json.info_NNNNNNNNNN}: Mesos masters. The content must be in their JSON format. The name has no variable part, so priorities
+     * are not supported.
      */
     MESOS("json.info_", null),
 
-    /** Our own lock, for reading. */
+    /** The read lock of a {@link ReadWriteLock}. */
     READ("_c_", "-read-"),
 
-    /** Our own lock, for writing. */
+    /** An exclusive lock. */
     WRITE("_c_", "-write-"),
 
     /** A member of a group. */
     MEMBER("_c_", "-member-");
 
-    /** Bounds what a name says about its candidate's priority. */
+    /** The highest priority that a name can encode. */
     static final int MAX_PRIORITY = 9999;
 
     private static final Pattern PRIORITY = Pattern.compile("-p(\\d{1,4})(?=-|__)");
@@ -52,12 +51,12 @@ public enum Layout {
         this.label = label;
     }
 
-    /** Whether a name shows whose it is, so that a znode whose creation was not answered can be recognised. */
+    /** Whether names contain a unique id, by which a candidate can find its znode after a lost reply. */
     boolean isProtected() {
         return label != null;
     }
 
-    /** The beginning of a candidate's name, all but the number; only this candidate's if {@link #isProtected}. */
+    /** A candidate's name without the sequence number. It is unique only if {@link #isProtected}. */
     String prefix(UUID id, int priority) {
         if (label == null) {
             return start;
@@ -66,13 +65,13 @@ public enum Layout {
         return start + unique + (priority == 0 ? "" : String.format(Locale.ROOT, "-p%d", priority)) + label;
     }
 
-    /** The priority that {@code name} says, 0 if none. */
+    /** The priority encoded in {@code name}, or 0. */
     static int priorityOf(String name) {
         Matcher matcher = PRIORITY.matcher(name);
         return matcher.find() ? Integer.parseInt(matcher.group(1)) : 0;
     }
 
-    /** Whether {@code name} is one of this layout. */
+    /** Returns whether {@code name} belongs to this layout. */
     public boolean isNameOf(String name) {
         return label == null ? name.startsWith(start) : name.startsWith(start) && name.contains(label);
     }

@@ -4,48 +4,51 @@ import java.time.Duration;
 import org.apache.zookeeper.Op;
 
 /**
- * A leadership, from the moment it was granted. It holds on lease: it ends by itself unless the ensemble confirmed, by a
- * committed write, that this candidate's znode and session are still there. The lease is measured on this machine's
- * monotonic clock from when the last confirmation was <em>asked for</em>, and is shorter than what the servers give the
- * session from then on; so it is over before another candidate can lead, also if this process was paused, its machine
- * suspended, the network lost, or the server silent. See {@link Lease} for the sum.
+ * One term as the leader, protected by a lease. The lease expires unless the ensemble confirms, with a committed write, that the
+ * candidate's znode and session still exist. Thread-safe.
  *
- * <p>What a paused process has already sent, and what a thread does after it asked {@link #isCurrent()}, no lease can take
- * back: pass the {@linkplain #fencingToken() token} with work that must not be done twice, or put {@link #guard()} into
- * the transaction.
+ * <p>The lease runs on the local monotonic clock from the time at which the last confirmation was <em>sent</em>. It is shorter than the
+ * remaining life of the session. It therefore expires before another candidate can lead, even if the process is paused, the machine is
+ * suspended or the network fails.
+ *
+ * <p>A lease cannot recall requests that were already sent, or stop a thread that has passed {@link #isCurrent()}. For work that must not
+ * be done twice, send the {@linkplain #fencingToken() fencing token} with it, or add {@link #guard()} to the transaction.
  */
 public interface Leadership {
-    /** The candidate's znode. */
+    /** Returns the path of the candidate's znode. */
     String path();
 
-    /** The session that owns it. */
+    /** Returns the ID of the session that owns the znode. */
     long sessionId();
 
     /**
-     * The number that the server gave to the candidate's znode. Grows from leader to leader, as long as the path itself
-     * is not removed and made anew; {@link #fencingToken()} grows even then.
+     * Returns the sequence number of the znode. It grows with each leader unless the election's path is deleted and recreated. {@link
+     * #fencingToken()} grows even then.
      */
     long term();
 
     /**
-     * Grows from leader to leader, for ever: the zxid at which the candidate's znode was created. Whoever is given work
-     * by a leader can refuse a token lower than the highest one seen.
+     * Returns the zxid at which the candidate's znode was created, which grows with each leader. A system that receives work from leaders
+     * can reject a token lower than the highest it has seen.
      */
     long fencingToken();
 
-    /** Whether this candidate certainly leads at this moment. Once false it stays false. */
+    /** Returns whether the lease is still valid. Once false, it stays false. */
     boolean isCurrent();
 
-    /** For how long the leadership lasts if nothing confirms it from now on; zero if it ended. */
+    /** Returns the time until the lease expires unless it is renewed, or zero if it has ended. */
     Duration remaining();
 
     /**
-     * For how long what was begun under this leadership may still be brought to an end, also after it ended: nobody else leads
-     * before. Zero if that is over, or cannot be told any more.
+     * Returns the time left to stop the work before another candidate could lead because the session expired. It can be positive after the
+     * leadership has ended.
      */
     Duration timeToStop();
 
-    /** Runs {@code action} if this candidate leads as it begins; says whether it did. The action should be short against {@link #remaining()}. */
+    /**
+     * Runs {@code action} if the lease is valid, and returns whether it ran. The action should take much less time than {@link
+     * #remaining()}.
+     */
     default boolean ifLeading(Runnable action) {
         if (!isCurrent()) {
             return false;
@@ -55,8 +58,8 @@ public interface Leadership {
     }
 
     /**
-     * A condition for a {@code multi} of the service's own: the transaction fails with NONODE once the candidate's znode is
-     * gone, and nothing of it is done. May be used on any session.
+     * Returns a check for the application's own {@code multi}, on any session. The transaction fails with NONODE once the candidate's znode
+     * is gone.
      */
     default Op guard() {
         return Op.check(path(), -1);

@@ -6,22 +6,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * A leadership with its end. Written by the campaign's thread, read by any.
+ * A leadership and its expiry time. Written by the session's thread and read by any.
  *
- * <p>The sum, for a session timeout T that the server granted. A confirmation is a write through the leader of the ensemble
- * ({@code multi} with a check of the own znode) that was sent at s and came back committed:
+ * <p>Let T be the granted session timeout. A confirmation is a {@code multi} that checks the candidate's znode. If one that was sent at
+ * time s is committed, the session cannot expire before s + 3T/4:
  *
  * <ul>
- *   <li>A quorum took it after s. A later leader of the ensemble becomes active after that and gives every session its
- *       whole timeout again: not over before s + T.
- *   <li>The same leader saw the session alive after s. What it knows of the session's last sign of life is at most half a
- *       tick older than s, because it asks each server for them twice per tick; and T is at least two ticks. Not over
- *       before s + T - T/4.
+ *   <li>A quorum accepted the write after s. Any later leader of the ensemble takes over after that and restarts all session timeouts, so
+ * it expires the session no earlier than s + T.
+ *   <li>The current leader saw the session alive after s. It polls the servers for active sessions twice per tick, so its last record of
+ * the session is at most half a tick older than s. T is at least two ticks, which gives s + T - T/4.
  * </ul>
  *
- * <p>So leadership ends at s + T/2, and the listener has another T/4 to stop what it began. An ensemble whose operator
- * set {@code minSessionTimeout} below two ticks weakens the second line, and a virtual machine that was paused with all
- * its clocks breaks both: for those there is the fencing token.
+ * <p>The lease therefore ends at s + T/2, which leaves T/4 to stop the work. A {@code minSessionTimeout} below two ticks weakens the second
+ * bound. A virtual machine that is paused together with its clocks breaks both. Only the fencing token protects against these cases.
  */
 final class Lease implements Leadership {
     private final String path;
@@ -35,7 +33,9 @@ final class Lease implements Leadership {
     private boolean isEnded;
 
     /**
-     * @param graceNanos from the end of leadership to the first moment at which another can lead
+     * Creates a lease that is valid until {@code untilNanos}.
+     *
+     * @param graceNanos the time from the end of the lease until another candidate can lead
      * @param clock monotonic nanoseconds
      */
     Lease(String path, long sessionId, long fencingToken, long untilNanos, long graceNanos, LongSupplier clock) {
@@ -48,17 +48,17 @@ final class Lease implements Leadership {
         this.untilNanos = untilNanos;
     }
 
-    /** When leadership ends after a confirmation sent at {@code sentNanos}. */
+    /** The expiry time of a lease whose confirmation was sent at {@code sentNanos}. */
     static long endNanos(long sentNanos, int timeoutMillis) {
         return sentNanos + TimeUnit.MILLISECONDS.toNanos(timeoutMillis) / 2;
     }
 
-    /** Between two confirmations. */
+    /** The interval between confirmations. */
     static long renewalNanos(int timeoutMillis) {
         return TimeUnit.MILLISECONDS.toNanos(timeoutMillis) / 8;
     }
 
-    /** From the end of leadership to the first moment at which another can lead. */
+    /** The time from the end of a lease until another candidate can lead. */
     static long graceNanos(int timeoutMillis) {
         return TimeUnit.MILLISECONDS.toNanos(timeoutMillis) / 4;
     }
@@ -67,7 +67,7 @@ final class Lease implements Leadership {
         return untilNanos;
     }
 
-    /** Makes the leadership last longer; says false, and ends it for good, if it was over already. */
+    /** Extends the lease. Returns false if it has already expired, which is final. */
     synchronized boolean extendTo(long nanos) {
         if (isCurrent() && nanos - untilNanos > 0) {
             untilNanos = nanos;

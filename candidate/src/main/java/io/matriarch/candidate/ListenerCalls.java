@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * overrun callback never wait for the listener.
  */
 final class ListenerCalls {
-    /** How long a leader whose listener failed lets others lead first. */
+    /** The pause before a leader whose listener threw rejoins the election. */
     private static final Duration REST_AFTER_FAILURE = Duration.ofSeconds(5);
 
     private final Candidacy candidacy;
@@ -48,7 +48,7 @@ final class ListenerCalls {
         executor.execute(action);
     }
 
-    /** The same on the session's thread, also if the listener's executor was shut down. */
+    /** As {@link #afterwards}, but runs the action on the session's thread, even if the listener's executor has been shut down. */
     void afterwardsOnSession(Runnable action) {
         executor.execute(() -> session.execute(action));
         if (listener != null || task != null) {

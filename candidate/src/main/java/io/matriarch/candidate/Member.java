@@ -4,18 +4,18 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * One znode of a line: a candidate or a member.
+ * A candidate in an election or a member of a group.
  *
- * @param path of the znode
- * @param sequence the number that the server gave to it; the lowest is the first
- * @param sessionId the session that owns it
- * @param czxid when it was created: as a fencing token, if it leads
- * @param createdMillis the ensemble's wall clock when it was created, milliseconds since 1970
- * @param content what it published
+ * @param path the path of its znode
+ * @param sequence the znode's sequence number; the lowest comes first
+ * @param sessionId the session that owns the znode
+ * @param czxid the zxid that created the znode, which is a leader's fencing token
+ * @param createdMillis the creation time by the ensemble's clock, in milliseconds since 1970
+ * @param content the data of the znode
  */
-@SuppressWarnings("ArrayRecordComponent") // equal by content, below
+@SuppressWarnings("ArrayRecordComponent") // equals compares the content
 public record Member(String path, long sequence, long sessionId, long czxid, long createdMillis, byte[] content) {
-    /** By content of the array, too. */
+    /** Compares the path, the czxid and the bytes of the content. */
     @Override
     public boolean equals(Object other) {
         return other instanceof Member that

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Several locks that are held together or not at all. They are taken in the order of their paths, whoever asks, so that no two wait for
- * each other.
+ * A set of locks that are acquired together or not at all. All callers acquire them in the order of their paths, which prevents deadlocks.
+ * Thread-safe.
  */
 public final class MultiLock {
     private final ElectionSession session;

@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Those who wait until a candidate leads. What they do next runs on threads of their own, because it may block. Used on the session's
- * thread, but for {@link #await}.
+ * The futures that wait for a candidate to lead. They are completed on user threads, because their dependent actions may block. Used on the
+ * session's thread, except for {@link #await}.
  */
 final class NextLeadership {
     private final Executor threads;
@@ -45,7 +45,7 @@ final class NextLeadership {
         threads.execute(() -> next.completeExceptionally(new IllegalStateException(why)));
     }
 
-    /** Empty after {@code patience}; throws IllegalStateException with the reason why there will be none. */
+    /** Returns empty after the timeout. Throws IllegalStateException if the future has failed. */
     static Optional<Leadership> await(CompletableFuture<Leadership> next, Duration patience)
             throws InterruptedException {
         try {

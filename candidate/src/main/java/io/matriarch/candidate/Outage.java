@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Tells why no server can be reached, some seconds after that began and then at growing intervals. Used on the session's thread. */
+/** Reports why no server is reachable, a few seconds into an outage and then at growing intervals. Used on the session's thread. */
 final class Outage {
     private static final long FIRST_NANOS = TimeUnit.SECONDS.toNanos(3);
     private static final long LONGEST_NANOS = TimeUnit.MINUTES.toNanos(5);
@@ -17,12 +17,14 @@ final class Outage {
 
     private boolean isGoingOn;
 
-    /** Of the present outage; what is still on its way about an older one is dropped. */
+    /** Identifies the current outage. Timers and probes of an earlier one are ignored. */
     private int number;
 
     /**
-     * @param others where {@code cause} is found out, which may take some seconds
-     * @param told hears of it on {@code thread}
+     * Creates a reporter for which no outage is in progress.
+     *
+     * @param others runs {@code cause}, which may block for some seconds
+     * @param told receives the message on {@code thread}
      */
     Outage(SessionThread thread, Executor others, Supplier<String> cause, Consumer<String> told) {
         this.thread = thread;

@@ -5,34 +5,34 @@ import java.util.List;
 import java.util.function.IntFunction;
 
 /**
- * What one step of a campaign asks of its host, in order. Every question begins a generation, and only the answer to the
- * last question counts.
+ * Collects the effects of one step of a campaign, in order. Each request gets a new generation number, and only the reply to the latest
+ * request is accepted.
  */
 final class Outbox {
     private final List<CampaignEffect> effects = new ArrayList<>();
     private int generation;
 
-    /** Empties the box for a new step. */
+    /** Clears the effects for a new step. */
     void open() {
         effects.clear();
     }
 
-    /** What was put in since the last {@link #open}; only valid until the next one. */
+    /** The effects added since {@link #open}. The list is valid until the next call of that method. */
     List<CampaignEffect> effects() {
         return effects;
     }
 
-    /** Asks what {@code question} makes of a new generation. */
+    /** Adds a request tagged with a new generation number. */
     void ask(IntFunction<CampaignEffect> question) {
         effects.add(question.apply(++generation));
     }
 
-    /** Whether an answer of that generation is still waited for. */
+    /** Whether this is the generation number of the latest request. */
     boolean isAwaited(int answered) {
         return answered == generation;
     }
 
-    /** No answer that may still come counts. */
+    /** Ignores the replies to all requests in flight. */
     void voidAnswers() {
         generation++;
     }

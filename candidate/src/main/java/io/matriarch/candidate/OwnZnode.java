@@ -6,12 +6,10 @@ import org.apache.zookeeper.KeeperException.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The candidate's own znode: how it comes to be there, once, and how it is found again when the answer to its creation was
- * lost.
+ * Creates the candidate's znode exactly once, and finds it again if the reply to the create is lost.
  *
- * <p>Where the layout allows, its name begins with an id that nobody else has, a new one for each session (CLIENT-20.1, step
- * 5): whatever a list shows under that id is ours. Where all candidates' names begin alike, the servers are asked which
- * znodes belong to this session.
+ * <p>If the layout allows, the name starts with a unique id that is new for each session (CLIENT-20.1, step 5), so a list reveals the
+ * znode. Otherwise the candidate requests the ephemeral znodes of its session.
  */
 final class OwnZnode {
     private final Settings settings;
@@ -19,16 +17,16 @@ final class OwnZnode {
     private final Outbox outbox;
     private final ParentPath parents;
 
-    /** Start of the name; a new one per session. */
+    /** The name without the sequence number. It is new for each session. */
     private String prefix;
 
-    /** A creation was sent whose outcome is unknown. */
+    /** Whether a create was sent whose outcome is unknown. */
     private boolean isCreateUncertain;
 
     private @Nullable String name;
     private boolean isSequenceWarned;
 
-    /** @param chance gives ids that nobody else has */
+    /** Creates the state for a znode that does not exist yet. {@code chance} supplies unique ids. */
     OwnZnode(Settings settings, Supplier<UUID> chance, Outbox outbox) {
         this.settings = settings;
         this.chance = chance;
@@ -37,18 +35,18 @@ final class OwnZnode {
         this.prefix = settings.layout().prefix(chance.get(), settings.priority());
     }
 
-    /** Whether it is known to be there, or was when last heard of. */
+    /** Whether the znode existed according to the last reply. */
     boolean isKnown() {
         return name != null;
     }
 
-    /** The name, or null while the znode is not known to be there. */
+    /** The name, or null unless the znode is known to exist. */
     @Nullable
     String name() {
         return name;
     }
 
-    /** The path; that of the parent while the znode is not known to be there. */
+    /** The path of the znode, or of its parent unless the znode is known to exist. */
     String path() {
         String known = name;
         return known == null ? settings.parent() : settings.parent() + "/" + known;
@@ -58,17 +56,17 @@ final class OwnZnode {
         return settings.parent() + "/" + prefix;
     }
 
-    /** Whether it may be there although nobody knows: a list that may miss it proves nothing then. */
+    /** Whether a create may have been applied without a reply. Only a list after a sync can then prove that the znode is missing. */
     boolean isUncertain() {
         return isCreateUncertain;
     }
 
-    /** Whether it is there, or something is on its way that could make it. */
+    /** Whether the znode exists or a create may be in flight. */
     boolean isPossible() {
         return isKnown() || isCreateUncertain;
     }
 
-    /** Makes the parents, then the znode. */
+    /** Creates the parents, and then the znode. */
     void createWithParents() {
         isCreateUncertain = false;
         parents.restart();
@@ -83,7 +81,7 @@ final class OwnZnode {
         return parents.current();
     }
 
-    /** A parent is there: goes on to the next, or to the znode itself. */
+    /** Continues with the next parent, or with the znode itself. */
     void parentCreated() {
         if (parents.isWhole()) {
             create();
@@ -93,7 +91,7 @@ final class OwnZnode {
         }
     }
 
-    /** The one above a parent is missing: makes it first. Says false if that is the root, which nobody can make from here. */
+    /** Creates the missing parent of the current parent first. Returns false if that is the chroot, which the client cannot create. */
     boolean createAboveParent() {
         boolean isThereOneAbove = parents.up();
         if (isThereOneAbove) {
@@ -102,7 +100,10 @@ final class OwnZnode {
         return isThereOneAbove;
     }
 
-    /** A server older than 3.5. Some close the connection too; then this is done again once it is back. */
+    /**
+     * Falls back to persistent parents on a server older than 3.5. If that server closes the connection, creation restarts after the
+     * reconnect.
+     */
     void containersNotOffered() {
         parents.offerNoContainers();
         createParent();
@@ -113,7 +114,7 @@ final class OwnZnode {
         outbox.ask(generation -> new CampaignEffect.CreateNode(generation, pathPrefix()));
     }
 
-    /** What came of its creation; {@code path} is given with OK only. */
+    /** Records the result of the create. {@code path} is set only for OK. */
     void created(Code code, @Nullable String path, long sessionId) {
         isCreateUncertain = code == Code.CONNECTIONLOSS || code == Code.OPERATIONTIMEOUT;
         if (code == Code.OK && path != null) {
@@ -122,9 +123,9 @@ final class OwnZnode {
     }
 
     /**
-     * Asks which candidates there are, such that the answer shows the own znode if it is there.
+     * Requests the candidates in a way that reveals this candidate's znode if it exists.
      *
-     * @param isAfterSync the server that is asked may not have seen yet what became of a creation
+     * @param isAfterSync whether the server may not have applied an earlier create yet
      */
     void list(boolean isAfterSync) {
         if (isAfterSync && !settings.layout().isProtected()) {
@@ -134,7 +135,7 @@ final class OwnZnode {
         }
     }
 
-    /** The servers said which znode is this session's, null if none: the outcome of a creation is known. */
+    /** Records the znode that belongs to this session, or null if there is none. This resolves an uncertain create. */
     void found(@Nullable String path, long sessionId) {
         isCreateUncertain = false;
         if (path != null) {
@@ -142,7 +143,7 @@ final class OwnZnode {
         }
     }
 
-    /** Looks for it on a list that settles what became of a creation; says whether it is there. */
+    /** Returns whether the znode is in the list, which must be recent enough to resolve an uncertain create. */
     boolean isAmong(Contenders contenders, long sessionId) {
         isCreateUncertain = false;
         String own = settings.layout().isProtected() ? contenders.withPrefix(prefix) : ifContained(contenders);
@@ -176,13 +177,13 @@ final class OwnZnode {
         }
     }
 
-    /** It is not there. */
+    /** Records that the znode does not exist. */
     void gone() {
         name = null;
         isCreateUncertain = false;
     }
 
-    /** It went with its session; the next one is found by another id. */
+    /** Records that the session has expired, and chooses a new id for the next znode. */
     void sessionEnded() {
         gone();
         prefix = settings.layout().prefix(chance.get(), settings.priority());

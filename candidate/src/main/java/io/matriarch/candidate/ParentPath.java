@@ -1,8 +1,8 @@
 package io.matriarch.candidate;
 
 /**
- * The path of an election, as it is made from its end: only where a znode misses the one above is that made first. So nothing is
- * asked of those that exist, and no permission is needed there.
+ * A cursor for creating the path of an election. It starts at the full path and moves up only when a parent is missing. Existing ancestors
+ * are never touched, so they need no permissions.
  */
 final class ParentPath {
     private final String path;
@@ -31,7 +31,7 @@ final class ParentPath {
         end = slash < 0 ? path.length() : slash;
     }
 
-    /** Says false, and stays, if there is none above but the root. */
+    /** Moves to the parent. Returns false, without moving, if the parent is the root. */
     boolean up() {
         int slash = path.lastIndexOf('/', end - 1);
         if (slash > 0) {

@@ -4,8 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A candidate's place in the line, and the one znode that it watches there: the own one while it is first, else that of its
- * nearest predecessor, so that a death wakes one candidate only (CLIENT-20.1, step 3).
+ * A candidate's position in the queue, and the one znode that it watches. That is its own znode while it is first, and otherwise its
+ * predecessor's, so a failure wakes only one candidate (CLIENT-20.1, step 3).
  */
 final class Place {
     private final Settings settings;
@@ -23,18 +23,18 @@ final class Place {
         return path.equals(watchedPath);
     }
 
-    /** The watched path; "nothing" if there is none. */
+    /** The watched path for messages, or "nothing". */
     String watched() {
         String path = watchedPath;
         return path == null ? "nothing" : path;
     }
 
-    /** Changes of a znode that was watched so far do not matter any more. */
+    /** Ignores further changes to the watched znode. */
     void leave() {
         watchedPath = null;
     }
 
-    /** Takes the place of {@code name}: steps down, goes behind a preferred candidate, or asks whether it may lead, as the list demands. */
+    /** Acts on a new list: waits for a predecessor, yields to a higher priority, or starts to lead. */
     void take(Contenders contenders, String name, long now, long sessionId, int timeoutMillis) {
         String predecessor = contenders.before(name, settings.blocks());
         String preferred = settings.aim() == Aim.LEAD ? contenders.preferredTo(settings.priority()) : null;
@@ -54,7 +54,7 @@ final class Place {
             String path = pathOf(name);
             watchedPath = path;
             if (tenure.hasRead(path)) {
-                // Before anything else: whoever is to lead has waited for this.
+                // Done first, because this is the critical path of a failover.
                 tenure.becomeEligible(now, sessionId, timeoutMillis);
             }
             outbox.ask(generation -> new CampaignEffect.ReadOwnNode(generation, path));
@@ -64,7 +64,7 @@ final class Place {
         }
     }
 
-    /** Steps down so that {@code successor} leads next; says false, and does nothing, if it is not behind {@code name}. */
+    /** Steps down so that {@code successor} leads next. Returns false, and does nothing, unless it is behind {@code name}. */
     boolean giveTo(Contenders contenders, String name, String successor) {
         if (!contenders.contains(successor)
                 || contenders.allBefore(name).contains(successor)

@@ -4,11 +4,11 @@ import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
 
-/** What a candidate's znode holds, also when that changes while the znode is there. Used on the session's thread. */
+/** Keeps the content of a candidate's znode up to date. Used on the session's thread. */
 final class Publication implements SessionKeeper.Follower {
     private final ElectionSession session;
     private byte[] content;
-    /** What the znode was made with, or was written last. */
+    /** The content with which the znode was created or last written. */
     private byte[] written;
 
     private @Nullable String path;
@@ -20,14 +20,14 @@ final class Publication implements SessionKeeper.Follower {
         this.written = content;
     }
 
-    /** For a znode that is made now. */
+    /** Returns the content for a new znode. */
     byte[] forCreation() {
         path = null;
         written = content;
         return content;
     }
 
-    /** The znode is there. */
+    /** Records the path of the new znode, and writes any change made since its creation. */
     void enteredAt(String znode) {
         path = znode;
         write();
@@ -58,11 +58,11 @@ final class Publication implements SessionKeeper.Follower {
         isUnderWay = false;
         if (code == Code.OK) {
             written = sent;
-            write(); // it may have changed again
+            write(); // the content may have changed again
         } else if (Answers.isRefusal(code)) {
             session.tellTrouble("writing " + path + ": " + Answers.text(code));
         }
-        // Else the connection or the znode is gone: connected() or enteredAt() follows.
+        // Otherwise the connection or the znode is gone, and connected() or enteredAt() follows.
     }
 
     @Override

@@ -12,11 +12,11 @@ import org.apache.zookeeper.server.watch.PathParentIterator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An election without servers, in which a candidate waits for another one and then leads. It is played once for each JVM while the real
- * candidates wait, so that the classes which they need when their turn comes are there: loading them takes longer than being told.
+ * Warms up the failover path by running an election without servers, once per JVM. Loading its classes would otherwise take longer than the
+ * failover itself.
  */
 final class Rehearsal {
-    /** Behind the start, when the processor has other things to do. */
+    /** Keeps the warm-up away from startup, when the CPU is busy. */
     private static final long DELAY_NANOS = 300_000_000;
 
     private static final int MAX_STEPS = 20;
@@ -30,27 +30,27 @@ final class Rehearsal {
     private String own = "";
     private boolean isPredecessorThere = true;
 
-    /** Plays it soon, on a thread of the session's, unless that was done. */
+    /** Schedules the warm-up on a user thread, unless this JVM has already done so. */
     static void begin(ElectionSession session) {
         if (HAS_BEGUN.compareAndSet(false, true)) {
             session.later(DELAY_NANOS, () -> session.userThreads().execute(() -> {
                 try {
                     loadClient();
                 } catch (LinkageError e) {
-                    // Another release of the client: what it needs is loaded later.
+                    // A different release of the client. Its classes are loaded on first use.
                 }
                 new Rehearsal().play();
             }));
         }
     }
 
-    /** What Apache's client uses first when a watch fires. */
+    /** Loads the classes that ZooKeeper's client needs when a watch first fires. */
     private static boolean loadClient() {
         String path = new WatcherEvent(0, 0, PARENT).getPath();
         return PathParentIterator.forAll(path).asIterable().iterator().hasNext();
     }
 
-    /** Says whether the candidate came to lead, as it should. */
+    /** Runs the election. Returns whether the candidate became the leader. */
     boolean play() {
         Queue<CampaignEffect> asked =
                 new ArrayDeque<>(campaign.step(0, new CampaignEvent.Connected(1, TIMEOUT_MILLIS)));
@@ -70,7 +70,7 @@ final class Rehearsal {
         return granted != null && isTold(granted);
     }
 
-    /** As to those who wait for it. */
+    /** Exercises the notification of waiting callers. */
     private static boolean isTold(Lease granted) {
         CompletableFuture<Leadership> next = new CompletableFuture<>();
         NextLeadership waiting = new NextLeadership(Runnable::run);

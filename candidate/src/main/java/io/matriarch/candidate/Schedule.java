@@ -5,10 +5,10 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Objects;
 
-/** When something is due. */
+/** The times at which a job is due. */
 @FunctionalInterface
 public interface Schedule {
-    /** The first moment after {@code after} at which it is due. */
+    /** Returns the first scheduled time that is strictly later than {@code after}. */
     Instant next(Instant after);
 
     /**

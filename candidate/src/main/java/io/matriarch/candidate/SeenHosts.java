@@ -6,7 +6,7 @@ import java.util.List;
 import org.apache.zookeeper.client.HostProvider;
 import org.jspecify.annotations.Nullable;
 
-/** Remembers which server a user's {@link HostProvider} named last: the one with which the client has its session. */
+/** Records the last server that a user's {@link HostProvider} returned, which is the one that the client is connected to. */
 final class SeenHosts implements HostProvider {
     private final HostProvider hosts;
     private volatile @Nullable InetSocketAddress last;

@@ -6,8 +6,8 @@ import java.util.Optional;
 import org.apache.zookeeper.KeeperException;
 
 /**
- * A number of permits that processes share; each is held like a lock, with a lease and a token. Who waits stands in a line, and only the
- * first of the line watches the permits. All who use one path must name the same number.
+ * A fixed number of permits that processes share. Each permit has a lease and a fencing token, like a lock. Callers wait in a queue, and
+ * only the first watches the permits. All users of a path must pass the same number. Thread-safe.
  */
 public final class Semaphore {
     private final ElectionSession session;

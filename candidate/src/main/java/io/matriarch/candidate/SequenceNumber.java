@@ -1,22 +1,21 @@
 package io.matriarch.candidate;
 
 /**
- * The number that a server appends to a sequential znode's name: a 32-bit counter of the parent's children, written with
- * at least ten characters, sign included (CLIENT-9.3). After 2,147,483,647 it goes on at -2,147,483,648, so that numbers
- * are compared by their distance and not by their size.
+ * Parses and compares the suffix of sequential znodes. It is a 32-bit counter, padded to at least ten characters including the sign
+ * (CLIENT-9.3). It wraps from 2,147,483,647 to -2,147,483,648, so numbers are compared by their difference.
  */
 final class SequenceNumber {
-    /** A parent whose numbers are beyond this should be made anew some day: other libraries fail at the overflow. */
+    /** Above this number the parent should be recreated, because other libraries fail when the counter overflows. */
     static final int WARNING = 1 << 30;
 
-    /** Returned for a name that bears no number. */
+    /** The result for a name without a sequence number. */
     static final long NONE = Long.MIN_VALUE;
 
     private static final int WIDTH = 10;
 
     private SequenceNumber() {}
 
-    /** The number at the end of {@code name}, in the range of an int; {@link #NONE} if there is none. */
+    /** Returns the sequence number of {@code name}, which fits into an int, or {@link #NONE}. */
     static long of(String name) {
         int start = name.length();
         while (start > 0 && isDigit(name.charAt(start - 1))) {
@@ -26,7 +25,7 @@ final class SequenceNumber {
         if (digits < WIDTH - 1) {
             return NONE;
         }
-        // A label may end with a digit itself: the number is the last ten.
+        // The prefix may itself end with a digit, so only the last ten count.
         String text = name.substring(name.length() - Math.min(digits, WIDTH));
         long value = Long.parseLong(text);
         if (digits <= WIDTH && hasSign(name, start)) {
@@ -36,15 +35,12 @@ final class SequenceNumber {
         return digits >= WIDTH && value <= Integer.MAX_VALUE ? value : NONE;
     }
 
-    /**
-     * How far {@code sequence} comes behind {@code reference}, negative if before it; right as long as the two are less
-     * than 2^31 creations apart.
-     */
+    /** Returns {@code sequence} minus {@code reference}. The sign is correct if they are less than 2^31 creations apart. */
     static int distance(long sequence, long reference) {
         return (int) (sequence - reference);
     }
 
-    /** A dash before the digits is a sign only if the label's own separator comes before it. */
+    /** A dash before the digits is a minus sign only if it follows the prefix's own separator. */
     private static boolean hasSign(String name, int start) {
         if (start == 0 || name.charAt(start - 1) != '-') {
             return false;

@@ -6,28 +6,28 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** Runs tasks on another executor, one at a time and in order. Whatever a task throws is told, and does not stop those behind it. */
+/** Runs tasks on another executor, one at a time and in order. A task that throws is reported and does not affect later tasks. */
 final class SerialExecutor {
-    /** Whose task the thread is inside of. */
+    /** The executor whose task the current thread is running. */
     private static final ThreadLocal<@Nullable SerialExecutor> CURRENT = new ThreadLocal<>();
 
     private final Executor target;
     private final Queue<Runnable> waiting = new ArrayDeque<>();
     private boolean isRunning;
 
-    /** What was given to the other executor last. */
+    /** The runnable that was last submitted to the target executor. */
     private Runnable handedOver = () -> {};
 
     SerialExecutor(Executor target) {
         this.target = target;
     }
 
-    /** Whether the calling thread is inside a task of this executor, and would wait for itself. */
+    /** Whether the calling thread is running a task of this executor. */
     boolean isCurrent() {
         return CURRENT.get() == this;
     }
 
-    /** Whether the calling thread is inside a task of any. */
+    /** Whether the calling thread is running a task of any SerialExecutor. */
     static boolean isAnyCurrent() {
         return CURRENT.get() != null;
     }
@@ -51,7 +51,7 @@ final class SerialExecutor {
         target.execute(run);
     }
 
-    /** Runs what waits on {@code other} if the executor took it and never began: it may have been shut down since. */
+    /** Runs the waiting tasks on {@code other} if the target executor accepted but never started them, for example after a shutdown. */
     void insist(Executor other) {
         Runnable run;
         synchronized (waiting) {
@@ -65,7 +65,7 @@ final class SerialExecutor {
             CURRENT.set(this);
             try {
                 task.run();
-            } catch (Throwable e) { // users' code: an Error of one listener must not end the election of its process
+            } catch (Throwable e) { // an Error in one listener must not stop the process's elections
                 UserThreads.tell(e);
             } finally {
                 CURRENT.remove();

@@ -11,11 +11,11 @@ import java.util.List;
 import org.apache.zookeeper.client.ConnectStringParser;
 import org.apache.zookeeper.client.ZKClientConfig;
 
-/** What a connect string names: servers, and the znode that is the root for this client (its chroot). */
+/** A parsed connect string: the server addresses and the chroot. */
 final class Servers {
     private static final int PATIENCE_MILLIS = 1000;
 
-    /** So many are looked at, lest the answer come late. */
+    /** The maximum number of addresses to probe, which bounds the time of a diagnosis. */
     private static final int MOST = 7;
 
     private final List<InetSocketAddress> addresses;
@@ -29,10 +29,10 @@ final class Servers {
     }
 
     /**
-     * Reads a connect string as the Apache client does.
+     * Parses a connect string as ZooKeeper's client does.
      *
-     * @param settings with which that client connects
-     * @throws IllegalArgumentException with the string, and what is wrong with it
+     * @param settings the client's configuration
+     * @throws IllegalArgumentException if the string is invalid
      */
     static Servers parse(String connectString, ZKClientConfig settings) {
         try {
@@ -51,7 +51,7 @@ final class Servers {
         return addresses.isEmpty();
     }
 
-    /** The name of this machine, for people. */
+    /** The local host name, for messages. */
     static String ownHost() {
         try {
             return InetAddress.getLocalHost().getHostName();
@@ -64,12 +64,12 @@ final class Servers {
         return addresses;
     }
 
-    /** The znode that is the root for this client; empty if it is the servers' own. */
+    /** The chroot, or an empty string. */
     String chroot() {
         return chroot;
     }
 
-    /** What happens at each address when somebody connects; takes up to some seconds. */
+    /** Connects to each address and describes the result. May block for some seconds. */
     String whatHappens() {
         return String.join(
                 "; ", addresses.stream().limit(MOST).map(this::whatHappensAt).toList());

@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Which instances of which services there are: each has an ephemeral znode {@code NAME/ID} under one path, which is kept through lost
- * sessions. Znodes and their JSON are those of Curator's x-discovery, so that both see each other.
+ * A service registry. Each instance has an ephemeral znode {@code NAME/ID} under one path, which is recreated after a session expiry. The
+ * znodes and their JSON are compatible with Curator's x-discovery. Thread-safe.
  */
 public final class ServiceDirectory {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -109,7 +109,7 @@ public final class ServiceDirectory {
         }
     }
 
-    /** As Curator's JsonInstanceSerializer writes it. */
+    /** Serializes an instance in the format of Curator's JsonInstanceSerializer. */
     private static byte[] bytes(ServiceInstance instance) {
         ObjectNode node = JSON.createObjectNode()
                 .put("name", instance.name())
@@ -129,7 +129,7 @@ public final class ServiceDirectory {
         }
     }
 
-    /** Empty if it is none. A payload that is no text is given as JSON. */
+    /** Returns empty if the content is not a valid instance. A payload that is not a string is kept as JSON text. */
     private static Optional<ServiceInstance> parse(byte[] content) {
         try {
             JsonNode node = JSON.readTree(content);

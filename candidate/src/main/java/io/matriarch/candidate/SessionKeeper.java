@@ -16,19 +16,19 @@ import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a session with the ensemble, and opens a new one when it has expired. Everything here, and everything told to the
- * {@link Follower followers}, happens on one thread; what a client says that was replaced since is dropped.
+ * Maintains a session with the ensemble, and opens a new one after an expiry. Its state and all calls to {@link Follower followers} are
+ * confined to one thread. Events from a client that has been replaced are dropped.
  */
 final class SessionKeeper {
-    /** How long to wait before a client is made again that could not be made. */
+    /** The delay before retrying after a client could not be created or authenticated. */
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Makes a client, and with it a session, that tells its connection's states to {@code watcher}. */
+    /** Creates a client with a new session, which reports its connection state to {@code watcher}. */
     interface ClientFactory {
         ZooKeeper newClient(Watcher watcher) throws IOException;
     }
 
-    /** Told of what becomes of the session, on the keeper's thread. */
+    /** Receives session events on the session's thread. */
     interface Follower {
         default void connected(long sessionId, int timeoutMillis) {}
 
@@ -37,20 +37,20 @@ final class SessionKeeper {
         default void expired() {}
 
         /**
-         * Its owner closes the session for good: nothing that rests on it holds from now on. The session ends once what is
-         * returned is complete.
+         * Called when the owner starts to close the session. All leases are invalid from now on. The session is closed when the returned
+         * future completes.
          */
         default CompletableFuture<?> closing() {
             return CompletableFuture.completedFuture(null);
         }
 
-        /** The session was closed for good, or could not be, which the servers will do in time. */
+        /** Called when the session has been closed. If no server was reachable, it expires later. */
         default void closed() {}
 
-        /** No client could be made, or no server is reached; it is tried again. */
+        /** Called when a client cannot be created or no server is reachable. The session keeps retrying. */
         default void openFailed(String what) {}
 
-        /** The servers refuse the client's credentials; it is tried again. */
+        /** Called when the servers reject the client's credentials. The session keeps retrying. */
         default void denied(String why) {}
     }
 
@@ -67,13 +67,15 @@ final class SessionKeeper {
     private boolean isConnected;
     private boolean isClosed;
 
-    /** Nothing follows that anybody could be told. */
+    /** Whether the last event has been delivered. */
     private boolean isOver;
 
     /**
-     * @param thread that of all who follow this session
-     * @param others for what may block
-     * @param cause finds out why no server is reached; may block
+     * Creates a keeper that has no session yet.
+     *
+     * @param thread runs all followers
+     * @param others runs tasks that may block
+     * @param cause finds out why no server is reachable; may block
      */
     SessionKeeper(ClientFactory clients, SessionThread thread, UserThreads others, Supplier<String> cause) {
         this.clients = clients;
@@ -82,7 +84,7 @@ final class SessionKeeper {
         this.outage = new Outage(thread, others, cause, this::tellTrouble);
     }
 
-    /** Adds one who is told, at once if the session is connected, or over: somebody may come while it is being closed. */
+    /** Adds a follower. It is notified immediately if the session is connected or already closed. */
     void follow(Follower follower) {
         if (isOver) {
             follower.closed();
@@ -106,7 +108,7 @@ final class SessionKeeper {
         outage.begin();
         Session opened = new Session();
         session = opened;
-        // Users decide where to connect, and how: their code may block, and may miss a class.
+        // The factory and the host provider are user code, which may block or throw an Error.
         others.execute(() -> {
             try {
                 opened.client.complete(clients.newClient(opened));
@@ -141,14 +143,14 @@ final class SessionKeeper {
         }
     }
 
-    /** Ends the session for good, then runs {@code then}: once the server was told, or could not be. */
+    /** Closes the session permanently. Runs {@code then} when the server has replied or the attempt has failed. */
     void close(Runnable then) {
         isClosed = true;
         outage.end();
         end(then);
     }
 
-    /** Ends the session for good; the followers hear of it before, because others may lead as soon as it has ended. */
+    /** Closes the session permanently. Notifies the followers first, because other candidates can lead as soon as it is closed. */
     void abandon(Runnable then) {
         isClosed = true;
         CompletableFuture<?>[] ready =
@@ -161,7 +163,7 @@ final class SessionKeeper {
                 })));
     }
 
-    /** Ends the session, which the followers hear of before as an expiry, and begins another. */
+    /** Reports an expiry to the followers, closes the session and opens a new one. */
     void renew() {
         isConnected = false;
         tell(Follower::expired);
@@ -169,7 +171,10 @@ final class SessionKeeper {
         open();
     }
 
-    /** Ending takes as long as a connection attempt may, and is waited for if there is a session that a server should hear of. */
+    /**
+     * Closes the client in the background, which can take as long as a connection attempt. {@code then} waits for that only if a session
+     * was established.
+     */
     private void end(Runnable then) {
         Session ending = session;
         ZooKeeper client = present();
@@ -188,7 +193,7 @@ final class SessionKeeper {
         }
     }
 
-    /** The client; throws IllegalStateException if there is none. */
+    /** The current client. Throws IllegalStateException if there is none. */
     ZooKeeper client() {
         ZooKeeper client = present();
         if (client == null) {
@@ -215,7 +220,7 @@ final class SessionKeeper {
                 : current.client.join();
     }
 
-    /** For answers and watches of the present client: runs the task on the thread, unless the client was replaced. */
+    /** Runs a reply or watch callback on the session's thread, unless its client has been replaced. */
     void runFor(ZooKeeper asked, Runnable task) {
         thread.run(() -> {
             if (present() == asked) {
@@ -225,8 +230,8 @@ final class SessionKeeper {
     }
 
     /**
-     * Finds out whether the root of this client's paths is there: if it is not, a path that is missing does not mean that nobody is
-     * under it. OK or what is wrong is told on the thread.
+     * Checks that the chroot exists, and passes the result to {@code then} on the session's thread. If it does not, a missing path is a
+     * configuration error and not an empty election.
      */
     void lookForRoot(ZooKeeper client, Consumer<Code> then) {
         client.exists(
@@ -238,13 +243,13 @@ final class SessionKeeper {
 
     /** One client and its connection events. */
     private final class Session implements Watcher {
-        /** Complete once the constructor has returned, which may be after the first event. */
+        /** Completes when the client's constructor has returned, which may be after its first event. */
         final CompletableFuture<ZooKeeper> client = new CompletableFuture<>();
 
         @Override
         public void process(WatchedEvent event) {
             if (event.getType() == Event.EventType.None) {
-                // The first event may come before the constructor has returned, and the next one must not overtake it.
+                // Waits for the constructor on the event thread, which keeps the events in order.
                 if (client.handle((made, failure) -> made != null).join()) {
                     thread.run(() -> happened(event.getState()));
                 }
@@ -272,7 +277,7 @@ final class SessionKeeper {
                 case Expired -> renew();
                 case AuthFailed -> authenticationFailed();
                 default -> {
-                    // Of the other states none changes what can be done.
+                    // The other states need no action.
                 }
             }
         }
@@ -300,7 +305,7 @@ final class SessionKeeper {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (CompletionException e) {
-                // There never was a client.
+                // The client was never created.
             }
         }
     }

@@ -9,7 +9,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The one thread on which everything about a session happens. Nothing that may block runs on it, and no user's code. */
+/** The thread that owns the state of a session. It never runs blocking calls or user code. */
 final class SessionThread extends ScheduledThreadPoolExecutor {
     private volatile @Nullable Thread thread;
 
@@ -29,12 +29,12 @@ final class SessionThread extends ScheduledThreadPoolExecutor {
         return Thread.currentThread() == thread;
     }
 
-    /** Runs the task soon; says false, and never does, if the session is closed. */
+    /** Submits a task. Returns false, and drops the task, if the session is closed. */
     boolean run(Runnable task) {
         return after(0, task) != null;
     }
 
-    /** Runs the task after that time, unless cancelled or the session is closed before; null if it is. */
+    /** Schedules a task, which is dropped if the session is closed first. Returns null if it is already closed. */
     @Nullable
     ScheduledFuture<?> after(long nanos, Runnable task) {
         try {
@@ -44,13 +44,13 @@ final class SessionThread extends ScheduledThreadPoolExecutor {
         }
     }
 
-    /** As {@link #after}, for a task that nobody cancels. */
-    @SuppressWarnings("FutureReturnValueIgnored") // what it throws is told below
+    /** As {@link #after}, for a task that is never canceled. */
+    @SuppressWarnings("FutureReturnValueIgnored") // afterExecute reports its exceptions
     void later(long nanos, Runnable task) {
         after(nanos, task);
     }
 
-    /** What a task throws would stay in its future, which nobody reads. */
+    /** Reports a task's exception, which would otherwise stay in a future that is never read. */
     @Override
     protected void afterExecute(Runnable task, @Nullable Throwable thrown) {
         super.afterExecute(task, thrown);
@@ -60,7 +60,7 @@ final class SessionThread extends ScheduledThreadPoolExecutor {
             } catch (ExecutionException e) {
                 UserThreads.tell(e.getCause() == null ? e : e.getCause());
             } catch (CancellationException e) {
-                // It was not to be run any more.
+                // The task was canceled.
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }

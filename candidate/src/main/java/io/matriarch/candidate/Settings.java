@@ -3,16 +3,16 @@ package io.matriarch.candidate;
 import java.util.function.Predicate;
 
 /**
- * What a campaign is for.
+ * The immutable settings of a campaign.
  *
- * @param parent where the candidates' znodes are, for instance {@code /candidates}
- * @param layout how they are named
- * @param priority 0 to {@link Layout#MAX_PRIORITY}; a first candidate that does not lead yet lets those with a higher one go first
- * @param isPreemptible whether a leader steps down for a candidate of higher priority
- * @param aim what it wants
- * @param isSessionOwn whether the session serves this campaign alone
- * @param blocks which earlier candidates keep this one from leading; all, in an election
- * @param chroot the znode that is the root of the session's paths; empty if it is the servers' own
+ * @param parent the parent of the candidates' znodes, for example {@code /candidates}
+ * @param layout the naming scheme of the znodes
+ * @param priority 0 to {@link Layout#MAX_PRIORITY}; a candidate that is about to lead yields to a higher priority
+ * @param isPreemptible whether a leader also yields to a higher priority
+ * @param aim the goal of the campaign
+ * @param isSessionOwn whether the session serves only this campaign
+ * @param blocks matches the earlier candidates that keep this one from leading; in an election, all
+ * @param chroot the chroot of the session, or an empty string
  */
 record Settings(
         String parent,
@@ -23,7 +23,7 @@ record Settings(
         boolean isSessionOwn,
         Predicate<String> blocks,
         String chroot) {
-    /** Every candidate before this one keeps it from leading. */
+    /** Makes every earlier candidate block this one. */
     static final Predicate<String> ALL = name -> true;
 
     Settings(

@@ -5,17 +5,16 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 
 /**
- * A monotonic clock that counts what this process has slept through. Java's own stands still while the machine is suspended, and where a
- * process is restored from a checkpoint it goes on as if nothing had been; the wall clock then gains at a stroke, and that is added. If
- * somebody has merely set the wall clock, a lease ends early, which harms nothing.
+ * A monotonic clock that includes the time during which the process was suspended. {@code System.nanoTime} stops while the machine sleeps,
+ * and between a checkpoint and its restore. The wall clock then jumps ahead, and this clock adds the jump. If an operator sets the wall
+ * clock forward, a lease expires early, which is safe.
  */
 final class SleepCountingClock {
-    /** Of this process. */
     private static final SleepCountingClock OWN = new SleepCountingClock(System::nanoTime, System::currentTimeMillis);
 
     private static final long MILLISECOND = TimeUnit.MILLISECONDS.toNanos(1);
 
-    /** What the wall clock may gain unnoticed, at most. */
+    /** Smaller jumps of the wall clock are ignored. */
     private static final long NOTED_NANOS = 10 * MILLISECOND;
 
     private final LongSupplier monotonicNanos;
@@ -23,8 +22,10 @@ final class SleepCountingClock {
     private final AtomicReference<Lead> lead;
 
     /**
-     * @param nanos by which the wall clock was ahead of the monotonic one when it last jumped, at most
-     * @param sleptNanos in all
+     * The state since the last jump of the wall clock.
+     *
+     * @param nanos an upper bound on the wall clock's offset from the monotonic clock
+     * @param sleptNanos the total time spent suspended
      */
     private record Lead(long nanos, long sleptNanos) {}
 
@@ -35,7 +36,7 @@ final class SleepCountingClock {
         lead = new AtomicReference<>(new Lead(wallMillis.getAsLong() * MILLISECOND + MILLISECOND - before, 0));
     }
 
-    /** Now, in nanoseconds that can be compared by their distance. */
+    /** The current time in nanoseconds. Only differences are meaningful. */
     static long now() {
         return OWN.nanos();
     }
@@ -43,7 +44,7 @@ final class SleepCountingClock {
     long nanos() {
         while (true) {
             Lead known = lead.get();
-            // The thread may be kept waiting between any two of these.
+            // The thread may be descheduled between any two of these reads.
             long before = monotonicNanos.getAsLong();
             long wall = wallMillis.getAsLong() * MILLISECOND;
             long after = monotonicNanos.getAsLong();

@@ -4,14 +4,18 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a candidate comes to lead, stays it, and ceases: at most one {@link Lease} at a time, that only committed writes
- * grant and make longer.
+ * Grants, renews and ends a candidate's {@link Lease}. There is at most one at a time, and only a committed write grants or extends it.
  *
- * <p>A lease is granted once two things are known, in whichever order they were learned. The candidate is <em>eligible</em>: its
- * znode was the first of the last list, and its owner, read by itself, is its session; an earlier place never comes free
- * again. And a {@link CampaignEffect.Confirm confirmation} of that znode came back committed, over the same connection: the
- * lease counts from when the confirmation was sent, so that what the answer took on its way, or a process slept, is never led
- * through. That the confirmation may be older than the list lets the next in line have one ready ({@link #prepare}).
+ * <p>A lease is granted when two facts are known, in either order:
+ *
+ * <ul>
+ *   <li>The candidate is <em>eligible</em>. Its znode was first in the last list and belongs to its session. No znode can be inserted ahead
+ * of it later.
+ *   <li>A {@link CampaignEffect.Confirm confirmation} of the znode was committed over the current connection. The lease counts from the
+ * time at which the confirmation was sent, so a slow reply or a paused process never extends it.
+ * </ul>
+ *
+ * <p>The confirmation may be older than the list, so the next candidate in the queue can have one ready ({@link #prepare}).
  */
 final class Tenure {
     private final Outbox outbox;
@@ -20,7 +24,7 @@ final class Tenure {
     private @Nullable Lease lease;
     private boolean hasLed;
 
-    /** The own znode as it was read, and its czxid. */
+    /** The path and czxid of the candidate's znode when it was last read. */
     private String readPath = "";
 
     private long readToken;
@@ -28,7 +32,7 @@ final class Tenure {
     private boolean isEligible;
     private boolean isPreparing;
 
-    /** Of the last confirmation, apart from that of other questions: a list does not make it void. */
+    /** The generation number of the last confirmation. It is separate from that of other requests, so a new list does not invalidate it. */
     private int generation;
 
     private String askedPath = "";
@@ -36,40 +40,40 @@ final class Tenure {
     private boolean isAsked;
     private long askAtNanos = Deadline.NEVER;
 
-    /** The znode whose confirmation came back last while nobody led here, and when a lease that rests on it ends. */
+    /** The znode that was last confirmed while there was no lease, and the expiry time of a lease based on that confirmation. */
     private String confirmedPath = "";
 
     private long confirmedUntilNanos;
 
-    /** @param clock monotonic nanoseconds, for those who ask a leadership whether it still holds */
+    /** Creates a tenure without a lease. Leases check their expiry against {@code clock}, in monotonic nanoseconds. */
     Tenure(Outbox outbox, LongSupplier clock) {
         this.outbox = outbox;
         this.clock = clock;
     }
 
-    /** The leadership that was told last, or null since it was told to have ended. */
+    /** The current lease, or null after its end has been reported. */
     @Nullable
     Lease lease() {
         return lease;
     }
 
-    /** Whether there ever was a leadership. */
+    /** Whether a lease has ever been granted. */
     boolean hasLed() {
         return hasLed;
     }
 
-    /** The znode {@code path}, created at {@code czxid}, belongs to the own session. */
+    /** Records that the znode {@code path}, created at {@code czxid}, belongs to this session. */
     void read(String path, long czxid) {
         readPath = path;
         readToken = czxid;
     }
 
-    /** Whether {@code path} is known to belong to the own session. */
+    /** Whether {@code path} is known to belong to this session. */
     boolean hasRead(String path) {
         return readPath.equals(path);
     }
 
-    /** The own znode is the first, and was read: leads at once if a confirmation is ready. */
+    /** Records that the candidate's znode is first and has been read. Grants a lease at once if a confirmation is ready. */
     void becomeEligible(long now, long sessionId, int timeoutMillis) {
         isEligible = true;
         if (lease == null && isReady(now, timeoutMillis)) {
@@ -83,14 +87,14 @@ final class Tenure {
         isPreparing = false;
     }
 
-    /** The own znode is not there, or its session ended: what was read and confirmed of it proves nothing any more. */
+    /** Discards what was read and confirmed, because the znode or its session is gone. */
     void forget() {
         becomeIneligible();
         readPath = "";
         confirmedPath = "";
     }
 
-    /** From now on has a confirmation ready, because the candidate may be the next to lead. */
+    /** Keeps a confirmation ready from now on, because this candidate may lead next. */
     void prepare(long now, String path, int timeoutMillis) {
         isPreparing = true;
         if (!isReady(now, timeoutMillis)) {
@@ -98,14 +102,14 @@ final class Tenure {
         }
     }
 
-    /** Whether a confirmation is there on which a lease could rest that does not end before the next one must be back. */
+    /** Whether a lease based on the stored confirmation would last for at least one renewal interval. */
     private boolean isReady(long now, int timeoutMillis) {
         return confirmedPath.equals(readPath)
                 && !confirmedPath.isEmpty()
                 && confirmedUntilNanos - now >= Lease.renewalNanos(timeoutMillis);
     }
 
-    /** Asks for a confirmation, unless one was asked for lately. */
+    /** Requests a confirmation, unless a recent one is in flight. */
     void confirm(long now, String path, int timeoutMillis) {
         boolean isUnderWay = isAsked && askedPath.equals(path);
         if (isUnderWay && (lease != null || now - sentNanos < Lease.renewalNanos(timeoutMillis))) {
@@ -123,27 +127,27 @@ final class Tenure {
         return nanos - Math.floorMod(nanos, periodNanos) + periodNanos;
     }
 
-    /** Whether it is time to confirm the leadership, or to have the next confirmation ready. */
+    /** Whether the lease or the prepared confirmation is due for renewal. */
     boolean isConfirmationDue(long now) {
         return (lease != null || isPreparing) && !isAsked && Deadline.isDue(askAtNanos, now);
     }
 
-    /** Whether {@code answered} is the confirmation that is under way; if so, none is from now on. */
+    /** Returns whether {@code answered} is the confirmation in flight, and if so marks it as answered. */
     boolean isAnswered(int answered) {
         boolean isExpected = isAsked && answered == generation;
         isAsked = isAsked && !isExpected;
         return isExpected;
     }
 
-    /** A confirmation under way is lost; what was confirmed over another connection does not help to lead over this one. */
+    /** Discards the confirmation in flight and the prepared one. A lease is granted only on a confirmation over the current connection. */
     void disconnected() {
         isAsked = false;
         confirmedPath = "";
     }
 
     /**
-     * The confirmation that was asked for last came back committed: grants a leadership or makes it longer, or is kept ready. Says
-     * false if it came too late for any.
+     * Handles a committed confirmation: grants or extends the lease, or stores the confirmation for later. Returns false if it arrived too
+     * late.
      */
     boolean confirmed(long now, long sessionId, int timeoutMillis) {
         long untilNanos = Lease.endNanos(sentNanos, timeoutMillis);
@@ -172,7 +176,7 @@ final class Tenure {
         outbox.tell(new CandidacyEvent.Leading(granted));
     }
 
-    /** Ends a leadership whose time is over, if there is one; says whether. */
+    /** Ends the lease if it has expired, and returns whether it did. */
     boolean endIfLapsed(long now) {
         Lease current = lease;
         if (current == null || (now - current.untilNanos() < 0 && current.isCurrent())) {
@@ -182,20 +186,20 @@ final class Tenure {
         return true;
     }
 
-    /** Ends the leadership, if there is one, and tells why. */
+    /** Ends the lease, if there is one, and reports the reason. */
     void end(String reason) {
         Lease current = lease;
         if (current != null) {
             lease = null;
             current.end();
             askAtNanos = Deadline.NEVER;
-            // Whoever ceased to lead leads again only by what is confirmed from now on.
+            // A candidate that has stepped down needs a new confirmation to lead again.
             confirmedPath = "";
             outbox.tell(new CandidacyEvent.SteppedDown(current, reason));
         }
     }
 
-    /** When something is to be done about the leadership, or about the next confirmation; {@link Deadline#NEVER} if nothing. */
+    /** The time of the next expiry or renewal, or {@link Deadline#NEVER}. */
     long deadlineNanos(boolean isConnected) {
         Lease current = lease;
         if (current == null) {

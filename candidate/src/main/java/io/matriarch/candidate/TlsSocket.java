@@ -17,8 +17,8 @@ import org.apache.zookeeper.common.X509Util;
 import org.jspecify.annotations.Nullable;
 
 /**
- * TLS to a server with the settings of ZooKeeper's client, for what that client does not ask itself, such as four-letter words. When it
- * fails, the message says which side refuses what.
+ * Opens TLS connections with the settings of ZooKeeper's client, for requests outside its protocol such as four-letter words. Error
+ * messages say which side rejected the handshake and why.
  */
 public final class TlsSocket {
     private static final String REFUSED =
@@ -26,29 +26,29 @@ public final class TlsSocket {
 
     private TlsSocket() {}
 
-    /** The first use of TLS by a process takes seconds where processors are busy. */
+    /** The first TLS handshake of a process takes seconds on a busy CPU. */
     private static final int HANDSHAKE_MILLIS = 5000;
 
-    /** For a server to refuse this client's certificate, after the handshake. */
+    /** The time to wait after the handshake for the server to reject the client's certificate. */
     private static final int REFUSAL_MILLIS = 3000;
 
-    /** Whether the settings ask for TLS. */
+    /** Returns whether the settings enable TLS. */
     public static boolean isWanted(ZKClientConfig settings) {
         return settings.getBoolean(ZKClientConfig.SECURE_CLIENT);
     }
 
     /**
-     * Begins TLS on a connected socket, which is closed if that fails.
+     * Starts TLS on a connected socket. Closes the socket on failure.
      *
-     * @param host the server's name or address, which its certificate must hold
-     * @throws IOException if the settings cannot be used, or one side refuses the other
+     * @param host the server's name or address, which must match its certificate
+     * @throws IOException if the settings are invalid or the handshake fails
      */
     public static SSLSocket over(Socket connected, String host, ZKClientConfig settings) throws IOException {
         try {
             SSLSocket socket = (SSLSocket)
                     context(settings).getSocketFactory().createSocket(connected, host, connected.getPort(), true);
             try (ClientX509Util names = new ClientX509Util()) {
-                // Else the trust manager of ZooKeeper's client looks at the names.
+                // Otherwise the trust manager of ZooKeeper's client verifies the host name.
                 boolean isOurs = X509Util.getFipsMode(settings)
                         || settings.getProperty(names.getSslTruststoreLocationProperty(), "")
                                 .isEmpty();
@@ -78,18 +78,18 @@ public final class TlsSocket {
     }
 
     /**
-     * Why no TLS can be spoken with a server; null if it can. Takes up to some seconds.
+     * Tries a TLS handshake, and returns why it failed or null if it succeeded. May block for some seconds.
      *
-     * @param connected is closed
+     * @param connected a connected socket, which this method closes
      */
     public static @Nullable String whyNot(Socket connected, String host, ZKClientConfig settings) {
         return whyNot(connected, host, settings, HANDSHAKE_MILLIS);
     }
 
     /**
-     * The same.
+     * As {@link #whyNot(Socket, String, ZKClientConfig)}, with a timeout.
      *
-     * @param patienceMillis for each answer of the handshake
+     * @param patienceMillis the timeout for each read during the handshake
      */
     public static @Nullable String whyNot(Socket connected, String host, ZKClientConfig settings, int patienceMillis) {
         try {
@@ -106,7 +106,7 @@ public final class TlsSocket {
         }
     }
 
-    /** Whether the server accepts this client's certificate shows only now: one that does waits for a request. */
+    /** Reads once, because a server rejects the client's certificate only after the handshake. A timeout means that it was accepted. */
     private static @Nullable String refusal(SSLSocket socket) throws IOException {
         socket.setSoTimeout(REFUSAL_MILLIS);
         try {
@@ -114,23 +114,20 @@ public final class TlsSocket {
         } catch (SocketTimeoutException e) {
             return null;
         } catch (SocketException e) {
-            return REFUSED + e.getMessage(); // its reason was lost with the connection
+            return REFUSED + e.getMessage(); // the server's alert was lost with the connection
         }
     }
 
     /**
-     * Finds out whether the stores can be read, without a server.
+     * Checks that the key store and trust store can be loaded, without connecting.
      *
-     * @throws IOException if not, with the reason
+     * @throws IOException if they cannot
      */
     public static void check(ZKClientConfig settings) throws IOException {
         context(settings);
     }
 
-    /**
-     * What a failure of TLS means. A server that refuses the client's certificate says so only when the client reads first: ask here
-     * then, too.
-     */
+    /** Describes a TLS failure. Also use it for a failure of the first read, which is when a server rejects the client's certificate. */
     public static String why(IOException failure) {
         String message = String.valueOf(root(failure).getMessage());
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {

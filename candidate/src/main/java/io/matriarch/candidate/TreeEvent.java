@@ -2,22 +2,22 @@ package io.matriarch.candidate;
 
 import org.apache.zookeeper.data.Stat;
 
-/** What a {@link TreeWatch} tells, in the order in which it was seen: a znode after the one above it, and its end before that one's. */
+/** An event of a {@link TreeWatch}. A parent is added before its children and removed after them. */
 public sealed interface TreeEvent {
-    /** The znode that this is about; that of the whole tree for {@link Complete}. */
+    /** Returns the path of the znode, or of the root for {@link Complete}. */
     String path();
 
-    /** It is there. */
+    /** A znode was found or created. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Added(String path, byte[] content, Stat stat) implements TreeEvent {}
 
-    /** It holds something else, or the same written anew. */
+    /** A znode was written, possibly with the same content. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Changed(String path, byte[] content, Stat stat) implements TreeEvent {}
 
-    /** It is not there any more. */
+    /** A znode was deleted or became unreadable. */
     record Removed(String path) implements TreeEvent {}
 
-    /** All that was there has been told: for the first time, or again after the connection was lost. */
+    /** The whole tree has been reported, initially or after a reconnect. */
     record Complete(String path) implements TreeEvent {}
 }

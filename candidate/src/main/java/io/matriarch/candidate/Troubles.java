@@ -6,9 +6,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Tells what fails and is tried again, the same text once a minute. */
+/** Passes warnings to a listener, each distinct message at most once a minute. */
 final class Troubles {
-    /** For those who chose nobody to be told. */
+    /** The default listener. */
     static final Consumer<String> LOGGED =
             what -> System.getLogger("io.matriarch.candidate").log(System.Logger.Level.WARNING, what);
 
@@ -18,7 +18,7 @@ final class Troubles {
     private final Consumer<String> listener;
     private final Map<String, Long> told = new HashMap<>();
 
-    /** @param threads where the listener runs, one text at a time */
+    /** Creates a reporter that runs the listener on {@code threads}, one call at a time. */
     Troubles(Consumer<String> listener, Executor threads) {
         this.listener = listener;
         this.listening = new SerialExecutor(threads);

@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Threads for the users' code, so that it can neither hold up nor end the thread of the session, which renews leases and calls the
- * kill switch. They are made when there is something to run, and go when there is nothing for a while.
+ * A thread pool for user code, which must not block or kill the session's thread. That thread renews leases and triggers the overrun
+ * callback. Threads start on demand and exit when idle.
  */
 final class UserThreads implements Executor {
     private static final long IDLE_SECONDS = 5;
@@ -24,7 +24,7 @@ final class UserThreads implements Executor {
                 });
     }
 
-    /** Runs the task on a thread of its own; on the calling one if the system gives no more threads. */
+    /** Runs the task on its own thread, or on the calling thread if no thread can be created. */
     @Override
     public void execute(Runnable task) {
         try {
@@ -36,8 +36,9 @@ final class UserThreads implements Executor {
     }
 
     /**
-     * An executor that runs tasks on the user's {@code chosen} one, and here if that is null or refuses. It may block or run them
-     * at once: it is asked on a thread of its own. Tasks must throw nothing, and do nothing when they are run again.
+     * Returns an executor that uses the user's {@code chosen} executor, and this pool if that is null or rejects a task. The user's
+     * executor may block or run a task inline, so it is called on a pool thread. Tasks must not throw, and must do nothing when run a
+     * second time.
      */
     Executor by(@Nullable Executor chosen) {
         return chosen == null
@@ -45,7 +46,7 @@ final class UserThreads implements Executor {
                 : task -> execute(() -> {
                     try {
                         chosen.execute(task);
-                    } catch (Throwable refused) { // whatever a user's executor throws, its listener must be told
+                    } catch (Throwable refused) { // the listener must run even if the user's executor throws
                         task.run();
                     }
                 });
@@ -61,13 +62,13 @@ final class UserThreads implements Executor {
         threads.setKeepAliveTime(1, TimeUnit.MILLISECONDS);
     }
 
-    /** Tells what users' code threw, as the JVM tells of a thread that ended by it. */
+    /** Passes an exception from user code to the current thread's uncaught exception handler. */
     static void tell(Throwable thrown) {
         Thread thread = Thread.currentThread();
         try {
             thread.getUncaughtExceptionHandler().uncaughtException(thread, thrown);
-        } catch (Throwable ignored) { // also a handler is users' code
-            // Nobody is left to tell.
+        } catch (Throwable ignored) { // the handler is user code too
+            // There is nowhere left to report it.
         }
     }
 }

@@ -16,16 +16,16 @@ import java.util.concurrent.CompletableFuture;
  */
 public interface Witness extends AutoCloseable {
     /**
-     * Takes this will instead of the one before. May block for some milliseconds.
+     * Replaces the previous will with this one. May block briefly.
      *
-     * @throws IOException with the reason if no will is left now
+     * @throws IOException if the will was not accepted
      */
     void take(LastWill will) throws IOException;
 
-    /** Complete once this witness is gone while this process lives: it closes nothing any more. */
+    /** Returns a future that completes if this witness stops while the process is still alive. */
     CompletableFuture<Void> whenGone();
 
-    /** Ends it; nothing is closed from then on. */
+    /** Stops the witness, which then closes no session. */
     @Override
     void close();
 }

@@ -25,17 +25,17 @@ final class WitnessChoice {
         chosen = witness;
     }
 
-    /** A process may be started where the host has no witness. */
+    /** Allows starting a witness process if the host has no witness service. */
     void wantOwn() {
         isOwnWanted = true;
     }
 
-    /** {@code told} hears whether a will is left. */
+    /** Sets the listener that is notified when the session gains or loses its last will. */
     void tell(Consumer<Boolean> told) {
         listener = told;
     }
 
-    /** Leaves the wills of {@code session}. */
+    /** Creates the keeper of the last wills for {@code session}. */
     WillKeeper keeper(ElectionSession session, Function<ZooKeeper, LastWill> wills) {
         return new WillKeeper(session, () -> sources(session.userThreads()), wills, listener);
     }

@@ -12,11 +12,13 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A witness at the other end of a pipe or a socket. It takes lines, answers each, and sees this end closed when this process dies. */
+/**
+ * A connection to a witness over a pipe or socket. The witness replies to each line, and sees the connection close when this process dies.
+ */
 final class WitnessLink implements Witness {
     private static final long PATIENCE_SECONDS = 5;
 
-    /** Comes behind the last answer. */
+    /** Queued after the last reply. */
     private static final String END = "";
 
     private final Line line;
@@ -24,26 +26,26 @@ final class WitnessLink implements Witness {
     private final BlockingQueue<String> answers = new LinkedBlockingQueue<>();
     private final CompletableFuture<Void> gone = new CompletableFuture<>();
 
-    /** What sends to the witness. */
+    /** Writes to the witness. */
     @FunctionalInterface
     interface Line {
         void send(byte[] text) throws IOException;
     }
 
-    /** @param end what takes this process's end away, so that nothing is closed */
+    /** Creates a link. {@code end} disconnects from the witness without making it close the session. */
     WitnessLink(Line line, Closeable end) {
         this.line = line;
         this.end = end;
     }
 
-    /** Takes the answers of the witness, as long as it is there. */
+    /** Reads replies until the witness disconnects. */
     void listen(InputStream in) {
         try (BufferedReader reader = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))) {
             for (String answer = reader.readLine(); answer != null; answer = reader.readLine()) {
                 answers.add(answer);
             }
         } catch (IOException e) {
-            // Gone like one that ended.
+            // Treated like the end of the stream.
         }
         answers.add(END);
         gone.complete(null);
@@ -81,7 +83,7 @@ final class WitnessLink implements Witness {
         try {
             end.close();
         } catch (IOException e) {
-            // It is closed.
+            // Nothing more can be done.
         }
     }
 }

@@ -16,33 +16,36 @@ import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 
 /**
- * A witness of this process's own: a shell that waits at a pipe, {@code last-will.sh}. It starts within milliseconds and takes 4 MB,
- * a tenth of what a JVM needs. It cannot speak TLS.
+ * Starts a witness for this process: a shell that runs {@code last-will.sh} and waits on a pipe. It starts within milliseconds and uses 4
+ * MB, a tenth of a JVM. It does not support TLS.
  */
 final class WitnessShell {
-    /** These open connections by themselves; others need nc. */
+    /** Bash can open TCP connections itself. Other shells need nc. */
     private static final List<Path> BASH = List.of(Path.of("/bin/bash"), Path.of("/usr/bin/bash"));
 
     private static final Path SHELL = Path.of("/bin/sh");
 
-    /** Gives the shell a session of its own, so that a signal to this process's group spares it; not every system has it. */
+    /** If available, puts the shell in its own session, so that a signal to this process group does not reach it. */
     private static final Path SETSID = Path.of("/usr/bin/setsid");
 
-    /** Runs its arguments, so that the kernel wakes them when the thread that started them ends; where setpriv cannot do that, just so. */
+    /**
+     * Runs its arguments under setpriv, so that the kernel signals them when the parent thread exits. Runs them directly if setpriv cannot
+     * do that.
+     */
     private static final String WOKEN =
             "setpriv --pdeathsig USR1 true 2>/dev/null && exec setpriv --pdeathsig USR1 \"$@\"; exec \"$@\"";
 
     private WitnessShell() {}
 
-    /** @param threads one waits as long as the shell is there */
+    /** Starts the shell. One of {@code threads} stays blocked for as long as it runs. */
     static Witness start(Executor threads) throws IOException {
         ProcessBuilder builder =
                 new ProcessBuilder(command()).directory(new File("/")).redirectError(ProcessBuilder.Redirect.DISCARD);
-        // What this process keeps in its environment is not for others, and BASH_ENV would be run.
+        // The environment may contain secrets, and bash would execute BASH_ENV.
         builder.environment().keySet().retainAll(Set.of("PATH"));
         CompletableFuture<WitnessLink> started = new CompletableFuture<>();
         threads.execute(() -> {
-            // On the thread that stays: the kernel wakes the shell when the thread that started it ends.
+            // The kernel signals the shell when its parent thread exits, so it is started on the thread that stays.
             try {
                 Process process = builder.start();
                 OutputStream input = process.getOutputStream();
@@ -80,7 +83,7 @@ final class WitnessShell {
         return script("last-will.sh") + script("witness.sh");
     }
 
-    /** A part of the program, without its comments. */
+    /** Loads a script resource and strips its comments. */
     private static String script(String name) throws IOException {
         try (InputStream in = WitnessShell.class.getResourceAsStream(name)) {
             if (in == null) {

@@ -12,19 +12,19 @@ import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** The witness service of this host, {@code matriarch witness}, which serves all processes that find its socket. */
+/** Connects to the host's witness service, {@code matriarch witness}, through its Unix socket. */
 final class WitnessSocket {
     /** Names the service's socket and overrides the environment variable. The value {@code none} turns the last will off. */
     static final String PROPERTY = "matriarch.witness";
 
     static final String VARIABLE = "MATRIARCH_WITNESS";
 
-    /** Whoever listens there gets the password of the session; only root lets somebody have a directory in /run. */
+    /** The listener on this socket receives the session password. It is safe because only root can create a directory in /run. */
     private static final Path USUAL = Path.of("/run/matriarch/witness.sock");
 
     private static final Path SELF = Path.of("/proc/self/stat");
 
-    /** Of the process's start, counted behind its name in parentheses. */
+    /** The position of the start time in /proc/self/stat, counted after the command name. */
     private static final int START_FIELD = 20;
 
     private WitnessSocket() {}
@@ -48,7 +48,7 @@ final class WitnessSocket {
         return System.getProperty(PROPERTY, variable == null ? "" : variable);
     }
 
-    /** @param threads one waits as long as the connection is there */
+    /** Connects to the service. One of {@code threads} stays blocked for as long as the connection is open. */
     static Witness connect(Path socket, Executor threads) throws IOException {
         SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
         try {
@@ -77,7 +77,7 @@ final class WitnessSocket {
         }
     }
 
-    /** Lets the service see that this process has really ended, if it sees the same processes. */
+    /** Identifies this process, so that a service in the same PID namespace can verify that it has exited. */
     private static String owner() {
         try {
             String stat = Files.readString(SELF, StandardCharsets.ISO_8859_1);

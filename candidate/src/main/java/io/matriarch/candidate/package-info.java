@@ -1,10 +1,10 @@
 /**
- * Leader election among clients: each candidate creates an ephemeral, sequential znode under one path; the smallest
- * leads; every other candidate watches only the one before it. Start at {@link io.matriarch.candidate.Candidacy}; the
- * rules are in {@code Campaign}, a state machine without a thread or a socket.
+ * Leader election and coordination recipes for clients. Each candidate creates an ephemeral sequential znode under one path. The lowest
+ * leads, and each other candidate watches its predecessor. Start with {@link io.matriarch.candidate.Candidacy} or {@link
+ * io.matriarch.candidate.ElectionSession}. The election rules are in {@code Campaign}, a state machine without threads or sockets.
  *
- * <p>Source: the documented recipe (CLIENT-20.1) and the cases of its failure (CLIENT-20.3). May use: the Apache
- * ZooKeeper client and the JDK, so that it runs against Apache ensembles too.
+ * <p>Specification: the election recipe (CLIENT-20.1) and its failure cases (CLIENT-20.3). Depends only on ZooKeeper's client and the JDK,
+ * so it also works with ZooKeeper servers.
  */
 @NullMarked
 package io.matriarch.candidate;
