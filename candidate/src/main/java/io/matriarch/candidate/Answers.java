@@ -38,7 +38,7 @@ final class Answers {
 
     /** The message for a missing chroot, which the client itself cannot create. */
     static String rootMissing(String chroot) {
-        return "the root of this connection is missing: create " + chroot + ", which the connect string ends with";
+        return "the chroot of the connect string does not exist: create " + chroot + " first";
     }
 
     /** Describes an error for a message, including the code's name for searching. */
@@ -50,14 +50,13 @@ final class Answers {
         return switch (code) {
             case NOAUTH -> "no permission (NOAUTH)";
             case INVALIDACL ->
-                "the servers do not accept the access list (INVALIDACL); one of the client's own identities, such as"
-                        + " CREATOR_ALL_ACL, needs a client that has authenticated";
-            case AUTHFAILED -> "the servers refuse the client's credentials (AUTHFAILED)";
+                "invalid ACL (INVALIDACL); CREATOR_ALL_ACL requires an authenticated client";
+            case AUTHFAILED -> "the servers rejected the client's credentials (AUTHFAILED)";
             case SESSIONCLOSEDREQUIRESASLAUTH ->
-                "the servers serve only clients that authenticate (SESSIONCLOSEDREQUIRESASLAUTH)";
+                "the servers require authentication (SESSIONCLOSEDREQUIRESASLAUTH)";
             case NOCHILDRENFOREPHEMERALS ->
-                "the znode above is ephemeral and can have no children (NOCHILDRENFOREPHEMERALS)";
-            case CONNECTIONLOSS, OPERATIONTIMEOUT -> "no answer came (" + code + ")";
+                "the parent znode is ephemeral and cannot have children (NOCHILDRENFOREPHEMERALS)";
+            case CONNECTIONLOSS, OPERATIONTIMEOUT -> "no reply (" + code + ")";
             default -> code.toString();
         };
     }

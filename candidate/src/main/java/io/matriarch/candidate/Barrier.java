@@ -51,7 +51,7 @@ public final class Barrier implements AutoCloseable {
         Objects.requireNonNull(patience, "patience");
         if (membership != null) {
             throw new IllegalStateException(
-                    "this party is in the barrier " + path + " already; each needs a Barrier of its own");
+                    "this party has already entered the barrier " + path + "; use one Barrier object per party");
         }
         Candidacy joined = new Group(session, path).join(new byte[0]);
         membership = joined;

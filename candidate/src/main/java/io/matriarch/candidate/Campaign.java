@@ -182,11 +182,11 @@ final class Campaign {
                     list(false);
                 }
                 case UNIMPLEMENTED -> {
-                    outbox.tell(new CandidacyEvent.Troubled("cannot tell whether a candidate was created under "
-                            + settings.parent() + " (a server older than 3.6); beginning anew with another session"));
+                    outbox.tell(new CandidacyEvent.Troubled("cannot determine whether a znode was created under "
+                            + settings.parent() + " (the server is older than 3.6); opening a new session"));
                     outbox.add(new CampaignEffect.RenewSession());
                 }
-                default -> failed(event.code(), "looking for the own candidate under " + settings.parent());
+                default -> failed(event.code(), "searching for this candidate's znode under " + settings.parent());
             }
         }
 
@@ -208,7 +208,7 @@ final class Campaign {
             } else if (event.code() != Code.OK) {
                 failed(event.code(), "reading " + own.path());
             } else if (event.ephemeralOwner() != sessionId) {
-                tenure.end("the own znode belongs to another session");
+                tenure.end("its znode belongs to another session");
                 retryLater(own.path() + " belongs to session 0x" + Long.toHexString(event.ephemeralOwner())
                         + ", not to 0x" + Long.toHexString(sessionId));
             } else {
@@ -269,7 +269,7 @@ final class Campaign {
             switch (event.code()) {
                 // The handover succeeded, or a candidate left in the meantime. A new list decides the next step.
                 case OK, NONODE -> list(false);
-                default -> failed(event.code(), "making way under " + settings.parent());
+                default -> failed(event.code(), "handing over the leadership under " + settings.parent());
             }
         }
 
@@ -354,7 +354,7 @@ final class Campaign {
 
     /** Handles a znode that is known not to exist. Creates it with {@code making} unless the candidate is leaving or pausing. */
     private void missing(Runnable making) {
-        tenure.end("the own znode is gone");
+        tenure.end("its znode was deleted");
         tenure.forget();
         own.gone();
         if (!isGoneAsIntended() && restUntilNanos == Deadline.NEVER) {
@@ -367,7 +367,7 @@ final class Campaign {
         String to = String.valueOf(successor);
         if (!place.giveTo(contenders, name, to)) {
             outbox.tell(new CandidacyEvent.Troubled(
-                    "cannot step aside for " + to + ": it is no candidate behind this one"));
+                    "cannot step aside for " + to + ": no such candidate is waiting behind this one"));
             stand();
             place.take(contenders, name, now, sessionId, timeoutMillis);
         }
@@ -408,8 +408,8 @@ final class Campaign {
 
     /** Deletes a znode that the candidate may not read. It could never lead, and would block all others. */
     private void giveWay(String what) {
-        String why = what + ": " + Answers.text(Code.NOAUTH) + "; its access list must let this candidate read it";
-        outbox.tell(new CandidacyEvent.Troubled(why + "; others go first"));
+        String why = what + ": " + Answers.text(Code.NOAUTH) + "; its ACL must allow this candidate to read it";
+        outbox.tell(new CandidacyEvent.Troubled(why + "; letting other candidates lead"));
         outbox.add(new CampaignEffect.Refused(why, true));
         tenure.end("it may not read its own znode");
         if (intent != Intent.LEAVE) {
@@ -476,7 +476,7 @@ final class Campaign {
 
     private void retryLater(String what) {
         if (isConnected) {
-            outbox.tell(new CandidacyEvent.Troubled(what + "; trying again in " + RETRY_MILLIS + " ms"));
+            outbox.tell(new CandidacyEvent.Troubled(what + "; retrying in " + RETRY_MILLIS + " ms"));
             retryAfterPause();
         }
     }

@@ -440,7 +440,7 @@ public final class Candidacy implements AutoCloseable {
 
         @Override
         public void denied(String why) {
-            tell(new CandidacyEvent.Troubled(why + "; trying again"));
+            tell(new CandidacyEvent.Troubled(why + "; retrying"));
             Candidacy.this.denied(why);
         }
     }

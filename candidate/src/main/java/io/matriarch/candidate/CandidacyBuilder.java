@@ -98,7 +98,7 @@ public final class CandidacyBuilder {
     private ElectionSession.Builder own(String setting) {
         ElectionSession.Builder builder = ownSession;
         if (builder == null) {
-            throw new IllegalStateException(setting + " is a setting of the ElectionSession that is shared");
+            throw new IllegalStateException(setting + " must be set on the shared ElectionSession");
         }
         return builder;
     }
@@ -143,7 +143,7 @@ public final class CandidacyBuilder {
      */
     public CandidacyBuilder priority(int value) {
         if (value < 0 || value > Layout.MAX_PRIORITY) {
-            throw new IllegalArgumentException("a priority is 0 to " + Layout.MAX_PRIORITY + ", not " + value);
+            throw new IllegalArgumentException("the priority must be 0 to " + Layout.MAX_PRIORITY + ", not " + value);
         }
         priority = value;
         return this;
@@ -281,7 +281,7 @@ public final class CandidacyBuilder {
      */
     public Candidacy start() {
         if (priority != 0 && !layout.isProtected()) {
-            throw new IllegalArgumentException("names of layout " + layout + " have no place for a priority");
+            throw new IllegalArgumentException("the layout " + layout + " does not support a priority");
         }
         ElectionSession shared = sharedSession;
         boolean isSessionOwn = shared == null;

@@ -53,7 +53,7 @@ final class ClientTerms {
     void timeout(Duration timeout) {
         Objects.requireNonNull(timeout, "timeout");
         if (timeout.compareTo(SHORTEST) < 0 || timeout.compareTo(LONGEST) > 0) {
-            throw new IllegalArgumentException("a session timeout is 100 ms to 6 days, not " + timeout);
+            throw new IllegalArgumentException("the session timeout must be 100 ms to 6 days, not " + timeout);
         }
         timeoutMillis = Math.toIntExact(timeout.toMillis());
     }
@@ -62,7 +62,7 @@ final class ClientTerms {
     static List<ACL> checked(List<ACL> acl) {
         if (acl.isEmpty()) {
             throw new IllegalArgumentException(
-                    "an access list without entries would let nobody in, not even this candidate");
+                    "the ACL is empty: add at least one entry");
         }
         return List.copyOf(acl);
     }
@@ -92,11 +92,11 @@ final class ClientTerms {
     Servers servers() {
         if (factory != null && (hosts != null || settings != null)) {
             throw new IllegalArgumentException(
-                    "with a ClientFactory, the factory decides about hosts and settings of the client");
+                    "a ClientFactory cannot be combined with hosts or clientConfig");
         }
         Servers servers = Servers.parse(connectString, settingsInForce());
         if (servers.isEmpty() && hosts == null && factory == null) {
-            throw new IllegalArgumentException("'" + connectString + "' names no server; write host:port,host:port");
+            throw new IllegalArgumentException("'" + connectString + "' contains no server; expected host:port,host:port");
         }
         return servers;
     }
@@ -104,11 +104,11 @@ final class ClientTerms {
     /** Returns a probe that finds out why no server is reachable. It may block for some seconds. */
     Supplier<String> cause(Servers servers) {
         if (hosts != null) {
-            return () -> "none that the HostProvider names opens a session";
+            return () -> "no server from the HostProvider opens a session";
         }
         return factory == null || !servers.isEmpty()
                 ? servers::whatHappens
-                : () -> "none that the ClientFactory connects to opens a session";
+                : () -> "no client from the ClientFactory gets a session";
     }
 
     private ZKClientConfig settingsInForce() {

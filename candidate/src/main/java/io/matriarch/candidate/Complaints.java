@@ -23,7 +23,7 @@ final class Complaints implements SessionKeeper.Follower {
     /** Reports an operation that failed with {@code code} and will be retried. */
     void failure(Code code, String why) {
         if (!Answers.isDenial(code) || !denial(why)) {
-            trouble(why + "; trying again");
+            trouble(why + "; retrying");
         }
     }
 

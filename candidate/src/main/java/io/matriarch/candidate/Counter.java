@@ -61,12 +61,12 @@ public final class Counter {
     private long valueOf(Calls.Znode znode) {
         byte[] content = znode.content();
         if (content.length != 0 && content.length != Long.BYTES) {
-            throw new IllegalStateException(path + " holds " + content.length + " bytes; a counter has 8");
+            throw new IllegalStateException(path + " contains " + content.length + " bytes; a counter must have 8");
         }
         return content.length == 0 ? 0 : ByteBuffer.wrap(content).getLong();
     }
 
     private IllegalStateException refused(KeeperException e) {
-        return new IllegalStateException("counting at " + path + ": " + Answers.text(e.code()), e);
+        return new IllegalStateException("accessing the counter at " + path + ": " + Answers.text(e.code()), e);
     }
 }

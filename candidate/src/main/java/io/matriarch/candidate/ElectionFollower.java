@@ -185,7 +185,7 @@ public final class ElectionFollower implements AutoCloseable {
                 tell(Optional.empty());
             } else if (root == Code.NONODE) {
                 session.tellTrouble(
-                        "looking for " + path + ": " + Answers.rootMissing(session.chroot()) + "; trying again");
+                        "looking for " + path + ": " + Answers.rootMissing(session.chroot()) + "; retrying");
                 session.later(TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS), () -> {
                     if (asked == generation && !isClosed) {
                         lookForRoot(client, asked);

@@ -171,7 +171,7 @@ public final class GroupWatch implements AutoCloseable, SessionKeeper.Follower {
                 take(List.of());
             } else if (root == Code.NONODE) {
                 String why = "looking for " + path + ": " + Answers.rootMissing(session.chroot());
-                session.tellTrouble(why + "; trying again");
+                session.tellTrouble(why + "; retrying");
                 listener.refused(why);
                 session.later(RETRY_NANOS, () -> {
                     if (asked == generation && !isClosed) {

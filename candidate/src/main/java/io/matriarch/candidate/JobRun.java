@@ -74,7 +74,7 @@ public record JobRun(Instant due, Instant begun, Duration took, Outcome outcome,
                                 Outcome.valueOf(fields[3].toUpperCase(Locale.ROOT)),
                                 fields[4]);
                     } catch (RuntimeException e) { // each parser throws a different type
-                        throw new IllegalStateException("'" + line + "' is no run of a job", e);
+                        throw new IllegalStateException("'" + line + "' is not a valid record of a job run", e);
                     }
                 })
                 .toList();

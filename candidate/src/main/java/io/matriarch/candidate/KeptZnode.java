@@ -111,8 +111,8 @@ public final class KeptZnode implements AutoCloseable, SessionKeeper.Follower {
         } else if (stat.getEphemeralOwner() != client.getSessionId()) {
             session.tellTrouble(path + " belongs to "
                     + (stat.getEphemeralOwner() == 0
-                            ? "nobody's session: it has to be deleted"
-                            : "session 0x" + Long.toHexString(stat.getEphemeralOwner()) + "; waiting for its end"));
+                            ? "no session: delete this persistent znode"
+                            : "session 0x" + Long.toHexString(stat.getEphemeralOwner()) + "; waiting for it to be deleted"));
         } else if (written != next) {
             written = null;
             written = pinned.multi(List.of(Op.setData(path, next, stat.getVersion())))

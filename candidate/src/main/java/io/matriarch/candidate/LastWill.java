@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record LastWill(
         long sessionId, byte[] password, int timeoutMillis, List<InetSocketAddress> servers, boolean isSecure) {
-    private static final String FORM = "a line reads: will TIMEOUT SESSION PASSWORD HOST:PORT...";
+    private static final String FORM = "expected a line of the form: will TIMEOUT SESSION PASSWORD HOST:PORT...";
     private static final int FIRST_SERVER = 4;
     private static final int PASSWORD_BYTES = 16;
 

@@ -55,7 +55,7 @@ final class Limits {
         Objects.requireNonNull(content, "content");
         int limit = maxContentBytes(pathBytes);
         if (content.length > limit) {
-            throw new IllegalArgumentException("a content of " + content.length + " bytes is too large: " + limit
+            throw new IllegalArgumentException("the content of " + content.length + " bytes is too large: " + limit
                     + " fit into a request, with a jute.maxbuffer of " + maxRequestBytes());
         }
         return content.clone();

@@ -110,11 +110,11 @@ final class ListenerCalls {
                 task.start(leading.leadership());
             }
         } catch (Throwable e) { // an Error in user code too
-            String what = "the listener threw " + e + " when it was told "
+            String what = "the listener threw " + e + " on the event "
                     + event.getClass().getSimpleName();
             if (event instanceof CandidacyEvent.Leading leading
                     && leading.leadership().isCurrent()) {
-                tellTrouble(what + "; resigning, and standing again in " + REST_AFTER_FAILURE.toSeconds() + " s");
+                tellTrouble(what + "; resigning, and rejoining in " + REST_AFTER_FAILURE.toSeconds() + " s");
                 candidacy.resign(REST_AFTER_FAILURE);
             } else if (!(event instanceof CandidacyEvent.Troubled)) {
                 tellTrouble(what);

@@ -60,7 +60,7 @@ final class Outage {
 
     private void tell(int mine, String found, long nanos) {
         if (mine == number) {
-            told.accept("no server can be reached: " + found + "; trying again all the time");
+            told.accept("no server can be reached: " + found + "; retrying");
             tellAfter(Math.min(2 * nanos, LONGEST_NANOS));
         }
     }

@@ -171,9 +171,8 @@ final class OwnZnode {
         outbox.tell(new CandidacyEvent.Entered(path(), sequence, sessionId));
         if (!isSequenceWarned && Math.abs(sequence) > SequenceNumber.WARNING) {
             isSequenceWarned = true;
-            outbox.tell(new CandidacyEvent.Troubled(settings.parent() + " has numbered " + sequence
-                    + " candidates; other libraries fail at 2147483647: remove the path and make it anew in a quiet"
-                    + " hour"));
+            outbox.tell(new CandidacyEvent.Troubled(settings.parent() + " has reached the sequence number " + sequence
+                    + " (other libraries fail at 2147483647); delete and recreate the path during maintenance"));
         }
     }
 

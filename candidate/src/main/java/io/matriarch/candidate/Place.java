@@ -39,7 +39,7 @@ final class Place {
         String predecessor = contenders.before(name, settings.blocks());
         String preferred = settings.aim() == Aim.LEAD ? contenders.preferredTo(settings.priority()) : null;
         if (predecessor != null) {
-            tenure.end("another candidate is before this one");
+            tenure.end("another candidate is ahead of this one");
             String path = pathOf(predecessor);
             watchedPath = path;
             outbox.ask(generation -> new CampaignEffect.ReadPredecessor(generation, path));
@@ -48,7 +48,7 @@ final class Place {
                 tenure.prepare(now, pathOf(name), timeoutMillis);
             }
         } else if (preferred != null && (tenure.lease() == null || settings.isPreemptible())) {
-            tenure.end("a candidate of higher priority is there");
+            tenure.end("a candidate with a higher priority has joined");
             yieldTo(preferred, List.of(name));
         } else {
             String path = pathOf(name);

@@ -17,7 +17,7 @@ public final class Semaphore {
 
     Semaphore(ElectionSession session, String path, int permits) {
         if (permits < 1) {
-            throw new IllegalArgumentException("a semaphore has at least one permit, not " + permits);
+            throw new IllegalArgumentException("a semaphore needs at least one permit, not " + permits);
         }
         this.session = session;
         this.path = path + "/permits";

@@ -41,7 +41,7 @@ final class Servers {
             return new Servers(List.copyOf(parsed.getServerAddresses()), chroot == null ? "" : chroot, settings);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "'" + connectString + "' must read host:port,host:port, or host:port,host:port/path: "
+                    "'" + connectString + "' is not a valid connect string; expected host:port,host:port, or host:port,host:port/path: "
                             + e.getMessage(),
                     e);
         }
@@ -79,21 +79,21 @@ final class Servers {
         String address = named.getHostString() + ":" + named.getPort();
         InetSocketAddress resolved = new InetSocketAddress(named.getHostString(), named.getPort());
         if (resolved.isUnresolved()) {
-            return "the name " + named.getHostString() + " is not known here";
+            return "the host name " + named.getHostString() + " cannot be resolved";
         }
         try (Socket socket = new Socket()) {
             socket.connect(resolved, PATIENCE_MILLIS);
             if (TlsSocket.isWanted(settings)) {
                 String why = TlsSocket.whyNot(socket, named.getHostString(), settings);
                 return address
-                        + (why == null ? " accepts TLS but opens no session (has its ensemble a leader?)" : ": " + why);
+                        + (why == null ? " accepts TLS but opens no session (does its ensemble have a leader?)" : ": " + why);
             }
             return address
-                    + " accepts connections but opens no session (has its ensemble a leader? is TLS on one side only?)";
+                    + " accepts connections but opens no session (does its ensemble have a leader? is TLS on one side only?)";
         } catch (ConnectException e) {
             return address + " refuses connections";
         } catch (SocketTimeoutException e) {
-            return address + " does not answer";
+            return address + " does not respond";
         } catch (IOException e) {
             return address + ": " + e.getMessage();
         }

@@ -122,7 +122,7 @@ final class SessionKeeper {
     private void openFailed(Session failed, Throwable e) {
         if (session == failed) {
             session = null;
-            tellTrouble("cannot make a client: " + e + "; trying again");
+            tellTrouble("cannot create a client: " + e + "; retrying");
             thread.later(RETRY_NANOS, this::open);
         }
     }
@@ -285,11 +285,10 @@ final class SessionKeeper {
         private void authenticationFailed() {
             if (client().getState().isAlive()) {
                 tellTrouble(
-                        "the client could not log in as its JAAS configuration says, and goes on without; its log has"
-                                + " the reason");
+                        "the JAAS login failed, and the client continues without SASL; see the client's log");
                 return;
             }
-            tell(follower -> follower.denied("the servers refuse the client's credentials"));
+            tell(follower -> follower.denied("the servers rejected the client's credentials"));
             isConnected = false;
             tell(Follower::disconnected);
             thread.later(RETRY_NANOS, () -> {

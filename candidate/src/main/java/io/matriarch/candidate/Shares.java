@@ -174,7 +174,7 @@ public final class Shares implements AutoCloseable {
                         || part.chars().anyMatch(c -> c < ' ' || c == '/')) {
                     throw new IllegalArgumentException(
                             "'" + part
-                                    + "' cannot be the name of a part: it becomes that of a znode, without / and control characters");
+                                    + "' cannot be the name of a part: expected a znode name, without / or control characters");
                 }
                 Limits.path(path + "/parts/" + part);
                 planBytes += parts.add(part) ? Limits.bytes(part) + PLAN_LINE_BYTES : 0;

@@ -182,7 +182,7 @@ final class Tenure {
         if (current == null || (now - current.untilNanos() < 0 && current.isCurrent())) {
             return false;
         }
-        end("nothing was confirmed for half of the session timeout");
+        end("the lease was not renewed for half of the session timeout");
         return true;
     }
 

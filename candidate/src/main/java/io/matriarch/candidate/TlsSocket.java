@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TlsSocket {
     private static final String REFUSED =
-            "the server refuses TLS with this client, often for want of a certificate that it trusts: ";
+            "the server refuses TLS with this client, often because it lacks a trusted certificate: ";
 
     private TlsSocket() {}
 
@@ -73,7 +73,7 @@ public final class TlsSocket {
         try (ClientX509Util stores = new ClientX509Util()) {
             return stores.createSSLContext(settings);
         } catch (X509Exception.SSLContextException e) {
-            throw new IOException("the settings for TLS cannot be used: " + root(e).getMessage(), e);
+            throw new IOException("invalid TLS settings: " + root(e).getMessage(), e);
         }
     }
 
@@ -98,7 +98,7 @@ public final class TlsSocket {
                 return refusal(socket);
             }
         } catch (SocketTimeoutException e) {
-            return "it does not answer to TLS within " + patienceMillis + " ms";
+            return "no response to the TLS handshake within " + patienceMillis + " ms";
         } catch (SSLException e) {
             return why(e);
         } catch (IOException e) {
@@ -110,7 +110,7 @@ public final class TlsSocket {
     private static @Nullable String refusal(SSLSocket socket) throws IOException {
         socket.setSoTimeout(REFUSAL_MILLIS);
         try {
-            return socket.getInputStream().read() < 0 ? REFUSED + "it hung up after the handshake" : null;
+            return socket.getInputStream().read() < 0 ? REFUSED + "it closed the connection after the handshake" : null;
         } catch (SocketTimeoutException e) {
             return null;
         } catch (SocketException e) {
@@ -132,13 +132,13 @@ public final class TlsSocket {
         String message = String.valueOf(root(failure).getMessage());
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof CertificateException) {
-                return "the server's certificate is not accepted here: " + message;
+                return "the server's certificate is not accepted by this client: " + message;
             }
         }
         if (message.contains("fatal alert")) {
             return REFUSED + message;
         }
-        return "no TLS is spoken on that port, or none that fits: " + message;
+        return "the port does not use TLS, or no compatible version: " + message;
     }
 
     private static Throwable root(Throwable failure) {

@@ -55,7 +55,7 @@ final class WitnessLink implements Witness {
     public void take(LastWill will) throws IOException {
         String answer = ask(will.line());
         if (!answer.equals("will")) {
-            throw new IOException(answer.equals(END) ? "the witness has ended" : "the witness says: " + answer);
+            throw new IOException(answer.equals(END) ? "the witness has exited" : "the witness replied: " + answer);
         }
     }
 
@@ -64,7 +64,7 @@ final class WitnessLink implements Witness {
         try {
             @Nullable String answer = answers.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
             if (answer == null) {
-                throw new IOException("the witness has not answered within " + PATIENCE_SECONDS + " s");
+                throw new IOException("the witness did not reply within " + PATIENCE_SECONDS + " s");
             }
             return answer;
         } catch (InterruptedException e) {

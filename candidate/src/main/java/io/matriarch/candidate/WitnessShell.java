@@ -64,7 +64,7 @@ final class WitnessShell {
         try {
             return started.join();
         } catch (CompletionException e) {
-            throw new IOException("a shell cannot be started: " + e.getCause(), e);
+            throw new IOException("cannot start a shell: " + e.getCause(), e);
         }
     }
 

@@ -127,7 +127,7 @@ public final class WorkQueue {
      */
     public void add(String id, byte[] content) throws InterruptedException {
         if (Objects.requireNonNull(id, "id").indexOf('/') >= 0) {
-            throw new IllegalArgumentException("an id has no slash: " + id);
+            throw new IllegalArgumentException("an id must contain no slash: " + id);
         }
         String prefix = QueueLayout.newPrefix(id);
         int pathBytes = Limits.bytes(Limits.path(layout.items() + "/" + prefix));

@@ -1,17 +1,17 @@
-# What a shell needs to close the ZooKeeper session of a process that has died, so that nobody waits for the session's timeout. The
-# shells that use it are started by that process and wait at a pipe whose other end only the process holds.
+# Shell functions that close the ZooKeeper session of a dead process, so that failover need not wait for the session timeout.
+# That process (the owner) starts the shell, which waits on a pipe whose other end only the owner holds.
 #
-# Needs bash, or nc beside a POSIX shell.
+# Needs bash, or a POSIX shell and nc.
 owner=$PPID
 frames=
 dying= # the owner while it is certainly there: later, its number may be another's
 
-# Sets born to the moment at which the owner started, if it has not begun to end; Linux only. Its end of the pipe may be closed while
-# it lives, for instance because it has become another program.
+# Sets born to the owner's start time, unless it is exiting. Linux only. A live owner may close its end of the pipe,
+# for example through exec.
 look_at_owner() {
     born=
     { read -r stat < "/proc/$owner/stat"; } 2>/dev/null || return
-    # Behind the name, which may hold anything: the state; the 7th are flags, of which 4 says that it ends; the 20th is its start.
+    # Fields after the command name, which may contain anything: 1 is the state, 7 the flags (4 = exiting), 20 the start time.
     set -- ${stat##*) }
     case $1 in
         Z | X | x) ;;
@@ -19,13 +19,13 @@ look_at_owner() {
     esac
 }
 
-# take_will TIMEOUT SESSION PASSWORD HOST:PORT...: sets frames to what resumes the session and closes it, as octal escapes.
+# take_will TIMEOUT SESSION PASSWORD HOST:PORT...: sets frames to the requests that resume and close the session, as octal escapes.
 take_will() {
     case $#$2$3 in
         *[!0-9a-fA-F]*) return 1 ;;
     esac
     [ $# -ge 4 ] && [ ${#2} -eq 16 ] && [ ${#3} -eq 32 ] && [ "$1" -gt 0 ] || return
-    # A connect request of 45 bytes: protocol 0, no transaction seen, timeout, session, password, not read-only. Then closeSession.
+    # A connect request of 45 bytes (protocol 0, last zxid 0, timeout, session, password, not read-only), followed by closeSession.
     hex=0000002d000000000000000000000000$(printf %08x "$1")${2}00000010${3}000000000800000001fffffff5
     seconds=$(($1 / 1000 + 1))
     shift 3
@@ -40,7 +40,7 @@ take_will() {
     frames=$octets # whole at once: the owner may end at any moment
 }
 
-# The same, and tells the owner whether it is possible.
+# As take_will, and replies to the owner whether the will is accepted.
 answer_will() {
     frames=
     if [ -z "${BASH_VERSION-}" ] && ! command -v nc >/dev/null; then
@@ -49,15 +49,15 @@ answer_will() {
         echo will
     else
         frames=
-        echo "a line reads: will TIMEOUT SESSION PASSWORD HOST:PORT..."
+        echo "expected a line of the form: will TIMEOUT SESSION PASSWORD HOST:PORT..."
     fi
 }
 
-# A pipe for bash, on which those who ask different servers tell each other that one has answered. To wait at it takes no other process,
-# which would take a moment from the next leader.
+# A pipe on which bash subshells that contact different servers signal the first reply. Waiting on it needs no extra process,
+# which would take CPU time from the next leader.
 [ -z "${BASH_VERSION-}" ] || eval 'exec 4<> <(:)' 2>/dev/null
 
-# Waits for a quarter of a second; fails as soon as a server has answered somebody else.
+# Waits for 250 ms. Fails as soon as another subshell has received a reply.
 pause() {
     read -r -t 0.25 <&4
     case $? in
@@ -67,7 +67,7 @@ pause() {
     return 0
 } 2>/dev/null
 
-# ask HOST:PORT COMMAND: asks to close the session, and then runs the command; descriptor 3 is the connection. Only bash can do it.
+# ask HOST:PORT COMMAND: sends the close request, then runs the command with the connection on descriptor 3. Needs bash.
 ask() {
     host=${1%:*}
     host=${host#[}
@@ -77,23 +77,23 @@ ask() {
     } 3<> "/dev/tcp/${host%]}/${1##*:}"
 }
 
-# The first byte of any answer is 0, at which a read ends.
+# Every reply starts with a zero byte, which ends the read.
 is_answered() {
     read -r -t 3 -d '' <&3
 }
 
-# The server closes the connection behind the session; whoever goes earlier may take the request back.
+# The server closes the connection after the session. Disconnecting earlier could cancel the request.
 await_end() {
     read -r -t 0.25 -N 1000 <&3
     return 0
 }
 
-# The kernel gives the memory of a dying owner back, which keeps a processor for 10 ms: whoever has work to do goes first.
+# The kernel needs a CPU for 10 ms to free the dead owner's memory, so this yields to processes that have work to do.
 let_others_go_first() {
     [ -z "$dying" ] || chrt --all-tasks --idle --pid 0 "$dying" >/dev/null
 }
 
-# Succeeds once the server has answered: the session is closed, or was not there any more.
+# Succeeds when the server has replied, which means that the session is closed.
 close_at() {
     if [ -n "${BASH_VERSION-}" ]; then
         ask "$1" is_answered
@@ -104,7 +104,7 @@ close_at() {
     fi
 }
 
-# Asks each server, and again until one has answered or the session has ended by itself: some may be dead, or without a leader.
+# Tries each server until one replies or the session has expired. Some servers may be down or have no leader.
 close_everywhere() {
     for server in $servers; do
         (
@@ -122,8 +122,8 @@ close_everywhere() {
     wait
 }
 
-# The first server that takes a connection has a moment for itself: several that take the session from each other are slower, and the next
-# leader's first steps too. All are asked from beside, because a connection to a host that is gone can take minutes to fail.
+# The first reachable server gets a head start, because servers that take the session from each other delay the failover.
+# The others are contacted in the background, because connecting to an unreachable host can take minutes to fail.
 carry_out_will() {
     if [ -n "${BASH_VERSION-}" ]; then
         { let_others_go_first; pause && close_everywhere; } &

@@ -1,14 +1,14 @@
-# A witness: closes the session of the process that started it once that has died. Standard input is a pipe whose other end that process
-# holds: the kernel closes it with the process, however that ends. One that is paused, swapped out or cut off from the network keeps it
-# open. Lines of the input; others are passed over:
-#   will TIMEOUT SESSION PASSWORD HOST:PORT...   close this session, instead of the one before. Milliseconds; 16 and 32 hexadecimal digits
-#   void                                         close nothing
-# The answer is the first word again, or what is wrong. The password comes over the pipe only: arguments and environments can be seen.
+# Closes the session of the parent process (the owner) when it dies. Standard input is a pipe whose other end the owner holds.
+# The kernel closes that end when the owner exits for any reason. An owner that is paused, swapped out or cut off from the network
+# keeps it open. Input lines; others are ignored:
+#   will TIMEOUT SESSION PASSWORD HOST:PORT...   replaces the previous will. Milliseconds; 16 and 32 hexadecimal digits
+#   void                                         revokes the will
+# The reply is the first word, or an error. The password is sent only over the pipe, because arguments and environments are visible.
 trap '' HUP INT QUIT TERM TSTP PIPE
 set -f
 
-# Succeeds if the whole owner was sent SIGKILL: by kill -9, or by the kernel for want of memory. Nothing that it has or becomes can outlive
-# that. To look at every thread takes 5 ms with a JVM.
+# Succeeds if the owner has received SIGKILL, from kill -9 or the OOM killer. No thread and no exec can survive that.
+# This is a shortcut: checking every thread of a JVM takes 5 ms.
 is_owner_killed() {
     while read -r word value; do
         case $word in
@@ -18,8 +18,8 @@ is_owner_killed() {
     return 1
 }
 
-# Succeeds if every thread of the owner has begun to end, in two looks: between them, a thread that turns the owner into another program
-# takes the owner's number, and lives. Linux only.
+# Succeeds if every thread of the owner is exiting. Checks twice, because a thread that calls exec takes over the owner's PID
+# and survives. Linux only.
 has_owner_begun_to_end() {
     for look in first second; do
         is_ending=
@@ -35,9 +35,9 @@ has_owner_begun_to_end() {
     done
 }
 
-# Where setpriv --pdeathsig has started this shell, the kernel wakes it as soon as the thread that did so ends, alone or with the owner. The
-# pipe tells only when the owner's memory has been given back, which takes 10 ms for each 100 MB. What is still in the pipe then is read
-# afterwards.
+# Under setpriv --pdeathsig, the kernel signals this shell as soon as its parent thread exits, alone or with the owner.
+# The pipe closes only after the owner's memory has been freed, which takes 10 ms per 100 MB. Input that is still in the pipe
+# is read afterward.
 end_with_owner() {
     looks=0
     while [ -n "$frames" ] && [ "$looks" -lt 50 ]; do

@@ -94,7 +94,7 @@ class AuthenticationTest {
                             () -> session.candidacy("/race").start().awaitLeadership(PATIENCE))) {
                 assertThatThrownBy(use)
                         .isInstanceOf(IllegalStateException.class)
-                        .hasMessageContaining("refuse the client's credentials");
+                        .hasMessageContaining("rejected the client's credentials");
             }
             assertThat(denials.poll(30, TimeUnit.SECONDS)).contains("credentials");
         }
@@ -106,7 +106,7 @@ class AuthenticationTest {
                 session().acl(ZooDefs.Ids.CREATOR_ALL_ACL).start()) {
             assertThatThrownBy(() -> session.lock("/locks/a").acquire())
                     .isInstanceOf(IllegalStateException.class)
-                    .hasMessageContaining("needs a client that has authenticated");
+                    .hasMessageContaining("requires an authenticated client");
         }
     }
 
@@ -134,6 +134,6 @@ class AuthenticationTest {
                         .clientConfig(new org.apache.zookeeper.client.ZKClientConfig())
                         .start())
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("the factory decides");
+                .hasMessageContaining("cannot be combined");
     }
 }

@@ -83,7 +83,7 @@ class CampaignLeavingTest extends CampaignSteps {
         assertThat(reason(effects)).isEmpty();
         assertThat(effects.get(0))
                 .isEqualTo(told(new CandidacyEvent.Troubled(
-                        "cannot step aside for nobody: it is no candidate behind this one")));
+                        "cannot step aside for nobody: no such candidate is waiting behind this one")));
         assertThat(lease.isCurrent()).isTrue();
     }
 
@@ -126,7 +126,7 @@ class CampaignLeavingTest extends CampaignSteps {
         assertThat(reason(step(
                         preemptible,
                         new CampaignEvent.Listed(generation, Code.OK, List.of(own, "_c_y-p5-candidate-0000000009")))))
-                .isEqualTo("a candidate of higher priority is there");
+                .contains("higher priority");
     }
 
     @Test

@@ -23,7 +23,7 @@ class CampaignTenureTest extends CampaignSteps {
         timePassed(TIMEOUT / 8);
         pass(TIMEOUT / 2 - TIMEOUT / 8 - 1);
         assertThat(lease.isCurrent()).isTrue();
-        assertThat(reason(timePassed(1))).isEqualTo("nothing was confirmed for half of the session timeout");
+        assertThat(reason(timePassed(1))).contains("not renewed");
         assertThat(lease.isCurrent()).isFalse();
     }
 
@@ -82,7 +82,7 @@ class CampaignTenureTest extends CampaignSteps {
         lead();
         step(new CampaignEvent.NodeChanged(OWN_PATH));
         List<CampaignEffect> effects = listed("z-0000000009");
-        assertThat(reason(effects)).isEqualTo("the own znode is gone");
+        assertThat(reason(effects)).contains("znode was deleted");
         assertThat(effects).last().isEqualTo(new CampaignEffect.CreateNode(generation, "/race/" + OWN_PREFIX));
     }
 

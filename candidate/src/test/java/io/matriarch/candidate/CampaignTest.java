@@ -44,12 +44,11 @@ class CampaignTest extends CampaignSteps {
                 campaign(new Settings("/race", Layout.MATRIARCH, 0, false, Aim.LEAD, true, Settings.ALL, "/no/such"));
         step(lost, new CampaignEvent.Connected(SESSION, TIMEOUT));
         step(lost, new CampaignEvent.Listed(generation, Code.NONODE, List.of()));
-        String why = "creating /race: the root of this connection is missing: create /no/such, which the connect string"
-                + " ends with";
+        String why = "creating /race: the chroot of the connect string does not exist: create /no/such first";
         assertThat(step(lost, new CampaignEvent.ParentCreated(generation, Code.NONODE)))
                 .containsExactly(
                         new CampaignEffect.Refused(why, false),
-                        told(new CandidacyEvent.Troubled(why + "; trying again in 1000 ms")));
+                        told(new CandidacyEvent.Troubled(why + "; retrying in 1000 ms")));
     }
 
     @Test
@@ -221,7 +220,7 @@ class CampaignTest extends CampaignSteps {
                 .containsExactly(
                         new CampaignEffect.Refused("listing /race: no permission (NOAUTH)", true),
                         told(new CandidacyEvent.Troubled(
-                                "listing /race: no permission (NOAUTH); trying again in 1000 ms")));
+                                "listing /race: no permission (NOAUTH); retrying in 1000 ms")));
         assertThat(timePassed(Campaign.RETRY_MILLIS))
                 .containsExactly(new CampaignEffect.ListCandidates(generation, false));
     }

@@ -86,8 +86,8 @@ class SaslTest {
 
     @ParameterizedTest
     @CsvSource({
-        "Wrong,   refuse the client's credentials",
-        "Missing, needs a client that has authenticated",
+        "Wrong,   rejected the client's credentials",
+        "Missing, requires an authenticated client",
     })
     void sectionThatLetsNobodyIn_endsTheWaitingWithTheReason(String section, String reason) {
         try (ElectionSession session = sessionAs(section)) {

@@ -119,7 +119,7 @@ class TenureTest {
         assertThat(tenure.endIfLapsed(stepped)).isFalse();
         assertThat(outbox.effects())
                 .isEqualTo(List.of(new CampaignEffect.Tell(new CandidacyEvent.SteppedDown(
-                        lease, "nothing was confirmed for half of the session timeout"))));
+                        lease, "the lease was not renewed for half of the session timeout"))));
     }
 
     @Test

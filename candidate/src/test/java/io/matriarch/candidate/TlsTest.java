@@ -113,8 +113,8 @@ class TlsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "zookeeper.ssl.trustStore.location, '',        the server's certificate is not accepted here",
-        "zookeeper.ssl.keyStore.location,   /no/store, the settings for TLS cannot be used",
+        "zookeeper.ssl.trustStore.location, '',        the server's certificate is not accepted",
+        "zookeeper.ssl.keyStore.location,   /no/store, invalid TLS settings",
         "zookeeper.client.secure,           false,     is TLS on one side only?",
     })
     void settingThatLetsNobodyIn_isToldWithinSeconds(String key, String value, String reason) throws Exception {

@@ -157,7 +157,7 @@ class SecuredCommandsMatrix {
             throws Exception {
         CommandRun doubting = run(secure, secured("doubting", strangers, alice), "shell whoami");
         assertThat(doubting.exit()).isEqualTo(1);
-        assertThat(doubting.text()).contains("the server's certificate is not accepted here");
+        assertThat(doubting.text()).contains("the server's certificate is not accepted");
         Path unknown = secured("unknown", known, strangers.issue("alice", null));
         CommandRun refused = run(secure, unknown, "leader --timeout 60s --path /race");
         assertThat(refused.exit()).isEqualTo(2);
@@ -175,7 +175,7 @@ class SecuredCommandsMatrix {
             CommandRun refused = run(clear, wrong, command);
             assertThat(refused.exit()).as(command).isEqualTo(2);
             assertThat(refused.text())
-                    .contains("refuse the client's credentials")
+                    .contains("rejected the client's credentials")
                     .doesNotContain("served");
         }
     }

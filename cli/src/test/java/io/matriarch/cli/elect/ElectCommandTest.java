@@ -23,12 +23,12 @@ class ElectCommandTest {
             value = {
                 "--session-timeout=0s     | must be 1s or more",
                 "--session-timeout=-5s    | write it as 90s, 30m, 2h or 500ms",
-                "--session-timeout=720h   | a session timeout is 100 ms to 6 days",
+                "--session-timeout=720h   | must be 100 ms to 6 days",
                 "--grace=10s              | take a --session-timeout of 41s",
                 "--health-timeout=0s      | --health-timeout",
-                "--priority=10000         | a priority is 0 to 9999",
+                "--priority=10000         | priority must be 0 to 9999",
                 "--path=race              | --path",
-                "--path=/                 | an election needs a path of its own",
+                "--path=/                 | the path cannot be /",
                 "--servers=zk1:port       | host:port,host:port",
                 "--http=:99999            | --http reads [HOST]:PORT",
             })

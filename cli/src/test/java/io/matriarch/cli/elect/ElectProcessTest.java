@@ -105,7 +105,7 @@ class ElectProcessTest {
             elects.add(only);
             only.await("^runs");
             own.kill(1);
-            only.await("nothing was confirmed for half of the session timeout");
+            only.await("lease was not renewed");
             only.await("^ends$");
             own.restart(1);
             only.await("^runs");
@@ -254,7 +254,7 @@ class ElectProcessTest {
         RunningElect lost = new RunningElect(
                 List.of("--quiet", "--servers", ensemble.connectString() + "/no/such", "--path", "/race"), "true");
         elects.add(lost);
-        lost.await("root of this connection is missing: create /no/such");
+        lost.await("does not exist: create /no/such");
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             String address = "127.0.0.1:" + silent.getLocalPort();
             RunningElect alone = new RunningElect(List.of("--quiet", "--servers", address, "--path", "/race"), "true");

@@ -130,9 +130,9 @@ class WitnessServiceTest {
 
     @Test
     void linesThatAreNone_areAnsweredWithTheRightForm() throws Exception {
-        leave("hello\n", "a line reads: will TIMEOUT SESSION PASSWORD HOST:PORT...")
+        leave("hello\n", "expected a line of the form: will TIMEOUT SESSION PASSWORD HOST:PORT...")
                 .close();
-        leave("will 1 2 3 4:x\n", "a line reads: will TIMEOUT SESSION PASSWORD HOST:PORT...")
+        leave("will 1 2 3 4:x\n", "expected a line of the form: will TIMEOUT SESSION PASSWORD HOST:PORT...")
                 .close();
         leave(
                         will().replace("will ", "will-tls "),
