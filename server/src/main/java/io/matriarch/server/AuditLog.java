@@ -14,25 +14,25 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Who changed what, a line for each change or attempt, with ZooKeeper's fields (SURFACE-7):
+ * Writes the audit log: one line for each change or attempted change, with ZooKeeper's fields (SURFACE-7).
  *
  * <pre>
  * session=0x1000a&#9;user=127.0.0.1&#9;ip=127.0.0.1&#9;operation=create&#9;znode=/a&#9;znode_type=persistent&#9;result=success
  * </pre>
  *
- * Deviation: what clients chose stands in it without tabs, ends of lines and other control characters, so that nobody can
- * forge a field or a line.
+ * Deviation: tabs, line breaks and other control characters in client-supplied values are escaped, so that a client cannot forge a field or
+ * a line.
  */
 final class AuditLog {
     private static final Logger LOG = LoggerFactory.getLogger(LogKeys.AUDIT_LOGGER);
 
-    /** Compat: whom ZooKeeper names for what the server does itself. */
+    /** Compat: the user name that ZooKeeper logs for the server's own operations. */
     private static final String SERVER_USER = System.getProperty("user.name", "<NA>");
 
-    /** Paths can be long, and lines wait for the disk: beyond so many characters they are written at once. */
+    /** Bounds the queued lines, because paths can be long. Above this many characters, the caller writes its line synchronously. */
     private static final long MAX_WAITING_CHARS = 16L << 20;
 
-    /** Compat: as the names of Apache's CreateMode, by its flags. */
+    /** Compat: the names of ZooKeeper's CreateMode, indexed by its flag value. */
     private static final List<String> MODES = List.of(
             "persistent",
             "ephemeral",
@@ -46,13 +46,17 @@ final class AuditLog {
     private final TraceLog traces;
     private final AtomicLong waitingChars = new AtomicLong();
 
-    /** @param traces writes lines on its thread, since the event loop waits for no disk */
+    /**
+     * Creates the audit log.
+     *
+     * @param traces writes the lines on its own thread, because the event loop must not wait for the disk
+     */
     AuditLog(boolean isKept, TraceLog traces) {
         this.isKept = isKept;
         this.traces = traces;
     }
 
-    /** Somebody changed something, or tried to. */
+    /** Records a change or an attempted change. */
     void record(AuditedChange change) {
         AuditedChange.Client client = change.client();
         StringBuilder line = new StringBuilder();
@@ -66,7 +70,7 @@ final class AuditLog {
         write(line, change.isDone() ? "success" : "failure");
     }
 
-    /** The server has started, or could not. */
+    /** Records whether the server started successfully. */
     void started(boolean isDone) {
         if (isKept && !LOG.isInfoEnabled()) {
             LoggerFactory.getLogger(AuditLog.class)
@@ -77,7 +81,7 @@ final class AuditLog {
         ofServer("serverStart", isDone ? "success" : "failure");
     }
 
-    /** The server was told to stop. */
+    /** Records a request to stop the server. */
     void stopping() {
         ofServer("serverStop", "invoked");
     }
@@ -121,7 +125,7 @@ final class AuditLog {
         return users.isEmpty() ? null : users;
     }
 
-    /** Compat: to be the super user is no name. */
+    /** Compat: the super user has no user name. */
     private static String userOf(Id id) {
         String text = id.id() == null ? "" : id.id();
         return switch (String.valueOf(id.scheme())) {
@@ -147,7 +151,7 @@ final class AuditLog {
         return flags >= 0 && flags < MODES.size() ? MODES.get(flags) : null;
     }
 
-    /** Compat: entries follow one another without anything between. */
+    /** Compat: there is no separator between ACL entries. */
     private static @Nullable String aclText(@Nullable List<Acl> acl) {
         return acl == null
                 ? null

@@ -13,10 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes old snapshots and logs at the start and every so many hours after it ({@code autopurge.*}), and early when
- * disk space is low. Snapshots are read on a thread of their own; files are deleted on the storage thread, so that
- * nothing is replaced meanwhile. A purge that fails is told, and tried again the next time: nothing depends on it but
- * space.
+ * Purges old snapshots and logs at startup, at a fixed interval ({@code autopurge.*}), and early when disk space is low. Snapshots are
+ * validated on a dedicated thread. Files are deleted on the storage thread, so that no file is replaced concurrently. A failed purge is
+ * logged and retried at the next interval, because it affects only disk space.
  */
 final class AutoPurge {
     private static final Logger LOG = LoggerFactory.getLogger(AutoPurge.class);
@@ -25,7 +24,7 @@ final class AutoPurge {
     private final ServerHost host;
     private final Purge purge;
     private final long intervalMillis;
-    /** Ends the wait for the next purge. */
+    /** Triggers the next purge early. */
     private final Semaphore wakeups = new Semaphore(0);
 
     private AutoPurge(ServerId self, ServerHost host, Purge purge, long intervalMillis) {
@@ -35,7 +34,7 @@ final class AutoPurge {
         this.intervalMillis = intervalMillis;
     }
 
-    /** Begins if the configuration wants it; ends with the server. */
+    /** Starts the purge thread if the configuration enables it. The thread stops with the server. */
     @SuppressWarnings("FutureReturnValueIgnored") // releasing a permit cannot fail
     static void begin(ServerConfig config, ServerHost host) {
         int hours = config.storage().purgeIntervalHours();

@@ -9,7 +9,7 @@ import io.matriarch.wire.election.PeerState;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Shows the state of the core in the words of operators (SURFACE-3.2). */
+/** Converts the core's status to the statistics that four-letter words report (SURFACE-3.2). */
 final class CoreFigures {
     private static final ServerFigures.Traffic NO_TRAFFIC = new ServerFigures.Traffic(0, 0, 0, 0, 0, 0);
 
@@ -53,7 +53,7 @@ final class CoreFigures {
                 modeOf(status),
                 status.isStandalone() || status.isReadOnly() ? null : stateOf(status.role()) + " - " + status.phase(),
                 status.lastApplied(),
-                // Compat: Apache counts the root twice.
+                // Compat: ZooKeeper counts the root twice.
                 status.nodeCount() + 1,
                 status.watchCount(),
                 status.ephemeralCount(),

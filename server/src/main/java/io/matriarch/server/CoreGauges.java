@@ -10,13 +10,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The state of the core as monitoring systems are told it, by Apache's names (SURFACE-5.2). */
+/** Exports the core's status as metrics, under ZooKeeper's names (SURFACE-5.2). */
 final class CoreGauges {
     private final List<Family> families = new ArrayList<>();
 
     private CoreGauges() {}
 
-    /** What is told in words; the version always, the others while the server serves. */
+    /** Returns the fields that are not metrics: the version, the server state and, if known, the peer state and observer master. */
     static Map<String, Object> facts(ServerFigures figures) {
         Map<String, Object> facts = new LinkedHashMap<>();
         facts.put("version", ServerVersion.text());
@@ -30,7 +30,7 @@ final class CoreGauges {
         return facts;
     }
 
-    /** What only a leader has: sizes of what it proposed. */
+    /** Returns the proposal sizes, which only a leader reports. */
     static List<Family> of(Sizes proposals) {
         CoreGauges gauges = new CoreGauges();
         gauges.add("last_proposal_size", "size of the last proposal, in bytes", proposals.last());
@@ -39,7 +39,7 @@ final class CoreGauges {
         return gauges.families;
     }
 
-    /** The figures of a server that serves. */
+    /** Returns the metrics of a server that is serving clients. */
     static List<Family> of(ServerFigures figures) {
         CoreGauges gauges = new CoreGauges();
         gauges.traffic(figures.traffic());
@@ -100,7 +100,7 @@ final class CoreGauges {
                 "digest_mismatches_count",
                 "transactions after which the tree digest differed from the leader's",
                 figures.digestMismatches()));
-        // Compat: of 3.4; later releases tell it only over HTTP.
+        // Compat: mntr has this metric in 3.4. Later releases report it only over HTTP.
         families.add(Family.counter(
                 "fsync_threshold_exceed_count",
                 "transaction log fsyncs that took longer than fsync.warningthresholdms",
@@ -109,7 +109,7 @@ final class CoreGauges {
 
     private void leader(ServerFigures.Leader leader) {
         add("learners", "followers and observers connected to this leader", leader.learners());
-        // Compat: the name of 3.4 and 3.5, which old dashboards read.
+        // Compat: the name in 3.4 and 3.5, which old dashboards use.
         add("followers", "alias of learners", leader.learners());
         add("synced_followers", "followers that are in sync with this leader", leader.syncedFollowers());
         add("synced_observers", "observers that are in sync with this server", leader.syncedObservers());

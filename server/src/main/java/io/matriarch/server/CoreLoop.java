@@ -21,12 +21,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Steps the core: events that an iteration of the event loop brought in are taken one after the other, their effects
- * performed in order, and at the end of the batch storage gets one group and each touched connection one flush. Batches
- * grow with load by themselves, and a lone request waits for nobody. Everything here happens on the event loop.
+ * Runs the core in batches. A batch processes the events from one iteration of the event loop and performs their effects in order. At the
+ * end of the batch, storage receives one group of writes and each connection with output is flushed once. Batches grow naturally with load,
+ * and a single request is never delayed. Runs only on the event loop.
  */
 final class CoreLoop implements EventQueue {
-    /** Reading from the leader resumes when the backlog of storage has shrunk by this factor. */
+    /** Reads from the leader resume when the storage backlog has fallen to the limit divided by this number. */
     private static final int RESUME_DIVISOR = 4;
 
     private final EventLoop loop;
@@ -45,17 +45,17 @@ final class CoreLoop implements EventQueue {
     private boolean isHolding;
     private long lastLink;
 
-    /** Storage may fall behind by this many bytes before a learner stops reading from its leader. */
+    /** The storage backlog, in bytes, at which a learner stops reading from its leader. */
     private long storageLimitBytes;
 
     private long steppedNanos;
 
-    /** Who is told what the loop itself finds out; on the event loop. */
+    /** Callbacks from the loop to the host. Called on the event loop. */
     interface Owner {
-        /** Stop or resume reading what the leader has written. */
+        /** Pauses or resumes reads from the leader. */
         void holdReads(boolean isHolding);
 
-        /** A step failed: nothing may be assumed about the core any more. */
+        /** Reports that a step threw an exception. The core's state is undefined afterward. */
         void defect(Throwable failure);
     }
 
@@ -64,7 +64,7 @@ final class CoreLoop implements EventQueue {
         this.traces = traces;
     }
 
-    /** Begins; the first step tells the core that time passed. */
+    /** Starts the core with an initial TimePassed event. */
     void begin(Peer peer, EffectHandler handler, StorageThread storage, Owner owner) {
         this.peer = peer;
         this.handler = handler;
@@ -74,7 +74,7 @@ final class CoreLoop implements EventQueue {
         add(new Event.TimePassed());
     }
 
-    /** No further step is taken; what was given to storage stays given. */
+    /** Stops processing events. Writes that were already submitted to storage are not canceled. */
     void stop() {
         isStopped = true;
         events.clear();
@@ -88,7 +88,7 @@ final class CoreLoop implements EventQueue {
         return isStopped;
     }
 
-    /** Done when the server serves clients. */
+    /** Completes {@code waiting} when the server is serving clients. */
     void awaitService(CompletableFuture<Void> waiting) {
         awaitingService.add(waiting);
         tellServing();
@@ -99,13 +99,13 @@ final class CoreLoop implements EventQueue {
         return peer == null ? null : peer.status();
     }
 
-    /** What operators look at in detail; null while there is no core. */
+    /** Returns a detailed view of the core, or null before the core has started. */
     @Nullable
     PeerInspection inspection() {
         return peer == null ? null : peer.inspection();
     }
 
-    /** Zero while there is no core. */
+    /** Returns the digest of the tree, or 0 before the core has started. */
     long treeDigest() {
         return peer == null ? 0 : peer.tree().digest();
     }
@@ -140,7 +140,7 @@ final class CoreLoop implements EventQueue {
         traces.trace(event);
     }
 
-    /** Remembers a connection that has something to flush at the end of the batch. */
+    /** Registers a connection to be flushed at the end of the batch. */
     void touch(Outbox outbox) {
         touched.add(outbox);
         if (!isBatchDue) {
@@ -185,15 +185,14 @@ final class CoreLoop implements EventQueue {
         tellServing();
     }
 
-    /** The disk starts before the sockets: what is being sent is on its way to the log meanwhile. */
+    /** Submits the writes before the sockets are flushed, so that logging and sending overlap. */
     private void endBatch(List<Effect> forStorage, StorageThread disk, Owner told) {
         if (!forStorage.isEmpty()) {
             disk.submit(forStorage);
             forStorage.clear();
         }
-        // A follower whose storage falls behind stops reading from its leader, so that what waits stays bounded.
-        // Clients are read
-        // from in any case: the core bounds what they may have under way.
+        // A follower whose storage falls behind stops reading from its leader, which bounds the backlog. Reads from
+        // clients continue, because the core limits their requests in flight.
         long bound = isHolding ? storageLimitBytes / RESUME_DIVISOR : storageLimitBytes;
         boolean isBehind = disk.pendingBytes() > bound;
         if (isBehind != isHolding) {
@@ -219,12 +218,14 @@ final class CoreLoop implements EventQueue {
 
     // --- time --------------------------------------------------------------------------------------------------------
 
-    /** Both clocks of this machine. */
+    /** Reads the monotonic clock and the wall clock. */
     static Now now() {
         return new Now(System.nanoTime(), System.currentTimeMillis());
     }
 
-    /** Deadlines mostly move away; an alarm that rings too early costs less than one that is always set anew. */
+    /**
+     * Reschedules the timer only for an earlier deadline. Deadlines mostly move later, and an early wakeup costs less than rescheduling.
+     */
     private void arm(long deadlineNanos) {
         if (deadlineNanos == Long.MAX_VALUE || (alarm != null && alarmNanos - deadlineNanos <= 0)) {
             return;

@@ -11,28 +11,28 @@ import io.matriarch.core.zab.Limits;
 import io.matriarch.server.config.ServerConfig;
 import org.jspecify.annotations.Nullable;
 
-/** Translates between the configuration of a server and its core. */
+/** Derives the core's configuration from the server's configuration. */
 final class CoreSetup {
-    /** Sessions end this much behind their timeout at most: an election among clients waits for that. */
+    /** The maximum delay between a session's timeout and its expiry. It is small because elections among clients wait for expiry. */
     private static final int SESSION_GRAIN_MILLIS = 10;
 
     private CoreSetup() {}
 
-    /** The members that {@code config} names. */
+    /** Returns the membership in {@code config}. */
     static Configuration configuration(ServerConfig config) {
         if (config.isStandalone()) {
             return Configuration.standalone(config.self());
         }
         Configuration configuration = Configuration.parse(config.configText());
-        // Without reconfiguration the version is 0 everywhere, whatever a file is called (ELECTION-3.11).
+        // Without reconfiguration, the version is 0 on all servers, regardless of the file name (ELECTION-3.11).
         return config.isReconfigEnabled() ? configuration : configuration.withVersion(0);
     }
 
     /**
-     * A server as it starts.
+     * Returns the core's configuration at startup.
      *
-     * @param configuration the members as they are agreed, as far as it knows
-     * @param next a configuration that was proposed and not known to be agreed; null if there is none
+     * @param configuration the last committed membership that this server knows
+     * @param next a proposed membership that is not known to be committed, or null
      */
     static PeerConfig peerConfig(ServerConfig config, Configuration configuration, @Nullable Configuration next) {
         int minVoters = config.isStandaloneEnabled() ? 2 : 1;
@@ -52,7 +52,7 @@ final class CoreSetup {
                                         .outstandingRequests(
                                                 configuration.participants().size()),
                                 config.floods().requests()))
-                // Compat: without an ensemble, Apache's server grants no sessions of these kinds either.
+                // Compat: a standalone ZooKeeper server has no local or read-only sessions either.
                 .withSessions(
                         config.isStandalone() ? SessionRules.DEFAULT : config.sessionRules(),
                         LocalSessions.MAX_SESSIONS);

@@ -17,15 +17,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The right to use a server's directories, held through a locked file in each. Two servers on one directory would both
- * append to its log, and the second would cut what the first is writing as a torn end. The system lets go when the process
- * ends, however it ends.
+ * Locks a server's data directories with a lock file in each. Two servers that shared a directory would both append to its log, and the
+ * second would truncate the first one's current write as a torn tail. The operating system releases the locks when the process exits for
+ * any reason.
  */
 public final class DirectoryLocks implements AutoCloseable {
-    /** Compat: a name that ZooKeeper does not look at. */
+    /** Compat: ZooKeeper ignores a file with this name. */
     private static final String FILE_NAME = "matriarch.lock";
 
-    /** Compat: where Apache's zkServer.sh keeps the id of the process that it started. */
+    /** Compat: the PID file that ZooKeeper's zkServer.sh writes. */
     private static final String APACHE_PID_FILE = "zookeeper_server.pid";
 
     private static final int MAX_PID_BYTES = 20;
@@ -35,9 +35,9 @@ public final class DirectoryLocks implements AutoCloseable {
     private DirectoryLocks() {}
 
     /**
-     * Takes the locks of both directories, which may be one and are created if they are missing.
+     * Locks both directories, which may be the same, and creates them if necessary.
      *
-     * @throws ServerStartException if another server holds one, or a directory cannot be written
+     * @throws ServerStartException if another server has locked a directory, or a directory is not writable
      */
     public static DirectoryLocks take(Path dataDir, Path dataLogDir) {
         DirectoryLocks locks = new DirectoryLocks();
@@ -82,8 +82,8 @@ public final class DirectoryLocks implements AutoCloseable {
     }
 
     /**
-     * Apache's server takes no lock, but its script leaves its process id. An id that another program has now is none, and the script
-     * may have started this very process.
+     * Detects a running ZooKeeper server by its PID file, because ZooKeeper takes no lock. Ignores a PID that another program has reused,
+     * and the PID of this process, which the same script may have started.
      */
     private static void refuseBesideApache(Path dataDir) {
         Path file = dataDir.resolve(APACHE_PID_FILE);
@@ -133,7 +133,7 @@ public final class DirectoryLocks implements AutoCloseable {
             FileLock lock = channel.tryLock();
             return lock == null;
         } catch (OverlappingFileLockException e) {
-            // By a server in this very process.
+            // Another server in this JVM holds the lock.
             return true;
         }
     }

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Warns while a force of the log does not end, which nothing else would tell of until it does: after pauses that double. */
+/** Logs a warning while an fsync of the log is blocked, at doubling intervals. Nothing else would report it before it completes. */
 final class DiskAlarm {
     static final int FIRST_SECONDS = 3;
 
@@ -22,11 +22,11 @@ final class DiskAlarm {
     }
 
     /**
-     * Looks every second, as long as {@code loop} runs.
+     * Checks once per second for as long as {@code loop} runs.
      *
-     * @param directory of the log
+     * @param directory the directory of the transaction log
      */
-    @SuppressWarnings("FutureReturnValueIgnored") // it ends with the loop
+    @SuppressWarnings("FutureReturnValueIgnored") // the task ends with the event loop
     static void begin(EventLoop loop, ForceTimes forces, Path directory, Consumer<TraceEvent> told) {
         loop.scheduleWithFixedDelay(new DiskAlarm(forces, directory, told)::look, 1, 1, TimeUnit.SECONDS);
     }

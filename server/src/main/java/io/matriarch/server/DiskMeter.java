@@ -16,10 +16,7 @@ import io.matriarch.wire.txn.TxnHeader;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What the storage thread measures of itself, under the names that Apache has for its thread with the same task; for that thread
- * only.
- */
+/** Metrics of the storage thread, under the names that ZooKeeper uses for its sync processor. Storage thread only. */
 final class DiskMeter {
     private final Latency forces;
     private final Latency queueing;
@@ -33,7 +30,11 @@ final class DiskMeter {
     private final BooleanSupplier leads;
     private final Sizes proposals = new Sizes();
 
-    /** @param leads whether this server decides which sessions are over */
+    /**
+     * Registers the metrics.
+     *
+     * @param leads whether this server is responsible for expiring sessions
+     */
     DiskMeter(Metrics metrics, BooleanSupplier leads) {
         this.leads = leads;
         expiries = metrics.counter(
@@ -59,12 +60,12 @@ final class DiskMeter {
                 "write_per_namespace", Detail.MEDIAN, "bytes of path and data written, by top-level znode");
     }
 
-    /** Sizes of transactions as they stand in the log. */
+    /** Returns the sizes of the logged transactions. */
     Sizes proposals() {
         return proposals;
     }
 
-    /** A transaction was appended to the log. */
+    /** Records a transaction that was appended to the log. */
     void appended(LogEntry entry) {
         writes.increment();
         Bytes txn = entry.payload();
@@ -73,7 +74,7 @@ final class DiskMeter {
             JuteReader in = new JuteReader(txn);
             TxnHeader header = TxnHeader.decode(in);
             written(header.type(), in);
-            // Clients number their requests from 1 on; what the leader does on its own has no number.
+            // Clients number their requests from 1. A cxid of 0 means that the leader closed the session itself.
             if (header.type() == OpCode.CLOSE_SESSION && header.cxid() == 0 && leads.getAsBoolean()) {
                 expiries.increment();
             }
@@ -95,7 +96,7 @@ final class DiskMeter {
                 }
             }
             default -> {
-                // sessions, access lists and failures write no data
+                // Session, ACL and error transactions write no data.
             }
         }
     }
@@ -110,13 +111,13 @@ final class DiskMeter {
     }
 
     /**
-     * A batch is on the disk.
+     * Records a batch that has become durable.
      *
-     * @param count writes in it; 0 if only an epoch or the like was stored
-     * @param submittedNanos when its oldest write was given to the storage thread
-     * @param begunNanos when that thread took it up
-     * @param forceNanos when all was written, and the force began
-     * @param doneNanos when that ended
+     * @param count the number of transactions; 0 if the batch held only metadata, such as an epoch
+     * @param submittedNanos when the oldest write was submitted to the storage thread
+     * @param begunNanos when the storage thread started the batch
+     * @param forceNanos when the fsync started
+     * @param doneNanos when the fsync completed
      */
     void forced(int count, long submittedNanos, long begunNanos, long forceNanos, long doneNanos) {
         forces.addNanos(doneNanos - forceNanos);

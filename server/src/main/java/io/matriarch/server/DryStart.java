@@ -13,14 +13,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a start comes to before it opens a port: certificates and the whole database are read, by the code that a server
- * starts with. What that repairs or creates is only remembered, so that no file changes, also not beside a server that runs.
- * Whether ports or directories are taken by such a server is not looked at.
+ * The result of a dry run of the server's startup, up to the point where it would open its ports. The dry run loads the certificates and
+ * the whole database with the real startup code. Repairs and new files stay in memory, so it changes no file and is safe while a server is
+ * running. It does not check whether ports or directories are in use.
  *
- * @param refusal why a server would not start, and what to do; null if it would
- * @param exitCode 0, or what the process would end with
- * @param notices what a server would say of the files, a line each
- * @param database what was read; null if it cannot be used
+ * @param refusal why the server would not start and how to fix that, or null if it would start
+ * @param exitCode the exit code of the failed start, or 0
+ * @param notices the warnings that the server would log about its files, one line each
+ * @param database a summary of the database, or null if it cannot be loaded
  */
 public record DryStart(
         @Nullable String refusal,
@@ -28,22 +28,22 @@ public record DryStart(
         List<String> notices,
         @Nullable Database database) {
     /**
-     * A database in figures.
+     * A summary of the loaded database.
      *
-     * @param znodes how many there are
-     * @param snapshot hexadecimal zxid of the snapshot that it begins with
-     * @param last hexadecimal zxid of the last transaction in the log, or of that snapshot
-     * @param replayed transactions that the log has above the snapshot
-     * @param isTrusted whether the server may vote with it; if not, it waits for a leader's snapshot
+     * @param znodes the number of znodes
+     * @param snapshot the zxid of the loaded snapshot, in hexadecimal
+     * @param last the zxid of the last logged transaction, or of the snapshot if there is none, in hexadecimal
+     * @param replayed the number of transactions replayed after the snapshot
+     * @param isTrusted whether the server may vote with this data; if not, it waits for a snapshot from a leader
      */
     public record Database(int znodes, String snapshot, String last, long replayed, boolean isTrusted) {}
 
-    /** Takes a copy of the list. */
+    /** Copies the list. */
     public DryStart {
         notices = List.copyOf(notices);
     }
 
-    /** Takes as long and as much memory as the start itself. */
+    /** Performs the dry run, which takes as much time and memory as a real start. */
     public static DryStart of(ServerConfig config) {
         FileSystem files = new OverlayFileSystem(new RealFileSystem());
         DatabaseLoader loader = new DatabaseLoader(config.replication().isDigesting());

@@ -21,12 +21,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Begins what the core asks for. Nothing here waits: storage effects are gathered for the end of the batch, the others
- * go to their sockets' outboxes. An effect on a link that ended meanwhile is dropped; the core hears of the end.
+ * Performs the core's effects without blocking. Storage effects are collected until the end of the batch, and messages go to the outbox of
+ * their connection. An effect for a closed link is dropped; the core receives a separate event for the close.
  */
 final class EffectHandler implements Effect.Handler {
     private static final int SCRATCH_BYTES = 64 * 1024;
-    /** An array that one large answer has made larger than this is not worth keeping. */
+    /** The scratch buffer is discarded if a large response has grown it beyond this size. */
     private static final int MAX_SCRATCH_BYTES = 1 << 20;
 
     private final LinkTable links;
@@ -38,10 +38,10 @@ final class EffectHandler implements Effect.Handler {
     private final List<Effect> forStorage = new ArrayList<>();
     private JuteWriter scratch = new JuteWriter(SCRATCH_BYTES);
 
-    /** Who asked for another leader, and what is recorded of clients. */
+    /** The pending leadership transfers and the audit log. */
     record Operators(TransferWishes wishes, AuditLog audit) {}
 
-    /** The ports towards the other members, the oracle, if there is one, and the record of what is said to them. */
+    /** The components that only an ensemble member has: peer ports, the optional oracle, the journal and replication metrics. */
     record Ensemble(
             QuorumPort quorumPort,
             ElectionTransport election,
@@ -50,9 +50,11 @@ final class EffectHandler implements Effect.Handler {
             ReplicationMeter meter) {}
 
     /**
-     * @param members told when the members change
-     * @param operators told what concerns them
-     * @param ensemble null standalone, where there is nobody to talk to
+     * Creates the handler.
+     *
+     * @param members called when the membership changes
+     * @param operators receives transfer results and audit records
+     * @param ensemble null on a standalone server
      */
     EffectHandler(
             LinkTable links,
@@ -69,14 +71,14 @@ final class EffectHandler implements Effect.Handler {
         this.ensemble = ensemble;
     }
 
-    /** The core is about to take {@code event}. */
+    /** Called before the core processes {@code event}. */
     void before(Now now, Event event) {
         if (ensemble != null) {
             ensemble.meter().received(now, event);
         }
     }
 
-    /** What the batch asked of storage, in order; whoever takes it empties it. */
+    /** Returns the storage effects of this batch, in order. The caller clears the list. */
     List<Effect> forStorage() {
         return forStorage;
     }
@@ -131,7 +133,7 @@ final class EffectHandler implements Effect.Handler {
     @Override
     public void on(Effect.SendNotification effect) {
         if (ensemble != null) {
-            // Noted first: clocks are compared by it, and nothing can be heard before it is told.
+            // Journal before sending: clock offsets are estimated on the assumption that a send precedes its receipt.
             ensemble.journal().told(effect.to(), effect.notification());
             ensemble.election().send(effect.to(), effect.notification());
         }
@@ -275,7 +277,7 @@ final class EffectHandler implements Effect.Handler {
         operators.wishes().answered(effect);
     }
 
-    // --- the rest ----------------------------------------------------------------------------------------------------
+    // --- tracing and halting ---------------------------------------------------------------------------------------
 
     @Override
     public void on(Effect.Trace effect) {

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Measures elections by what the core tells of them. Listens on the event loop; is asked on any thread. */
+/** Derives election metrics from trace events. Receives events on the event loop, and may be read from any thread. */
 final class ElectionMeter implements TraceListener {
     private static final long NEVER = Long.MIN_VALUE;
 
@@ -30,12 +30,12 @@ final class ElectionMeter implements TraceListener {
     private final Keyed<Latency> phases;
 
     private PeerState role = PeerState.LOOKING;
-    /** Since when nobody is served; {@link #NEVER} while clients are. */
+    /** When the server stopped serving clients, or {@link #NEVER} while it is serving. */
     private long unavailableNanos;
 
     private long decidedNanos = NEVER;
     private long synchronizingNanos = NEVER;
-    /** Who was elected before this server served last, and in which epoch it did. */
+    /** The elected leader and the epoch when this server last started serving. */
     private @Nullable ServerId lastLeader;
 
     private long lastEpoch = -1;
@@ -43,7 +43,11 @@ final class ElectionMeter implements TraceListener {
     private volatile long leadingNanos = NEVER;
     private volatile long servingNanos = NEVER;
 
-    /** @param clock in nanoseconds */
+    /**
+     * Registers the metrics.
+     *
+     * @param clock monotonic, in nanoseconds
+     */
     ElectionMeter(ServerId self, Metrics metrics, LongSupplier clock) {
         this.self = self;
         this.clock = clock;
@@ -155,7 +159,8 @@ final class ElectionMeter implements TraceListener {
             }
             unavailableNanos = NEVER;
         }
-        // Who only lost its connection finds the same leader in the same epoch; who was handed over to was not elected.
+        // A reconnect finds the same leader in the same epoch, and a leadership transfer elects no leader. Neither
+        // counts.
         if (elected != null && elected.equals(lastLeader) && epoch > lastEpoch) {
             needless.increment();
         }

@@ -3,9 +3,9 @@ package io.matriarch.server;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
-/** How long the last forces of the log took. Written by the storage thread, read by any. */
+/** Tracks recent fsync latencies of the log. Written by the storage thread and read by any thread. */
 final class ForceTimes {
-    /** How many of the last are kept. */
+    /** The number of recent samples that are retained. */
     static final int KEPT = 256;
 
     private final long[] micros = new long[KEPT];
@@ -15,38 +15,42 @@ final class ForceTimes {
     private boolean isForcing;
     private long begunNanos;
 
-    /** @param slowMillis a force that takes longer is slow */
+    /**
+     * Creates an empty record.
+     *
+     * @param slowMillis the latency above which an fsync counts as slow
+     */
     ForceTimes(long slowMillis) {
         this.slowMillis = slowMillis;
     }
 
     /**
-     * What is known at one instant.
+     * A snapshot of the fsync statistics.
      *
-     * @param count forces since the start
-     * @param medianMicros of those kept; 0 if there are none
-     * @param maxMicros of those kept
-     * @param slow forces since the start that took too long
+     * @param count the number of fsyncs since startup
+     * @param medianMicros the median of the retained samples, or 0 if there are none
+     * @param maxMicros the maximum of the retained samples
+     * @param slow the number of slow fsyncs since startup
      */
     record Latency(long count, long medianMicros, long maxMicros, long slow) {}
 
-    /** A force begins, or another write that is short. */
+    /** Marks the start of an fsync, or of another write that should be short. */
     synchronized void begin(long nowNanos) {
         isForcing = true;
         begunNanos = nowNanos;
     }
 
-    /** It is over. */
+    /** Marks the end of the operation without recording a sample. */
     synchronized void end() {
         isForcing = false;
     }
 
-    /** How long what was begun has lasted; 0 if it is over. */
+    /** Returns how long the current operation has been running, or 0 if there is none. */
     synchronized long lastingSeconds(long nowNanos) {
         return isForcing ? TimeUnit.NANOSECONDS.toSeconds(nowNanos - begunNanos) : 0;
     }
 
-    /** Remembers a force, which is over; says whether it was slow. */
+    /** Records a completed fsync and returns whether it was slow. */
     synchronized boolean took(long nanos) {
         isForcing = false;
         boolean isSlow = TimeUnit.NANOSECONDS.toMillis(nanos) > slowMillis;

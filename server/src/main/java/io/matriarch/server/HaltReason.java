@@ -1,11 +1,11 @@
 package io.matriarch.server;
 
 /**
- * Why a server stopped.
+ * The reason why a server stopped.
  *
- * @param text what happened, where, and what to do
- * @param isClean whether it was asked to
- * @param exitCode what the process should end with (SURFACE-1.1)
+ * @param text what happened, where, and how to fix it
+ * @param isClean whether the stop was requested
+ * @param exitCode the exit code for the process (SURFACE-1.1)
  */
 public record HaltReason(String text, boolean isClean, int exitCode) {
     static final int EXIT_UNEXPECTED = 1;

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One server as its admin port asks it. */
+/** Gives the admin port access to a running server. */
 final class HostAdmin implements AskedServer, AskedServer.Now {
     private static final Logger LOG = LoggerFactory.getLogger(HostAdmin.class);
 
@@ -46,8 +46,10 @@ final class HostAdmin implements AskedServer, AskedServer.Now {
     private final @Nullable String initialConfiguration;
 
     /**
-     * @param waiting knows why the server does not serve; null standalone
-     * @param eventLoop runs what it is given there, unless that has ended
+     * Creates the adapter.
+     *
+     * @param waiting explains why the server is not serving; null on a standalone server
+     * @param eventLoop runs a task on the event loop, or drops it if the loop has stopped
      */
     HostAdmin(
             ServerConfig config,
@@ -69,7 +71,7 @@ final class HostAdmin implements AskedServer, AskedServer.Now {
         this.initialConfiguration = config.configFile().map(HostAdmin::textOf).orElse(null);
     }
 
-    /** The file may be written anew later, when the members change. */
+    /** Reads the file at startup, because a reconfiguration may rewrite it later. */
     private static @Nullable String textOf(Path configFile) {
         try {
             return Secrets.shownFile(Files.readString(configFile, StandardCharsets.ISO_8859_1));
@@ -87,7 +89,7 @@ final class HostAdmin implements AskedServer, AskedServer.Now {
         eventLoop.accept(() -> task.to(this));
     }
 
-    /** Hears every trace event. */
+    /** Receives every trace event. */
     void traced(TraceEvent event) {
         snapshots.traced(event);
         restore.traced(event);

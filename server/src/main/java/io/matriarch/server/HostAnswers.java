@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What operators are told by one server; for its event loop. */
+/** Supplies the server state that four-letter words report. Event loop only. */
 final class HostAnswers implements ClientPort.Answers {
     private final CoreLoop core;
     private final ForceTimes forceTimes;
@@ -23,8 +23,10 @@ final class HostAnswers implements ClientPort.Answers {
     private final HostMeters meters;
 
     /**
-     * @param journal null standalone
-     * @param eventLoop runs what it is given there, unless that has ended
+     * Creates the adapter.
+     *
+     * @param journal null on a standalone server
+     * @param eventLoop runs a task on the event loop, or drops it if the loop has stopped
      */
     HostAnswers(
             ServerConfig config,

@@ -5,8 +5,8 @@ import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.jmx.ServerBeans;
 
 /**
- * Has JMX show a server that was started with a zoo.cfg. One inside another program, which is configured in code, leaves the
- * beans of that program alone.
+ * Registers JMX beans for a server that was started from a zoo.cfg. An embedded server that is configured in code registers none, so that
+ * it does not interfere with the application's beans.
  */
 final class HostBeans {
     private HostBeans() {}

@@ -20,9 +20,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** All figures of one server, gathered from its core, which only the event loop may ask, and from whoever measures something. */
+/** Collects all metrics of one server from the registry and from the core, which may be read only on the event loop. */
 final class HostFigures implements MeasuredServer {
-    /** A scrape, or a health check, does not wait longer for a busy event loop. */
+    /** How long a scrape or a health check waits for a busy event loop. */
     private static final int PATIENCE_MILLIS = 800;
 
     private final HostMeters meters;
@@ -30,15 +30,17 @@ final class HostFigures implements MeasuredServer {
     private final Supplier<ServerFigures> core;
     private final Supplier<@Nullable PeerStatus> status;
     private final Supplier<@Nullable PeerInspection> inspection;
-    /** What whoever asks gets while it is being gathered, so that a thousand who ask at once cost as much as one. */
+    /** The collection in progress. Concurrent callers share it, so many scrapes cost no more than one. */
     private @Nullable CompletableFuture<Readings> latest;
 
     /**
-     * @param meters all but those of the ports, which register when they are made
-     * @param eventLoop runs what it is given, unless it has ended
-     * @param core to be asked there
-     * @param status to be asked there
-     * @param inspection to be asked there
+     * Creates the collector.
+     *
+     * @param meters all meters except those of the ports, which register their own
+     * @param eventLoop runs a task on the event loop, or drops it if the loop has stopped
+     * @param core called on the event loop
+     * @param status called on the event loop
+     * @param inspection called on the event loop
      */
     HostFigures(
             HostMeters meters,
@@ -53,7 +55,7 @@ final class HostFigures implements MeasuredServer {
         this.inspection = inspection;
     }
 
-    /** What the core tells at one instant. */
+    /** A snapshot of the core's metrics. */
     private record Told(Map<String, Object> facts, List<Family> families) {
         static final Told NOTHING = new Told(Map.of("version", ServerVersion.text()), List.of());
     }

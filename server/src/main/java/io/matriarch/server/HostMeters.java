@@ -9,11 +9,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whoever measures something in one server but its ports.
+ * The meters of one server, except those of its ports.
  *
- * @param settings which figures are shown, and in what form
- * @param warnings what {@code ensemble status} and the console show for this server
- * @param replication null standalone
+ * @param settings which metrics are exported, and in which format
+ * @param warnings the warnings that {@code ensemble status} and the console show for this server
+ * @param replication null on a standalone server
  */
 record HostMeters(
         MetricsSettings settings,
@@ -23,10 +23,10 @@ record HostMeters(
         ServerWarnings warnings,
         @Nullable ReplicationMeter replication) {
 
-    /** Quantiles tell of the last two of these. */
+    /** Quantiles cover the last two periods. */
     private static final int PERIOD_MINUTES = 5;
 
-    /** Measures from now on what {@code traces} are told. */
+    /** Creates the meters and subscribes them to {@code traces}. */
     @SuppressWarnings("FutureReturnValueIgnored") // ends with the event loop
     static HostMeters of(ServerConfig config, TraceLog traces, EventLoop loop) {
         Metrics metrics = new Metrics();
@@ -52,7 +52,7 @@ record HostMeters(
         DiskMeter disk = new DiskMeter(metrics, elections::isLeading);
         traces.addListener(event -> {
             if (event instanceof TraceEvent.LeaderEstablished) {
-                disk.proposals().reset(); // until now it tells of what others proposed
+                disk.proposals().reset(); // so far it has measured the proposals of other leaders
             }
         });
         return new HostMeters(config.metrics(), metrics, disk, room, warnings, replication);

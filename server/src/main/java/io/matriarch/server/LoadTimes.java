@@ -8,7 +8,7 @@ import io.matriarch.server.metrics.Metrics;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.SnapshotPiece;
 
-/** Measures how long the database takes to load as the server starts, and passes on what storage finds. */
+/** Measures the time to load the database at startup, and forwards all calls to the real loader. */
 final class LoadTimes implements RecoverySink {
     private final RecoverySink loader;
     private final long begunNanos = System.nanoTime();
@@ -49,7 +49,7 @@ final class LoadTimes implements RecoverySink {
         finishedNanos = System.nanoTime();
     }
 
-    /** Makes figures of it. */
+    /** Exports the measured times as metrics. */
     void publish(Metrics metrics) {
         metrics.latency("dbinittime", Detail.MEDIAN, "time to load the database at startup, in ms")
                 .addNanos(finishedNanos - begunNanos);

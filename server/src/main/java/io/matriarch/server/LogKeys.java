@@ -1,11 +1,11 @@
 package io.matriarch.server;
 
-/** By what others know lines of the log: keys of the values that they carry beside their text, and a logger. */
+/** Names that logging configurations and encoders refer to: the keys of structured log values, and the audit logger. */
 public final class LogKeys {
-    /** When it happened, as a Long of milliseconds since 1970; the line may be written some time later. */
+    /** The time of the event, as a Long in milliseconds since the Unix epoch. The line may be written later. */
     public static final String TOLD_AT = "toldAt";
 
-    /** Compat: the name of the logger that has the audit log; ZooKeeper's logback.xml gives it a file of its own. */
+    /** Compat: the name of the audit logger. ZooKeeper's logback.xml sends it to a separate file. */
     public static final String AUDIT_LOGGER = "org.apache.zookeeper.audit.Slf4jAuditLogger";
 
     private LogKeys() {}

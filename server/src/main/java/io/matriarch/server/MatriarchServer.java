@@ -30,7 +30,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A server inside this process.
+ * A Matriarch server embedded in the current JVM.
  *
  * <pre>{@code
  * ServerConfig config = ServerConfig.builder().dataDir(dir).clientAddress("127.0.0.1", 0).build();
@@ -40,17 +40,18 @@ import org.slf4j.LoggerFactory;
  * }
  * }</pre>
  *
- * Methods may be called from any thread but the server's own.
+ * Methods may be called from any thread except the server's own threads. In particular, do not call a blocking method from a {@link
+ * TraceListener}.
  */
 public final class MatriarchServer implements AutoCloseable {
-    /** Storage may fall behind by this many bytes before a learner stops reading from its leader. */
+    /** The storage backlog, in bytes, at which a learner stops reading from its leader. */
     static final long STORAGE_HIGH_BYTES = 64L << 20;
-    /** Reading resumes when no more than this waits for the disk. */
+    /** The storage backlog, in bytes, at which reading resumes. */
     static final long STORAGE_LOW_BYTES = 16L << 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(MatriarchServer.class);
     private static final int STOP_SECONDS = 10;
-    /** A machine that is busy, or stood still for a while, is no reason to give up. */
+    /** Generous, so that a busy or briefly suspended machine does not fail the start. */
     private static final int START_SECONDS = 60;
 
     private final ServerConfig config;
@@ -58,7 +59,7 @@ public final class MatriarchServer implements AutoCloseable {
     private final ServerHost host;
     private final Standstill standstill;
     private final OperatorPorts ports;
-    /** Done when nothing of the server runs any more. */
+    /** Completes when the server has stopped completely. */
     private final CompletableFuture<HaltReason> halted;
 
     private ClientPorts clientPorts = ClientPorts.NONE;
@@ -76,25 +77,30 @@ public final class MatriarchServer implements AutoCloseable {
     }
 
     /**
-     * Recovers the database, opens the ports and takes part in the ensemble; does not wait for a leader.
+     * Starts a server: loads the database, opens the ports and joins the ensemble. Returns without waiting for a leader; use {@link
+     * #awaitServing} for that.
      *
-     * @param listeners hear every trace event from the first on
-     * @throws ServerStartException if the data cannot be used or the client port cannot be bound
+     * @param config the server's configuration
+     * @param listeners receive every trace event, starting with the first
+     * @return the running server, which the caller must close
+     * @throws ServerStartException if the data or the TLS files cannot be loaded, a data directory is in use, or a client port cannot be
+     *     bound
      */
     public static MatriarchServer start(ServerConfig config, TraceListener... listeners) {
         return startThrough(null, config, listeners);
     }
 
     /**
-     * As {@link #start(ServerConfig, TraceListener...)}.
+     * Starts a server like {@link #start(ServerConfig, TraceListener...)}, and redirects its connections to other servers. Tests use this
+     * to simulate network faults.
      *
-     * @param route where connections to other servers really go; null if they go where they are dialled
+     * @param route maps the address of another server to the address to connect to; null for no redirection
      */
     public static MatriarchServer startThrough(@Nullable Route route, ServerConfig config, TraceListener... listeners) {
         return startOn(new RealFileSystem(), route, config, listeners);
     }
 
-    /** The same on another file system: for disks that fail or hang. */
+    /** Starts a server on the given file system, so that tests can simulate disks that fail or hang. */
     static MatriarchServer startOn(
             FileSystem disk, @Nullable Route route, ServerConfig config, TraceListener... listeners) {
         long began = System.nanoTime();
@@ -181,14 +187,14 @@ public final class MatriarchServer implements AutoCloseable {
     }
 
     /**
-     * What a server knows of the members when it starts.
+     * The membership that a server knows at startup.
      *
-     * @param agreed without this server, where it is still to join
-     * @param next a change that was not known to be agreed; null if there was none
+     * @param agreed the committed membership, which does not include this server if it has yet to join
+     * @param next a proposed membership that is not known to be committed, or null
      */
     private record Members(Configuration agreed, @Nullable Configuration next) {}
 
-    /** Where the members may change, has that kept beside zoo.cfg. */
+    /** Loads the membership. If reconfiguration is enabled, also arranges for changes to be stored next to zoo.cfg. */
     private static Members keepConfiguration(
             ServerConfig config, FileSystem files, StorageLane lane, DirectoryLocks locks) {
         Configuration named = CoreSetup.configuration(config);
@@ -264,27 +270,33 @@ public final class MatriarchServer implements AutoCloseable {
         LOG.info("server {} has started in {} ms: {}", config.self(), millis, text);
     }
 
-    /** The port bound for clients; -1 if none is served. */
+    /** Returns the bound plaintext client port, or -1 if there is none. Useful when the configured port is 0. */
     public int clientPort() {
         return clientPorts.clear();
     }
 
-    /** The port bound for clients that speak TLS; -1 if there is none. */
+    /** Returns the bound TLS client port, or -1 if there is none. */
     public int secureClientPort() {
         return clientPorts.secure();
     }
 
-    /** The port bound for operators, who ask by HTTP; -1 if there is none. */
+    /** Returns the bound HTTP admin port, or -1 if it is disabled or could not be opened. */
     public int adminPort() {
         return ports.adminPort();
     }
 
-    /** What the server was started with. */
+    /** Returns the configuration that the server was started with. */
     public ServerConfig config() {
         return config;
     }
 
-    /** Waits until the server answers clients; false if it does not within {@code limit}, or stopped meanwhile. */
+    /**
+     * Waits until the server is serving clients.
+     *
+     * @param limit the maximum time to wait
+     * @return true if the server is serving; false if the time elapsed or the server stopped
+     * @throws InterruptedException if the calling thread is interrupted while waiting
+     */
     public boolean awaitServing(Duration limit) throws InterruptedException {
         CompletableFuture<Void> serving = new CompletableFuture<>();
         host.post(() -> host.awaitService(serving));
@@ -298,9 +310,9 @@ public final class MatriarchServer implements AutoCloseable {
     }
 
     /**
-     * The state of the core at one instant.
+     * Returns a snapshot of the server's state, including its role, epoch and last zxid. Blocks while the server is paused.
      *
-     * @throws IllegalStateException if the server stopped
+     * @throws IllegalStateException if the server has stopped
      */
     public PeerStatus status() {
         CompletableFuture<@Nullable PeerStatus> answer = new CompletableFuture<>();
@@ -312,12 +324,12 @@ public final class MatriarchServer implements AutoCloseable {
         throw new IllegalStateException("server " + config.self() + " has stopped");
     }
 
-    /** The digest of the tree at one instant (DISK-9). */
+    /** Returns the current digest of the tree (DISK-9). */
     long treeDigest() {
         return asked(host::treeDigest);
     }
 
-    /** The most bytes that waited for one peer to take them since this was asked last; of peers that are connected now. */
+    /** Returns the largest send backlog, in bytes, of any connected peer since the previous call. */
     long mostWaitingForPeer() {
         return asked(host::mostWaitingForPeer);
     }
@@ -328,37 +340,43 @@ public final class MatriarchServer implements AutoCloseable {
         return answer.join();
     }
 
-    /** From now on {@code listener} hears every trace event. */
+    /** Adds a listener that receives all later trace events. */
     public void traces(TraceListener listener) {
         traces.addListener(listener);
     }
 
-    /** Called once, when nothing of the server runs any more, with the reason. */
-    @SuppressWarnings("FutureReturnValueIgnored") // nothing hangs on a listener that throws
+    /**
+     * Adds a listener that is called once, with the reason, after the server has stopped completely. If it has already stopped, the
+     * listener is called immediately.
+     */
+    @SuppressWarnings("FutureReturnValueIgnored") // an exception from the listener affects nothing else
     public void onHalt(Consumer<HaltReason> listener) {
         halted.thenAccept(listener);
     }
 
-    /** Waits until the server stopped, for whatever reason. */
+    /** Waits until the server has stopped, and returns the reason. */
     public HaltReason awaitHalt() {
         return halted.join();
     }
 
     /**
-     * Stands still until {@link #resume}, as a process does after SIGSTOP: reads nothing, answers nothing, closes nothing,
-     * while time goes on; only what the disk was given already is written. Waits until it stands. Questions such as
-     * {@link #status} wait until it goes on.
+     * Suspends the server until {@link #resume}, like SIGSTOP. The server does not read, respond or close connections, but its clocks keep
+     * running and writes already submitted to the disk complete. Returns once the server is suspended. Calls such as {@link #status} block
+     * until it resumes.
      */
     public void pause() {
         standstill.begin();
     }
 
-    /** Goes on after {@link #pause}; nothing happens if it does not stand still. */
+    /** Resumes the server after {@link #pause}. Does nothing if it is not paused. */
     public void resume() {
         standstill.end(() -> {});
     }
 
-    /** Stops in order: tells the core, writes what it was promised, closes everything; waits for that. */
+    /**
+     * Shuts the server down cleanly and waits until it has stopped. Pending writes are completed, and all ports and files are closed. If
+     * the calling thread is interrupted, the server is {@linkplain #kill killed} instead.
+     */
     @Override
     public void close() {
         resume();
@@ -374,9 +392,12 @@ public final class MatriarchServer implements AutoCloseable {
         }
     }
 
-    /** Ends as a killed process would: connections break, nothing more is written or forced; waits for that. */
+    /**
+     * Stops the server abruptly, like SIGKILL, and waits until it has stopped. Connections are dropped, and nothing more is written or
+     * fsynced.
+     */
     public void kill() {
-        // What came in while it stood still is not looked at any more.
+        // Input that arrived during a pause is never processed.
         standstill.end(host::kill);
         host.post(host::kill);
         halted.join();

@@ -8,11 +8,11 @@ import io.matriarch.server.metrics.PrometheusText;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** The port that Prometheus reads, as Apache's provider has it: one page, {@code /metrics}. */
+/** The Prometheus port. Like ZooKeeper's metrics provider, it serves only {@code /metrics}. */
 final class MetricsPort implements HttpHandler {
     private volatile @Nullable MeasuredServer server;
 
-    /** From now on {@code measured} is told of. */
+    /** Starts serving the metrics of {@code measured}. */
     void tellOf(MeasuredServer measured) {
         server = measured;
     }

@@ -8,7 +8,7 @@ import io.matriarch.server.quorum.QuorumLink;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Tells operators of the observers that the core names, with what went over their connections. On the event loop. */
+/** Lists the connected observers with their traffic counters. Event loop only. */
 final class ObserverConnections {
     private final LinkTable links;
 
@@ -35,7 +35,7 @@ final class ObserverConnections {
         return lines;
     }
 
-    /** Their packets are counted from now on. */
+    /** Resets the traffic counters of these observers. */
     void reset(List<ObserverLink> observers) {
         for (ObserverLink observer : observers) {
             if (links.get(observer.link()) instanceof QuorumLink link) {

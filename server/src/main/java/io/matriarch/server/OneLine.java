@@ -1,12 +1,12 @@
 package io.matriarch.server;
 
-/** Keeps a line of the log one line, whatever names, paths and reasons from outside it holds. */
+/** Escapes untrusted text, such as names, paths and error reasons, so that a log entry stays on one line. */
 public final class OneLine {
     private OneLine() {}
 
     /**
-     * {@code text} with what would end the line, or make a terminal do something, as escapes: {@code \n}, {@code \t}, {@code \r},
-     * {@code \}{@code u001b}. All else stays, backslashes too.
+     * Returns {@code text} with line breaks and terminal control characters escaped as {@code \n}, {@code \t}, {@code \r} or {@code
+     * \}{@code u001b}. All other characters, including backslashes, are unchanged.
      */
     public static String of(String text) {
         for (int i = 0; i < text.length(); i++) {

@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The ports for operators and their tools, on a thread of their own. They are open before the database is read, so that probes
- * hear of a start that takes long. No server fails for want of them.
+ * The HTTP admin and metrics ports, which run on their own thread. They open before the database is loaded, so that probes get a response
+ * during a long startup. A failure to open them does not stop the server.
  */
 final class OperatorPorts {
     private static final Logger LOG = LoggerFactory.getLogger(OperatorPorts.class);
@@ -52,7 +52,7 @@ final class OperatorPorts {
         }
     }
 
-    /** Opens what {@code config} names. */
+    /** Opens the ports that {@code config} enables. */
     static OperatorPorts open(ServerConfig config) {
         boolean isNeeded = config.admin().isEnabled() || config.metrics().isPrometheus();
         return new OperatorPorts(config, isNeeded ? new HttpServer("matriarch-" + config.self() + "-http") : null);
@@ -84,7 +84,7 @@ final class OperatorPorts {
         });
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // what comes of it is told
+    @SuppressWarnings("FutureReturnValueIgnored") // the handler logs the result
     private void openMetricsPort(HttpServer opening, MetricsSettings settings) {
         HttpPort port = new HttpPort("metrics port", settings.host(), settings.port());
         opening.listen(port, metrics).handle((bound, failure) -> {
@@ -104,7 +104,7 @@ final class OperatorPorts {
         });
     }
 
-    /** Where several members share a machine, only one of them can have the port that nobody chose: nothing is wrong then. */
+    /** Logs a bind failure. It is only INFO if several members share a host and the default port, which only one of them can bind. */
     private void tellOfMissing(AdminSettings settings, String why) {
         String text =
                 why + "; clients are not affected. Set a different admin.serverPort for each server on this"
@@ -123,15 +123,15 @@ final class OperatorPorts {
                         !member.sid().equals(config.self()) && member.host().equals(own));
     }
 
-    /** From now on {@code server} is what they tell of. */
+    /** Attaches the running server to the ports. */
     void tellOf(AskedServer server) {
-        // Its figures are there without the port, too: mntr has them.
+        // Registers the admin metrics even if the port is disabled, because mntr reports them too.
         admin.tellOf(server);
         measureClearText(server.measured().metrics());
         metrics.tellOf(server.measured());
     }
 
-    /** There is nothing to count where TLS has no choice, or is not offered. */
+    /** Counts plaintext connections, but only if the port accepts both TLS and plaintext. */
     private void measureClearText(Metrics figures) {
         QuorumTls tls = config.admin().tls();
         if (tls != null && tls.isUnified()) {
@@ -143,7 +143,7 @@ final class OperatorPorts {
         }
     }
 
-    /** The port that is bound for the admin server; -1 if none is. */
+    /** Returns the bound admin port, or -1 if there is none. */
     int adminPort() {
         return adminPort
                 .copy()
@@ -151,7 +151,7 @@ final class OperatorPorts {
                 .join();
     }
 
-    /** Closes them all, and waits for that. */
+    /** Closes the ports and waits for their thread to stop. */
     void close() {
         admin.close();
         if (http != null) {

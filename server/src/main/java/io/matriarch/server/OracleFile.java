@@ -17,14 +17,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The file in which an oracle says whether this server of two may go on alone (ELECTION-3.9): its first character is 1.
- * Read anew for each question, on a thread of its own, since it may lie on a file system that hangs. Anything else, a
- * missing file too, means no.
+ * Reads the oracle file, which decides whether this server of a two-server ensemble may continue alone (ELECTION-3.9). A first character of
+ * 1 means yes. Anything else, including a missing file, means no. The file is read for every query, on a dedicated thread, because its file
+ * system may hang.
  */
 final class OracleFile {
     private static final Logger LOG = LoggerFactory.getLogger(OracleFile.class);
 
-    /** A mark and the first character, however wide. */
+    /** Enough for a byte order mark and the first character. */
     private static final int MAX_BYTES = 4;
 
     private final ServerId self;
@@ -34,14 +34,18 @@ final class OracleFile {
             Executors.newSingleThreadExecutor(new DefaultThreadFactory("matriarch-oracle", true));
     private String lastTrouble = "";
 
-    /** @param loop where answers are given */
+    /**
+     * Creates the reader.
+     *
+     * @param loop runs the callbacks
+     */
     OracleFile(ServerId self, Path file, Executor loop) {
         this.self = self;
         this.file = file;
         this.loop = loop;
     }
 
-    /** Reads the file and gives the answer. */
+    /** Reads the file asynchronously and passes the result to {@code answer}. */
     void ask(Consumer<Boolean> answer) {
         try {
             reader.execute(() -> {

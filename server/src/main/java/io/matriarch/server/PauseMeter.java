@@ -8,11 +8,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Measures how long this process stood still, be it for a garbage collection or because the machine had no time for it: whoever
- * sleeps wakes up later by that. On the JDK's own timer thread, which has nothing else to do.
+ * Measures process pauses, whether from garbage collection or CPU starvation, by how late a sleep ends. Runs on the JDK's timer thread,
+ * which is otherwise idle.
  */
 final class PauseMeter {
-    /** Compat: as often as Apache's monitor, if that is switched on. */
+    /** Compat: the interval of ZooKeeper's JVM pause monitor. */
     private static final int SLEEP_MILLIS = 500;
 
     private final Latency pauses;
@@ -23,7 +23,7 @@ final class PauseMeter {
         this.loop = loop;
     }
 
-    /** Until {@code loop} ends. */
+    /** Measures pauses until {@code loop} shuts down. */
     static void measure(Metrics metrics, EventLoop loop) {
         new PauseMeter(
                         metrics.latency("jvm_pause_time_ms", Detail.TAIL,

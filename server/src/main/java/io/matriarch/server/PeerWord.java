@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Says how this server stands in its ensemble. */
+/** Builds the response to the four-letter word {@code peer}. */
 final class PeerWord {
     private final ServerConfig config;
     private final ForceTimes forceTimes;

@@ -3,7 +3,7 @@ package io.matriarch.server;
 import io.matriarch.server.link.OpenFiles;
 import io.matriarch.server.metrics.Metrics;
 
-/** What the operating system tells of this process; left out where it does not. */
+/** Exports the file descriptor metrics of this process, if the operating system provides them. */
 final class ProcessGauges {
     private ProcessGauges() {}
 

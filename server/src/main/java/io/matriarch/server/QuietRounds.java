@@ -8,17 +8,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Lowers the level of what repeats itself: a server that finds no leader may begin a new round every few seconds for days, and one that
- * loses each leader at once many times a second. What keeps it from serving is told by a warning of its own.
+ * Demotes repetitive election events from INFO to DEBUG. A server without a leader may start a new round every few seconds for days, and
+ * one that keeps losing its leader may do so many times per second. A separate warning explains why it is not serving.
  */
 final class QuietRounds {
-    /** Rounds in a row without service, and services in a row that did not last, that are told at the level of the event. */
+    /** How many consecutive failed rounds, or short periods of service, are logged at their normal level. */
     static final int TOLD = 3;
 
-    /** Who serves for so long has settled. */
+    /** A server that has served for this long counts as stable. */
     static final long STEADY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** Learners that are remembered: more than any ensemble has. */
+    /** The number of learners to track, which is more than any ensemble has. */
     private static final int MAX_LEARNERS = 300;
 
     private final LongSupplier nanos;
@@ -30,12 +30,16 @@ final class QuietRounds {
 
     private record Joins(int count, long nanos) {}
 
-    /** @param nanos the monotonic clock */
+    /**
+     * Creates the filter.
+     *
+     * @param nanos the monotonic clock
+     */
     QuietRounds(LongSupplier nanos) {
         this.nanos = nanos;
     }
 
-    /** The level at which {@code event} is told now; for each event once, in order. */
+    /** Returns the log level for {@code event}. Call once for each event, in order. */
     TraceEvent.Level levelOf(TraceEvent event) {
         long now = nanos.getAsLong();
         if (isServing && now - servingNanos >= STEADY_NANOS) {

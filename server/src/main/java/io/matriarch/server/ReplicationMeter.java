@@ -21,7 +21,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures how writes go from the leader to the others, by the packets that pass. For the event loop only.
+ * Measures replication latency from the quorum packets that are sent and received. Event loop only.
  *
  * <pre>
  * leader     PROPOSAL ------------> ACK of each follower ----> COMMIT
@@ -30,10 +30,10 @@ import org.jspecify.annotations.Nullable;
  * learner    txn's time -> PROPOSAL, proposal_latency -> COMMIT, commit_propagation_latency, propagation_latency
  * </pre>
  *
- * A learner compares the leader's wall clock with its own, as Apache's does; the leader uses one clock.
+ * As in ZooKeeper, a learner compares the leader's wall clock with its own. The leader uses only its own clock.
  */
 final class ReplicationMeter implements TraceListener {
-    /** Writes under way that are timed; of more than that some are not. */
+    /** The number of proposals in flight that can be timed. If there are more, some are not measured. */
     private static final int TIMED = 4096;
 
     private static final int TIME_AT = 20;
@@ -51,15 +51,15 @@ final class ReplicationMeter implements TraceListener {
     private final Latency propagating;
     private final Map<LinkId, Latency> acksOf = new HashMap<>();
     private final long[] timedZxids = new long[TIMED];
-    /** Of a leader nanoseconds of its monotonic clock, of a learner milliseconds of the leader's wall clock. */
+    /** Start times: monotonic nanoseconds on a leader, and the leader's wall-clock milliseconds on a learner. */
     private final long[] times = new long[TIMED];
 
-    /** A zxid of the present epoch; the others are far from it. */
+    /** The last committed zxid. It must belong to the current epoch, because differences between zxids are used as counts. */
     private long lastCommitted;
 
     private Part part = Part.NONE;
 
-    /** What passes while a server is brought up to date is old, and not measured. */
+    /** The role in the broadcast phase. Packets during synchronization carry old transactions and are not measured. */
     private enum Part {
         NONE,
         LEADER,
@@ -106,7 +106,7 @@ final class ReplicationMeter implements TraceListener {
 
     // --- the leader --------------------------------------------------------------------------------------------------
 
-    /** This server gives a transaction to its log, which a leader does as it proposes it. */
+    /** Records an append to the log. On the leader, this is the moment of the proposal. */
     void appended(long nowNanos, Zxid zxid) {
         if (part == Part.LEADER) {
             proposals.increment();
@@ -114,11 +114,11 @@ final class ReplicationMeter implements TraceListener {
         }
     }
 
-    /** A packet leaves; a leader sends its learners the same, one after the other. */
+    /** Records an outgoing packet. The leader sends each commit to every learner in turn, and only the first copy counts. */
     void sent(long nowNanos, QuorumPacket packet) {
         if (part == Part.LEADER && isCommit(packet.type()) && packet.zxid() > lastCommitted) {
             commits.add(packet.zxid() - lastCommitted);
-            // One COMMIT may stand for many.
+            // One COMMIT may cover many proposals.
             for (long zxid = Math.max(lastCommitted, packet.zxid() - TIMED) + 1; zxid <= packet.zxid(); zxid++) {
                 long since = timeOf(zxid);
                 if (since != UNKNOWN) {
@@ -138,7 +138,7 @@ final class ReplicationMeter implements TraceListener {
         }
     }
 
-    /** A learner says who it is: its id is the first of what it tells. */
+    /** Associates a link with the learner's server id, which is the first field of FOLLOWERINFO and OBSERVERINFO. */
     private void introduced(LinkId link, @Nullable Bytes learner) {
         if (learner != null && learner.length() >= Long.BYTES) {
             long sid = new JuteReader(learner).readLong();
@@ -146,9 +146,9 @@ final class ReplicationMeter implements TraceListener {
         }
     }
 
-    // --- what comes in -----------------------------------------------------------------------------------------------
+    // --- incoming packets ------------------------------------------------------------------------------------------
 
-    /** The core is about to take {@code event}. */
+    /** Called before the core processes {@code event}. */
     void received(Now now, Event event) {
         if (event instanceof Event.PacketReceived packet) {
             received(now, packet.link(), packet.packet());
@@ -178,7 +178,7 @@ final class ReplicationMeter implements TraceListener {
         }
     }
 
-    /** The leader tells this learner something. */
+    /** Records a packet that this learner received from the leader. */
     private void told(long wallMillis, QuorumPacket packet) {
         Bytes txn = packet.data();
         boolean hasTxn = packet.type() == PacketType.PROPOSAL || packet.type() == PacketType.INFORM;
@@ -199,7 +199,7 @@ final class ReplicationMeter implements TraceListener {
         }
     }
 
-    /** Compat: where the clocks differ so much that it came before it was sent, it is left out. */
+    /** Compat: a negative latency, caused by clock skew, is not recorded. */
     private void addSince(long zxid, long wallMillis, Latency latency) {
         long since = timeOf(zxid);
         if (since != UNKNOWN && since <= wallMillis) {

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** An operator's wish for another database, until it is known what became of it. On the event loop. */
+/** Tracks a restore request until its outcome is known. Event loop only. */
 final class RestoreWish {
     private final EventQueue events;
     private @Nullable CompletableFuture<Zxid> open;
@@ -19,8 +19,8 @@ final class RestoreWish {
     }
 
     /**
-     * Done with the zxid from which on {@code tree} is served; fails with the reason in words.
-     * An {@link IllegalStateException} means that the restore did not happen, a {@link TimeoutException} that it may have. One at a time.
+     * Starts a restore. Only one may be in progress. The future completes with the first zxid at which {@code tree} is served. It fails
+     * with an {@link IllegalStateException} if the restore did not happen, or a {@link TimeoutException} if it may have.
      */
     CompletableFuture<Zxid> ask(DataTree tree) {
         CompletableFuture<Zxid> restored = new CompletableFuture<>();

@@ -43,13 +43,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One running server: its event loop, ports and threads, wired to one core. All but the constructor and {@link #post}
- * happens on the event loop.
+ * Hosts one core: wires it to the event loop, the ports and the storage thread. Except for the constructor and {@link #post}, methods run
+ * on the event loop unless they say otherwise.
  */
 final class ServerHost implements CoreLoop.Owner {
     private static final Logger LOG = LoggerFactory.getLogger(ServerHost.class);
 
-    /** How long a warning may wait to find out whether somebody listens. */
+    /** The timeout of a connection attempt that only checks, for a warning, whether a port is open. */
     private static final int KNOCK_MILLIS = 1_000;
 
     private final ServerConfig config;
@@ -79,10 +79,10 @@ final class ServerHost implements CoreLoop.Owner {
     private boolean hasStorageFailed;
 
     /**
-     * Wires everything; nothing runs yet.
+     * Wires the components without starting them.
      *
-     * @param keys for TLS
-     * @param route where connections to other servers really go; null if they go where they are dialled
+     * @param keys the TLS keys and certificates
+     * @param route redirects connections to other servers; null for no redirection
      */
     ServerHost(
             ServerConfig config,
@@ -132,7 +132,7 @@ final class ServerHost implements CoreLoop.Owner {
         traces.begin();
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // the journal is written once more at the end
+    @SuppressWarnings("FutureReturnValueIgnored") // the journal is flushed again at shutdown
     private ElectionJournal electionJournal(TraceLog traces) {
         ElectionJournal kept = ElectionJournal.in(
                 config.dataDir(), config.self(), ServerVersion.text(), CoreLoop::now, write -> transport
@@ -166,9 +166,9 @@ final class ServerHost implements CoreLoop.Owner {
         return watch;
     }
 
-    // --- life --------------------------------------------------------------------------------------------------------
+    // --- lifecycle -------------------------------------------------------------------------------------------------
 
-    /** Runs {@code task} on the event loop; does nothing once that has ended. */
+    /** Runs {@code task} on the event loop. Does nothing if the loop has stopped. */
     void post(Runnable task) {
         try {
             transport.loop().execute(task);
@@ -178,10 +178,10 @@ final class ServerHost implements CoreLoop.Owner {
     }
 
     /**
-     * Starts the core on what was recovered, then opens the ports; {@code bound} takes what clients connect to.
+     * Starts the core from the recovered state and opens the ports. Completes {@code bound} with the client ports.
      *
-     * @param members the members as they are agreed, as far as this server knows
-     * @param next a configuration that was proposed and not known to be agreed; null if there is none
+     * @param members the last committed membership that this server knows
+     * @param next a proposed membership that is not known to be committed, or null
      */
     void begin(
             Recovered recovered,
@@ -217,7 +217,7 @@ final class ServerHost implements CoreLoop.Owner {
         openClientPorts(bound);
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // bound tells how it went
+    @SuppressWarnings("FutureReturnValueIgnored") // the result is reported through bound
     private void openClientPorts(CompletableFuture<ClientPorts> bound) {
         clientPort.open(names).whenComplete((done, failure) -> {
             if (failure == null) {
@@ -230,13 +230,13 @@ final class ServerHost implements CoreLoop.Owner {
         });
     }
 
-    /** Asks the core to stop; it answers with a clean halt. */
+    /** Requests a clean shutdown. The core responds with a Halt effect. */
     void requestStop() {
         audit.stopping();
         coreLoop.add(new Event.StopRequested());
     }
 
-    /** Stops in order: no step, no new connection, then the disk, then the event loop. */
+    /** Shuts down in this order: the core, the listening ports, the storage thread, the event loop. */
     void halt(HaltReason reason) {
         if (isHalting) {
             return;
@@ -250,14 +250,14 @@ final class ServerHost implements CoreLoop.Owner {
             journal.stopped(reason.text());
         }
         closePorts();
-        // Later: the batch that brought us here may still have something for the disk.
+        // Deferred, because the current batch may still submit writes.
         post(() -> inBackground(() -> {
             storage.stop();
             end(reason);
         }));
     }
 
-    /** Ends as a killed process would: nothing is flushed, sent or forced any more. */
+    /** Stops abruptly, like a killed process: nothing more is flushed, sent or fsynced. */
     void kill() {
         if (isHalting) {
             return;
@@ -275,17 +275,17 @@ final class ServerHost implements CoreLoop.Owner {
         });
     }
 
-    /** Has the core write a snapshot as soon as it serves. From any thread. */
+    /** Requests a snapshot, which the core writes once it is serving. May be called from any thread. */
     void requestSnapshot() {
         post(() -> coreLoop.add(new Event.SnapshotRequested()));
     }
 
-    /** Runs {@code chore} on the storage thread, between other work; never if that has ended. */
+    /** Runs {@code chore} on the storage thread between groups of writes. It never runs if that thread has stopped. */
     void onStorage(Runnable chore) {
         storage.submit(chore);
     }
 
-    /** Done when nothing of this server runs any more. */
+    /** Returns a future that completes when the server has stopped completely. */
     CompletableFuture<HaltReason> halted() {
         return halted;
     }
@@ -331,7 +331,7 @@ final class ServerHost implements CoreLoop.Owner {
         thread.start();
     }
 
-    /** From any thread: an fsync has completed. */
+    /** Reports a completed fsync. May be called from any thread. */
     void diskProgressed() {
         post(() -> stored(new Event.DiskProgressed()));
     }
@@ -341,7 +341,7 @@ final class ServerHost implements CoreLoop.Owner {
         coreLoop.add(event);
     }
 
-    /** The members are others, or elsewhere; so may be our own client port (SURFACE-2). */
+    /** Applies a change of members or addresses, which may also move this server's client port (SURFACE-2). */
     private void membersChanged(Effect.StoreConfiguration effect) {
         Configuration committed = effect.committed();
         boolean isPending = effect.lastSeen().version() > committed.version();
@@ -366,7 +366,7 @@ final class ServerHost implements CoreLoop.Owner {
         halt(effect.isClean() ? HaltReason.stopped(effect.reason()) : HaltReason.failed(effect.reason(), exitCode));
     }
 
-    // --- what the core thread finds out ---------------------------------------------------------------------------
+    // --- callbacks from the core loop ------------------------------------------------------------------------------
 
     @Override
     public void holdReads(boolean isHolding) {
@@ -385,7 +385,7 @@ final class ServerHost implements CoreLoop.Owner {
                 HaltReason.EXIT_UNEXPECTED));
     }
 
-    // --- questions ---------------------------------------------------------------------------------------------------
+    // --- queries ---------------------------------------------------------------------------------------------------
 
     void awaitService(CompletableFuture<Void> waiting) {
         coreLoop.awaitService(waiting);
@@ -403,7 +403,7 @@ final class ServerHost implements CoreLoop.Owner {
         return most;
     }
 
-    /** This server as operators and their tools ask it, from any thread. */
+    /** Returns the admin port's view of this server, which any thread may use. */
     HostAdmin admin() {
         return new HostAdmin(
                 config, coreLoop, answers, clientPort, new ObserverConnections(links), waiting, this::post);

@@ -10,20 +10,20 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A server as a process: from a zoo.cfg until it stops or the process is told to end. */
+/** Runs a server as a process: loads a zoo.cfg and serves until the server stops or the JVM shuts down. */
 public final class ServerProcess {
     private static final Logger LOG = LoggerFactory.getLogger(ServerProcess.class);
     private static final int EXIT_INVALID = 2;
 
-    /** Names a file to make once the server takes connections, for the script that waits for it. */
+    /** The environment variable that names a file to create once the server accepts connections. Start scripts wait for that file. */
     private static final String STARTED_FILE = "MATRIARCH_STARTED";
 
     private ServerProcess() {}
 
     /**
-     * Runs a server until it stops; the end of the process stops it cleanly.
+     * Runs a server until it stops. A JVM shutdown stops it cleanly.
      *
-     * @return what the process should end with (SURFACE-1.1)
+     * @return the exit code for the process (SURFACE-1.1)
      */
     public static int run(Path zooCfg) {
         MatriarchServer server;
@@ -69,7 +69,7 @@ public final class ServerProcess {
         }
     }
 
-    /** {@code main zoo.cfg} */
+    /** Runs a server. The only argument is the path of zoo.cfg. */
     public static void main(String[] arguments) {
         if (arguments.length != 1) {
             System.err.println("usage: ServerProcess <zoo.cfg>");

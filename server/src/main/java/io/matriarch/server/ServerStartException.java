@@ -1,6 +1,6 @@
 package io.matriarch.server;
 
-/** A server could not start; nothing of it runs any more. The message says what, where, and what to do. */
+/** Thrown when a server cannot start. No part of the server is left running. The message gives the problem and the fix. */
 public final class ServerStartException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -16,7 +16,7 @@ public final class ServerStartException extends RuntimeException {
         this.exitCode = exitCode;
     }
 
-    /** What a process should end with (SURFACE-1.1). */
+    /** Returns the exit code for the process (SURFACE-1.1). */
     public int exitCode() {
         return exitCode;
     }

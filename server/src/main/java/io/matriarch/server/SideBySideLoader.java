@@ -11,17 +11,17 @@ import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts the znodes of a snapshot into the tree on a thread of its own, while the next ones are read, checked and decoded.
- * Everything else happens on the caller's thread, when that one has nothing left to do.
+ * Inserts the znodes of a snapshot into the tree on a background thread while the caller reads, verifies and decodes the next ones. All
+ * other calls run on the caller's thread, after the background thread has finished.
  */
 final class SideBySideLoader implements RecoverySink, AutoCloseable {
-    /** Pieces that may wait, 256 znodes each. */
+    /** The maximum number of queued pieces, each of 256 znodes. */
     private static final int MAX_WAITING = 32;
 
     private final RecoverySink loader;
     private final Semaphore room = new Semaphore(MAX_WAITING);
     private final ExecutorService beside;
-    /** Why the pieces behind are of no use. */
+    /** The first failure of the background thread. Later pieces are skipped. */
     private volatile @Nullable Throwable failure;
 
     SideBySideLoader(RecoverySink loader) {
@@ -86,7 +86,7 @@ final class SideBySideLoader implements RecoverySink, AutoCloseable {
         loader.finished(state);
     }
 
-    /** Ends the thread; what waits is of no use any more. */
+    /** Stops the thread and discards queued pieces. */
     @Override
     public void close() {
         beside.shutdownNow();

@@ -5,7 +5,7 @@ import io.matriarch.server.metrics.Detail;
 import io.matriarch.server.metrics.Latency;
 import io.matriarch.server.metrics.Metrics;
 
-/** Measures how long snapshots of a server's own tree take. They are written beside other work. */
+/** Measures how long it takes to write a snapshot of the server's own tree, which runs concurrently with other work. */
 final class SnapshotMeter implements TraceListener {
     private final Latency snapshots;
     private long begunNanos;

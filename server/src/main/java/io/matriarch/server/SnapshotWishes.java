@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Operators' wishes for a snapshot of the database as it is now, until there is one. On the event loop. */
+/** Tracks snapshot requests until a recent enough snapshot has been written. Event loop only. */
 final class SnapshotWishes {
     private final EventQueue events;
     private final List<Wish> open = new ArrayList<>();
@@ -20,7 +20,7 @@ final class SnapshotWishes {
         this.events = events;
     }
 
-    /** Done with the zxid of a snapshot that holds at least what {@code status} has applied. */
+    /** Requests a snapshot that includes everything applied in {@code status}. The future completes with its zxid. */
     CompletableFuture<Zxid> ask(PeerStatus status) {
         CompletableFuture<Zxid> taken = new CompletableFuture<>();
         open.add(new Wish(status.lastApplied(), taken));

@@ -3,17 +3,17 @@ package io.matriarch.server;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Holds the event loop of a server, as SIGSTOP holds a process. May be used by any thread but the loop. */
+/** Blocks a server's event loop to simulate SIGSTOP. May be used by any thread except the event loop. */
 final class Standstill {
     private final ServerHost host;
-    /** Done, with what the loop does first when it goes on; null while it runs. */
+    /** Completed to resume the loop, with the first task that it then runs. Null while the loop is not paused. */
     private @Nullable CompletableFuture<Runnable> over;
 
     Standstill(ServerHost host) {
         this.host = host;
     }
 
-    /** Returns when the loop stands, or has ended. */
+    /** Pauses the loop. Returns once it is paused or has stopped. */
     synchronized void begin() {
         if (over != null) {
             return;
@@ -28,7 +28,7 @@ final class Standstill {
         CompletableFuture.anyOf(begun, host.halted()).join();
     }
 
-    /** Lets the loop go on with {@code first}; nothing happens if it does not stand. */
+    /** Resumes the loop, which runs {@code first} before anything else. Does nothing if the loop is not paused. */
     synchronized void end(Runnable first) {
         if (over != null) {
             over.complete(first);

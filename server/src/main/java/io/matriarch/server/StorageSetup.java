@@ -4,7 +4,7 @@ import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.config.StorageConfig;
 import io.matriarch.storage.StorageOptions;
 
-/** Translates the configuration of a server for its storage. */
+/** Derives the storage options from the server's configuration. */
 final class StorageSetup {
     private StorageSetup() {}
 
@@ -13,7 +13,8 @@ final class StorageSetup {
         return StorageOptions.in(config.dataDir().toString())
                 .withLogDir(config.dataLogDir().toString())
                 .withPreAllocBytes(config.preAllocBytes())
-                // Compat: Apache with digest.enabled=false takes a snapshot with a digest for broken (DISK-5.6).
+                // Compat: with digest.enabled=false, ZooKeeper treats a snapshot that has a digest as corrupt
+                // (DISK-5.6).
                 .withTrailers(config.replication().isDigesting())
                 .withMaxLogFileBytes(storage.maxLogFileBytes())
                 .withCompression(storage.compression())

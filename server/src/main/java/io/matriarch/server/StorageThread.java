@@ -21,9 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Performs storage effects on a thread of its own. All that queued up while the disk was busy is one group with one
- * force, so groups grow with load by themselves. Pieces of snapshots are written one at a time between groups: the log
- * never waits for more than one piece.
+ * Performs storage effects on a dedicated thread, with group commit: all writes that were queued while the disk was busy share one fsync.
+ * Snapshot pieces are written one at a time between groups, so the log never waits for more than one piece.
  */
 final class StorageThread {
     private static final Logger LOG = LoggerFactory.getLogger(StorageThread.class);
@@ -42,10 +41,10 @@ final class StorageThread {
     private final ForceTimes forceTimes;
     private final DiskMeter meter;
     private List<Effect> incoming = new ArrayList<>();
-    /** When the first of them was given. */
+    /** When the oldest effect in {@link #incoming} was submitted. */
     private long incomingNanos;
 
-    /** The same of the group that is being performed; for this thread only, like the next two. */
+    /** When the oldest effect of the current group was submitted. This field and the next two are for the storage thread only. */
     private long groupNanos;
 
     private long groupBegunNanos;
@@ -54,9 +53,11 @@ final class StorageThread {
     private volatile boolean isAbandoned;
 
     /**
-     * @param self whose log lines this thread writes
-     * @param slowForceMillis a force that takes longer is told to the operator
-     * @param reports takes Stored and the like, on this thread
+     * Creates the thread without starting it.
+     *
+     * @param self the server id for log lines
+     * @param slowForceMillis the fsync latency above which a warning is logged
+     * @param reports receives completion events such as Stored, on the storage thread
      */
     StorageThread(StorageLane lane, ServerId self, int slowForceMillis, DiskMeter meter, Consumer<Event> reports) {
         this.meter = meter;
@@ -64,7 +65,7 @@ final class StorageThread {
         this.forceTimes = new ForceTimes(slowForceMillis);
         this.lane = lane;
         this.checksDigests = lane.options().writesTrailers();
-        lane.takeNotices(); // those of the start were told there
+        lane.takeNotices(); // the startup code has already logged these
         this.reports = reports;
         this.self = self;
         this.thread = new Thread(this::run, "matriarch-" + self + "-disk");
@@ -75,7 +76,7 @@ final class StorageThread {
         thread.start();
     }
 
-    /** Performs {@code effects} after those given before. Does not wait. */
+    /** Queues {@code effects} after those submitted earlier. Does not block. */
     void submit(List<Effect> effects) {
         long bytes = 0;
         for (Effect effect : effects) {
@@ -91,7 +92,7 @@ final class StorageThread {
         }
     }
 
-    /** Runs {@code chore} between two groups, when nothing else touches the files. What it throws is only told. */
+    /** Runs {@code chore} between two groups, when nothing else uses the files. An I/O error from it is only logged. */
     void submit(Runnable chore) {
         synchronized (lock) {
             chores.add(chore);
@@ -99,17 +100,17 @@ final class StorageThread {
         }
     }
 
-    /** How long the last forces took. */
+    /** Returns the recent fsync latencies. */
     ForceTimes forceTimes() {
         return forceTimes;
     }
 
-    /** Roughly the memory held by what is not on disk yet. */
+    /** Returns the approximate heap use of the writes that are not yet durable. */
     long pendingBytes() {
         return pendingBytes.get();
     }
 
-    /** Finishes what was submitted, closes the files, and waits for that. */
+    /** Completes the submitted work, closes the files and waits for the thread to stop. */
     void stop() {
         synchronized (lock) {
             isStopping = true;
@@ -118,7 +119,7 @@ final class StorageThread {
         join();
     }
 
-    /** From now on nothing more is written, forced or reported, as in a killed process; {@link #stop} still waits. */
+    /** Stops all further writes, fsyncs and reports, as in a killed process. {@link #stop} still waits for the thread. */
     void abandon() {
         isAbandoned = true;
     }
@@ -185,7 +186,7 @@ final class StorageThread {
         }
     }
 
-    /** All that was submitted meanwhile; waits while there is nothing to do, and is empty at the end. */
+    /** Takes all submitted effects. Blocks while there is no work. The result is empty if there is only other work, or at shutdown. */
     private List<Effect> take() {
         synchronized (lock) {
             while (incoming.isEmpty() && beside.isEmpty() && chores.isEmpty() && !isStopping) {
@@ -196,7 +197,7 @@ final class StorageThread {
                 }
             }
             if (incoming.isEmpty()) {
-                return List.of(); // not the list itself: others add to it from now on
+                return List.of(); // not the list itself, which other threads still add to
             }
             List<Effect> taken = incoming;
             incoming = new ArrayList<>();
@@ -205,7 +206,7 @@ final class StorageThread {
         }
     }
 
-    /** Work besides groups; chores do not hold up a stop. */
+    /** Returns whether there is work other than log writes. Chores do not delay a shutdown. */
     private boolean hasMore() {
         synchronized (lock) {
             return !beside.isEmpty() || (!chores.isEmpty() && !isStopping);
@@ -249,7 +250,7 @@ final class StorageThread {
         }
     }
 
-    /** Pieces given before it belong to the history that it replaces, or are what it installs. */
+    /** Earlier snapshot pieces must be written before such an effect: they belong to the history that it replaces or installs. */
     private static boolean replacesHistory(Effect.StorageEffect effect) {
         return effect instanceof Effect.Truncate || effect instanceof Effect.InstallSnapshot;
     }
@@ -269,13 +270,13 @@ final class StorageThread {
             if (isAbandoned) {
                 return;
             }
-            // Before the report: whoever hears it looks whether storage is still behind, and may not look again.
+            // Update the backlog first: the receiver of the event checks it, and may not check again.
             pendingBytes.addAndGet(-bytes);
             reports.accept(new Event.Stored(ticket));
         }
     }
 
-    /** While a force lasts no write is acknowledged; beyond some ticks a server loses its leader or its followers. */
+    /** No write is acknowledged during an fsync. After several ticks, the server loses its leader or its followers. */
     private void tellOfSlowForce(long millis) {
         warn("forcing the log took " + millis + " ms, more than fsync.warningthresholdms=" + slowForceMillis
                 + ": fsync is slow, and every write waits for it; put dataLogDir on a dedicated disk");

@@ -7,13 +7,17 @@ import io.matriarch.server.tls.TlsException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys and certificates that a server starts with.
+ * The TLS keys and certificates that a server starts with.
  *
- * @param servers for the links between servers; null if these are in clear text
- * @param clients for clients; null if all of them speak clear text
+ * @param servers for connections between servers, or null if they use plaintext
+ * @param clients for client connections, or null if they all use plaintext
  */
 record TlsKeys(@Nullable TlsContext servers, @Nullable TlsContext clients) {
-    /** @throws ServerStartException if one of the files cannot be used */
+    /**
+     * Loads the configured key stores and trust stores.
+     *
+     * @throws ServerStartException if a file cannot be loaded
+     */
     static TlsKeys read(ServerConfig config) {
         try {
             return new TlsKeys(

@@ -2,7 +2,7 @@ package io.matriarch.server;
 
 import io.matriarch.core.port.TraceEvent;
 
-/** Hears what a server tells about itself. Called on the server's own thread: return at once. */
+/** Receives a server's trace events, such as role changes and votes. Called on the server's event loop, so it must not block. */
 @FunctionalInterface
 public interface TraceListener {
     void traced(TraceEvent event);

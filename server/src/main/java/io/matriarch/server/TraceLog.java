@@ -14,17 +14,17 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Prints what the core tells about itself, one line per event, and passes it on to whoever listens.
+ * Logs each trace event as one line and passes it to the listeners.
  *
- * <p>Lines are put together and written by a thread of their own, so that an election waits for no terminal and no disk, and a
- * little later: a thread that is woken takes the processor from the one that woke it, on a machine with few of them for some
- * milliseconds each time. So they carry the time of what they tell of ({@link LogKeys#TOLD_AT}).
+ * <p>A dedicated thread formats and writes the lines, so that an election never waits for a terminal or a disk. It writes them after a
+ * short delay, because on a machine with few CPUs a woken thread can preempt the event loop for several milliseconds. Each line therefore
+ * carries the time of its event ({@link LogKeys#TOLD_AT}).
  */
 final class TraceLog {
-    /** Lines that may wait; beyond it whoever tells something writes it himself. */
+    /** The maximum number of queued lines. When the queue is full, the caller writes its line synchronously. */
     private static final int MAX_WAITING = 10_000;
 
-    /** From the first line to its writing: an election or a hand-over is over by then, as a rule. */
+    /** The delay before queued lines are written. An election or a leadership transfer is usually over by then. */
     private static final int DELAY_MILLIS = 200;
 
     private static final long CLOSE_MILLIS = 2_000;
@@ -46,7 +46,7 @@ final class TraceLog {
         writer.setDaemon(true);
     }
 
-    /** From now on lines are written by their own thread. */
+    /** Starts the writer thread. Until then, lines are written synchronously. */
     void begin() {
         writer.start();
         hasWriter = true;
@@ -56,7 +56,7 @@ final class TraceLog {
         try {
             Runnable line = lines.take();
             while (line != END) {
-                // While this waits, and not for the queue, nobody who adds to it wakes anybody.
+                // Wait on the latch, not on the queue, so that adding a line does not wake this thread.
                 closing.await(DELAY_MILLIS, TimeUnit.MILLISECONDS);
                 for (; line != null && line != END; line = lines.poll()) {
                     line.run();
@@ -66,15 +66,15 @@ final class TraceLog {
                 }
             }
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // nobody does; what waits is lost with the process
+            Thread.currentThread().interrupt(); // not expected; queued lines are lost with the process
         }
     }
 
     private static void end() {
-        // its place in the queue is what counts
+        // This task only marks the end of the queue.
     }
 
-    /** Writes what waits; what is told from now on is written at once. */
+    /** Writes the queued lines. Later lines are written synchronously. */
     void close() {
         if (!hasWriter) {
             return;
@@ -108,14 +108,14 @@ final class TraceLog {
         }
     }
 
-    /** Has {@code line} written by the thread that writes lines, or at once where too many wait for it. */
+    /** Runs {@code line} on the writer thread, or immediately if the queue is full. */
     void later(Runnable line) {
         if (!hasWriter || !lines.offer(line)) {
             line.run();
         }
     }
 
-    /** This server is the subject of every sentence, but for warnings and notices, which have one of their own. */
+    /** Formats an event with this server as its subject. Warnings and notices have their own subject and follow a colon. */
     private String textOf(TraceEvent event) {
         if (event instanceof TraceEvent.LearnerSynced synced && synced.learner().equals(self)) {
             return subject + " is up to date at " + synced.upTo() + ", by "
@@ -144,7 +144,7 @@ final class TraceLog {
         };
     }
 
-    /** Their names are what an operator configures. */
+    /** The loggers. Operators refer to their names in logging configurations. */
     private static final class Loggers {
         static final Logger ELECTION = LoggerFactory.getLogger("io.matriarch.election");
         static final Logger ZAB = LoggerFactory.getLogger("io.matriarch.zab");

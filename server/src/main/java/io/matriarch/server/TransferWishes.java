@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** Operators' wishes that another server should lead, until the core answers them. On the event loop. */
+/** Tracks leadership transfer requests until the core responds. Event loop only. */
 final class TransferWishes {
     private final EventQueue events;
     private final Map<Long, CompletableFuture<String>> open = new HashMap<>();
@@ -18,7 +18,7 @@ final class TransferWishes {
         this.events = events;
     }
 
-    /** Done with a line that begins with "done: " or "refused: ". */
+    /** Requests a transfer to {@code server}. The future completes with a line that starts with "done: " or "refused: ". */
     CompletableFuture<String> ask(ServerId server) {
         CompletableFuture<String> answer = new CompletableFuture<>();
         open.put(++asked, answer);

@@ -4,7 +4,7 @@ import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.ForwardingFileSystem;
 import java.io.IOException;
 
-/** A file system that leaves forcing to the machine: {@code forceSync=no}. A power failure loses what it had not done. */
+/** A file system that skips fsync, for {@code forceSync=no}. A power failure loses data that the operating system has not yet written. */
 final class UnforcedFileSystem extends ForwardingFileSystem {
     UnforcedFileSystem(FileSystem files) {
         super(files);
@@ -15,13 +15,13 @@ final class UnforcedFileSystem extends ForwardingFileSystem {
         return new ForwardingFile(super.openForWriting(path)) {
             @Override
             public void force() {
-                // What this class is for.
+                // Skipped on purpose.
             }
         };
     }
 
     @Override
     public void forceDirectory(String directory) {
-        // What this class is for.
+        // Skipped on purpose.
     }
 }

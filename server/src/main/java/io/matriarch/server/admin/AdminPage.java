@@ -5,31 +5,31 @@ import io.matriarch.server.http.HttpHandler;
 import io.matriarch.wire.election.HostPort;
 
 /**
- * The page for people on the admin port. It stands above this module, and is found by {@link java.util.ServiceLoader}: a server inside
- * another program does without.
+ * The web console on the admin port. It is implemented in another module and loaded with {@link java.util.ServiceLoader}, so an embedded
+ * server can run without it.
  */
 public interface AdminPage {
-    /** What answers, until it is closed. */
+    /** An open console, which handles requests until it is closed. */
     interface Open extends HttpHandler, AutoCloseable {
         @Override
         void close();
     }
 
     /**
-     * Begins to answer.
+     * Opens the console.
      *
-     * @param prefix of all its paths, such as {@code /console}
-     * @param server what it is to show
-     * @param isTls whether the admin port speaks it
+     * @param prefix the common prefix of its paths, such as {@code /console}
+     * @param server the server to show
+     * @param isTls whether the admin port uses TLS
      */
     default Open open(String prefix, PageServer server, AdminSettings.Console settings, boolean isTls) {
         return open(prefix, server.clientAddress(), settings, isTls);
     }
 
     /**
-     * The same for a page that only needs to know where clients reach the server.
+     * Opens a console that needs only the server's client address.
      *
-     * @deprecated take a {@link PageServer}, which can do more
+     * @deprecated use the overload that takes a {@link PageServer}
      */
     @Deprecated
     default Open open(String prefix, HostPort server, AdminSettings.Console settings, boolean isTls) {

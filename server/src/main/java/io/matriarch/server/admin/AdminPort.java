@@ -15,22 +15,22 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is answered at which path.
+ * Routes the requests to the admin port.
  *
  * <pre>
- * /commands          a page with a link to each command
- * /commands/NAME     its answer as JSON
- * /livez /readyz     for probes: 200, or 503 with the reason
+ * /commands          an index page with a link to each command
+ * /commands/NAME     the command's response as JSON
+ * /livez /readyz     probes: 200, or 503 with the reason
  * /leader            200 on the leader only
- * /metrics           for Prometheus
- * /console/          the page for people, if the configuration wants one
+ * /metrics           Prometheus metrics
+ * /console/          the web console, if enabled
  * </pre>
  */
 public final class AdminPort implements HttpHandler {
-    /** A server that is this busy has no time for operators. */
+    /** How long a command waits for a busy server before it responds with an error. */
     private static final int PATIENCE_SECONDS = 30;
 
-    /** Compat: charts and compose files take this command for a probe. */
+    /** Compat: Helm charts and Compose files use this command as a probe. */
     private static final String HEALTH_CHECK = "ruok";
 
     /** Commands whose response grows with the number of connections, sessions or watches. */
@@ -43,20 +43,20 @@ public final class AdminPort implements HttpHandler {
     private final ConsolePage console;
     private volatile @Nullable AskedServer server;
 
-    /** There is no server yet; probes are told so. */
+    /** Creates the handler. Until a server is attached, probes report that it is starting. */
     public AdminPort(AdminSettings settings) {
         this.settings = settings;
         this.copies = new DatabaseCommands(settings);
         this.console = new ConsolePage(settings);
     }
 
-    /** From now on {@code asked} is told of, and has the figures of this port among its own. */
+    /** Attaches the running server and registers this port's metrics with it. */
     public void tellOf(AskedServer asked) {
         copies.measureIn(asked.measured().metrics());
         server = asked;
     }
 
-    /** Ends what this port has begun besides answering. */
+    /** Closes the console, if it was opened. */
     public void close() {
         console.close();
     }
@@ -93,7 +93,7 @@ public final class AdminPort implements HttpHandler {
         String name = request.path().substring(url.length() + 1);
         Command command = Commands.named(name);
         if (command == null && DatabaseCommands.named(name) == null) {
-            // Compat: 200 with an error, here and below.
+            // Compat: errors have status 200, here and below.
             return done(json(200, Command.page(name, Map.of(Command.ERROR, "Unknown command: " + name))));
         }
         if (asked == null) {

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the server at one instant, and its files beside it. */
+/** Implements the console's queries with the server's live state and its transaction log. */
 final class AskedPageServer implements PageServer {
     private static final int MAX_WATCHES = 1000;
 
@@ -31,7 +31,11 @@ final class AskedPageServer implements PageServer {
     private final OperatorAccess access;
     private final ChangeHistory history;
 
-    /** @param clients where they reach the server from this machine */
+    /**
+     * Creates the adapter.
+     *
+     * @param clients the server's client address as seen from this machine
+     */
     AskedPageServer(AskedServer server, HostPort clients) {
         ServerConfig config = server.config();
         this.server = server;
@@ -83,7 +87,7 @@ final class AskedPageServer implements PageServer {
                         BlockingWork.READER);
     }
 
-    /** The page's sessions come from there. */
+    /** Returns the IP address that the console's sessions connect from. */
     private String ownAddress() {
         try {
             return InetAddress.getByName(clients.host()).getHostAddress();
@@ -92,7 +96,7 @@ final class AskedPageServer implements PageServer {
         }
     }
 
-    /** As a session of his would be judged, which the page has on this machine. */
+    /** Checks the ACL as it would be checked for the caller's console session, which connects from this machine. */
     private boolean permits(List<Acl> acl, int permissions, List<Proof> caller, String address) {
         return access.judge(acl, permissions, "ip", null, address) == Verdict.GRANTED
                 || caller.stream()

@@ -13,74 +13,74 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** The server that the admin port tells of. */
+/** The server as the admin port sees it. */
 public interface AskedServer {
-    /** From any thread: runs {@code task} on the server's event loop, where the methods of {@link Now} may be called. */
+    /** Runs {@code task} on the server's event loop, where it may call the methods of {@link Now}. May be called from any thread. */
     void ask(Asking task);
 
-    /** From any thread: what the server measures. */
+    /** Returns the server's metrics. May be called from any thread. */
     MeasuredServer measured();
 
-    /** What it was started with. */
+    /** Returns the configuration that the server was started with. */
     ServerConfig config();
 
-    /** The text of the file that was read at the start, without passwords; null if there was none. */
+    /** Returns the text of the configuration file at startup, with passwords masked, or null if there was no file. */
     @Nullable
     String initialConfiguration();
 
-    /** A question to the server. */
+    /** A task that queries the server. */
     @FunctionalInterface
     interface Asking {
-        /** Called on its event loop. */
+        /** Runs the task. Called on the server's event loop. */
         void to(Now now);
     }
 
-    /** The server at one instant. */
+    /** The server's current state. Valid only on the event loop. */
     interface Now {
-        /** Its core; null while it starts. */
+        /** Returns the core's status, or null during startup. */
         @Nullable
         PeerStatus status();
 
-        /** The same in the words of operators. */
+        /** Returns the statistics that four-letter words report. */
         ServerFigures figures();
 
-        /** Its core in detail; not to be asked before there is one. */
+        /** Returns a detailed view of the core. Must not be called before the core has started. */
         PeerInspection inspection();
 
-        /** Those on the client port. */
+        /** Returns the client connections. */
         List<ConnectionLine> connections();
 
-        /** Those that get everything from this server. */
+        /** Returns the observers that replicate from this server. */
         List<ObserverLine> observers();
 
-        /** Their packets are counted from now on. */
+        /** Resets the traffic counters of the observers. */
         void resetObservers();
 
-        /** Where clients connect, with the port that was bound; null if nowhere. */
+        /** Returns the plaintext client address with its bound port, or null if there is none. */
         @Nullable
         HostPort clientAddress();
 
-        /** What the server was started with. */
+        /** Returns the configuration that the server was started with. */
         ServerConfig config();
 
-        /** Why it does not serve, as a line; empty if it does. */
+        /** Returns one line that explains why the server is not serving. Meaningful only while it is not. */
         String obstacle();
 
         /**
-         * Has a snapshot written that holds all that clients see now.
+         * Requests a snapshot that includes everything that clients can currently see.
          *
-         * @return its zxid, once it is there; fails with the reason in words if there will be none
+         * @return the snapshot's zxid once it is written; fails with a descriptive message if no snapshot can be taken
          */
         CompletableFuture<Zxid> snapshot();
 
         /**
-         * Puts {@code tree}, which is taken over, in the place of the database.
+         * Replaces the database with {@code tree}, and takes ownership of the tree.
          *
-         * @return the zxid from which on it is served; fails with the reason in words if it will not be
+         * @return the first zxid at which the tree is served; fails with a descriptive message otherwise
          */
         CompletableFuture<Zxid> restore(DataTree tree);
 
-        /** Ends a session, wherever its client is connected; its znodes go with it. */
+        /** Closes a session and deletes its ephemeral znodes, whichever server its client is connected to. */
         void endSession(long sessionId);
 
         long traceMask();

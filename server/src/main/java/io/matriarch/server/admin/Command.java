@@ -9,45 +9,45 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One command of the admin port.
+ * A command of the admin port.
  *
- * @param names the first is the one that its answer gives; the others do the same
- * @param needsService whether only a server that serves clients answers it
- * @param answerer finds the fields of its answer, without those that every answer has
+ * @param names the primary name, which appears in the response, followed by its aliases
+ * @param needsService whether the command works only while the server is serving clients
+ * @param answerer produces the response fields, except those that all commands share
  */
 record Command(List<String> names, boolean needsService, Answerer answerer) {
-    /** Compat: where there is nobody to answer. */
+    /** Compat: ZooKeeper's error text for a server that is not serving. */
     static final String NOT_SERVING = "This ZooKeeper instance is not currently serving requests";
 
-    /** Under this field an answer says that something is wrong. */
+    /** The response field that holds the error message. */
     static final String ERROR = "error";
 
-    /** Finds an answer. */
+    /** Produces the fields of a response. */
     @FunctionalInterface
     interface Answerer {
-        /** Called on the thread of the port; done on any thread. */
+        /** Called on the HTTP thread. The future may complete on any thread. */
         CompletableFuture<Map<String, Object>> answer(AskedServer server, HttpRequest request);
     }
 
-    /** Answered by a look at the server at one instant. */
+    /** Creates a command that needs a serving server and reads its state once, on the event loop. */
     static Command ofService(String names, Function<AskedServer.Now, Map<String, Object>> look) {
         return new Command(List.of(names.split(" ")), true, (server, request) -> ask(server, look));
     }
 
-    /** Answered whether the server serves or not. */
+    /** Creates a command that also works while the server is not serving. */
     static Command always(String names, Answerer answerer) {
         return new Command(List.of(names.split(" ")), false, answerer);
     }
 
-    /** Answered by more than one look. */
+    /** Creates a command that needs a serving server and produces its response asynchronously. */
     static Command ofService(String names, Answerer answerer) {
         return new Command(List.of(names.split(" ")), true, answerer);
     }
 
     /**
-     * The answer in full.
+     * Runs the command and returns the complete response.
      *
-     * @param asked Compat: the name that was asked for is told if nobody answers
+     * @param asked the name in the request. Compat: the "not serving" response repeats it instead of the primary name
      */
     CompletableFuture<Map<String, Object>> answer(String asked, AskedServer server, HttpRequest request) {
         CompletableFuture<Boolean> isAnswered =
@@ -65,7 +65,7 @@ record Command(List<String> names, boolean needsService, Answerer answerer) {
         return now.figures().isServing() || now.figures().isReadOnly();
     }
 
-    /** What {@code look} finds on the server's event loop. */
+    /** Runs {@code look} on the server's event loop and returns its result. */
     static <T> CompletableFuture<T> ask(AskedServer server, Function<AskedServer.Now, T> look) {
         CompletableFuture<T> found = new CompletableFuture<>();
         server.ask(now -> {
@@ -78,7 +78,7 @@ record Command(List<String> names, boolean needsService, Answerer answerer) {
         return found;
     }
 
-    /** Compat: the name and the error stand last, and the error is null if there is none. */
+    /** Compat: the command name and the error are the last fields, and the error is null on success. */
     static Map<String, Object> page(String name, Map<String, Object> fields) {
         Map<String, @Nullable Object> page = new LinkedHashMap<>(fields);
         page.remove(ERROR);

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** All commands that look at a server and change nothing in its database, by the names and fields of Apache's 3.9.5. */
+/** The admin commands that do not change the database, with the names and fields of ZooKeeper 3.9.5. */
 final class Commands {
     private static final String TRACE_MASK = "tracemask";
 
@@ -71,12 +71,12 @@ final class Commands {
 
     private Commands() {}
 
-    /** Null if there is none of that name. */
+    /** Returns the command with this name or alias, or null. */
     static @Nullable Command named(String name) {
         return BY_NAME.get(name);
     }
 
-    /** First names, in no order. */
+    /** Returns the primary names of all commands, in no particular order. */
     static List<String> names() {
         return ALL.stream().map(command -> command.names().get(0)).collect(Collectors.toList());
     }

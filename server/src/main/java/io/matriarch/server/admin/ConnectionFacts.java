@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Clients, one by one. */
+/** Lists the client connections for admin commands. */
 final class ConnectionFacts {
     private ConnectionFacts() {}
 
@@ -15,12 +15,16 @@ final class ConnectionFacts {
         return fields(now, false);
     }
 
-    /** @param isBrief Compat: only the first fields of each, as with the command stats */
+    /**
+     * Returns the connection lists.
+     *
+     * @param isBrief whether to include only the first fields of each connection. Compat: the stats command does so
+     */
     static Map<String, Object> fields(AskedServer.Now now, boolean isBrief) {
         List<Object> clear = new ArrayList<>();
         List<Object> secure = new ArrayList<>();
-        // Deviation: by what each client speaks, not by the port, so that those in clear text can be told on a port for
-        // both.
+        // Deviation: connections are grouped by protocol, not by port, so that operators can find plaintext clients on
+        // a unified port.
         now.connections().forEach(line -> (line.isSecure() ? secure : clear).add(fields(line, isBrief)));
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("connections", clear);
@@ -32,7 +36,7 @@ final class ConnectionFacts {
         ClientStats.Link core = line.core();
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("remote_socket_address", line.address().replaceFirst("^[^/]*/", ""));
-        // Compat: "reads" in the words of Java's sockets.
+        // Compat: SelectionKey.OP_READ.
         fields.put("interest_ops", 1);
         fields.put("outstanding_requests", core == null ? 0 : core.queued());
         fields.put("packets_received", core == null ? line.received() : core.received());

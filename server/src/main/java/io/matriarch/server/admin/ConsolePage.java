@@ -9,7 +9,7 @@ import java.util.ServiceLoader;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Opens the page for people when the first of them comes, and keeps strangers out. For the thread of the port, but for {@link #close}. */
+/** Opens the web console on its first request, and rejects unprotected remote access. HTTP thread only, except for {@link #close}. */
 final class ConsolePage {
     static final String PATH = "/console";
 
@@ -66,7 +66,7 @@ final class ConsolePage {
         return open;
     }
 
-    /** Says why there is no page. */
+    /** A placeholder that explains why the console is unavailable. */
     private record Absent(String why) implements AdminPage.Open {
         @Override
         public CompletableFuture<HttpAnswer> answer(HttpRequest request) {
@@ -75,7 +75,7 @@ final class ConsolePage {
 
         @Override
         public void close() {
-            // There is nothing.
+            // Nothing to close.
         }
     }
 

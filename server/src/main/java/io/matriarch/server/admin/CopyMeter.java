@@ -5,7 +5,7 @@ import io.matriarch.server.metrics.Detail;
 import io.matriarch.server.metrics.Latency;
 import io.matriarch.server.metrics.Metrics;
 
-/** Counts what the commands snapshot and restore refuse, and what fails. */
+/** Metrics of the snapshot and restore commands: failures, rate-limited requests and restore time. */
 final class CopyMeter {
     private final Counter snapshotErrors;
     private final Counter snapshotsTooSoon;

@@ -25,10 +25,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The commands snapshot and restore. Whoever asks must hold all permissions on the root: {@code Authorization: digest
- * user:password} or {@code Authorization: ip}.
+ * The snapshot and restore commands. The caller needs all permissions on the root znode, and authenticates with {@code Authorization:
+ * digest user:password} or {@code Authorization: ip}.
  *
- * <p>Compat: scripts look at the status only. Deviation: the error says what is wrong, where Apache's is null.
+ * <p>Compat: the status codes, which are all that scripts check. Deviation: the error field describes the problem, where ZooKeeper's is
+ * null.
  */
 final class DatabaseCommands {
     static final List<String> NAMES = List.of("snapshot", "restore");
@@ -46,23 +47,27 @@ final class DatabaseCommands {
     DatabaseCommands(AdminSettings settings) {
         this.settings = settings;
         int interval = settings.limits().intervalMillis();
-        // Compat: Apache takes the number for microseconds here.
+        // Compat: for snapshots, ZooKeeper interprets the interval as microseconds.
         this.snapshots = new Pace(interval / MICROS_PER_MILLI);
         this.restore = new RestoreCommand(new Pace(interval), this::tell);
     }
 
-    /** What is refused or fails is counted among {@code metrics}. */
+    /** Registers the metrics of both commands. */
     void measureIn(Metrics metrics) {
         meter = new CopyMeter(metrics);
     }
 
-    /** The first name of the command; null if {@code name} is none of these. */
+    /** Returns the primary name for {@code name}, or null if it is neither snapshot nor restore. */
     static @Nullable String named(String name) {
         return BY_ANY_NAME.get(name);
     }
 
-    /** @param name as it was asked */
-    @SuppressWarnings("FutureReturnValueIgnored") // the inner future is what is waited for
+    /**
+     * Handles a request.
+     *
+     * @param name the command name or alias in the request
+     */
+    @SuppressWarnings("FutureReturnValueIgnored") // the caller waits for the inner future
     CompletableFuture<HttpAnswer> answer(String name, HttpRequest request, AskedServer server) {
         String proof = request.header("Authorization");
         return Command.ask(server, now -> {
@@ -99,7 +104,7 @@ final class DatabaseCommands {
                 .judge(root.acl(), Permission.ALL, words[0], words.length == 2 ? words[1] : null, addressOf(request));
     }
 
-    /** Compat: where a proxy stands before this port, it may tell for whom it asks. */
+    /** Returns the caller's address. Compat: a trusted proxy may supply it in X-Forwarded-For. */
     private String addressOf(HttpRequest request) {
         String forwarded = settings.isForwardedTrusted() ? request.header("X-Forwarded-For") : null;
         return forwarded == null ? request.remote().getAddress().getHostAddress() : forwarded.split(",", 2)[0].strip();
@@ -128,7 +133,7 @@ final class DatabaseCommands {
         return error(429, name, "rate limit exceeded; retry later, or see admin.rateLimiterIntervalInMS");
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // the inner future is what is waited for
+    @SuppressWarnings("FutureReturnValueIgnored") // the caller waits for the inner future
     private CompletableFuture<HttpAnswer> snapshot(HttpRequest request, AskedServer server) {
         String streaming = request.parameter("streaming");
         boolean isSent = streaming == null || Boolean.parseBoolean(streaming);
@@ -171,7 +176,7 @@ final class DatabaseCommands {
         return AdminPort.json(status, Command.page(name, Collections.singletonMap(Command.ERROR, text)));
     }
 
-    /** One use per interval. For the thread of the port. */
+    /** A rate limiter that allows one use per interval. Thread-safe. */
     static final class Pace {
         private final long intervalNanos;
         private long lastNanos;

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What lies in the directories of a server. Looks at the disk, and so beside the threads that others wait for. */
+/** Reports on the files in a server's data directories. Disk access runs on background threads. */
 public final class DirectoryFacts {
     private static final Pattern SNAPSHOT = Pattern.compile("snapshot\\.([0-9a-f]{1,16})(\\.gz|\\.snappy)?");
 
@@ -41,7 +41,7 @@ public final class DirectoryFacts {
                                     .matches())
                             .max(Comparator.comparingLong(DirectoryFacts::zxidOf));
                     Map<String, Object> fields = new LinkedHashMap<>();
-                    // Compat: without a 0x, and all ones where there is none.
+                    // Compat: no 0x prefix, and ffffffffffffffff if there is no snapshot.
                     fields.put(
                             "zxid",
                             Long.toHexString(newest.map(DirectoryFacts::zxidOf).orElse(-1L)));
@@ -55,7 +55,7 @@ public final class DirectoryFacts {
                 BlockingWork.THREADS);
     }
 
-    /** The snapshot at {@code zxid}, however it is compressed. */
+    /** Returns the snapshot file for {@code zxid}, with any compression suffix. */
     static Path snapshotAt(ServerConfig config, Zxid zxid) {
         return files(config.dataDir()).stream()
                 .filter(file ->
@@ -64,12 +64,12 @@ public final class DirectoryFacts {
                 .orElseThrow(() -> new IllegalStateException("the snapshot at " + zxid + " no longer exists"));
     }
 
-    /** Bytes of the files that {@code dir} is configured for. */
+    /** Returns the total size in bytes of the files in the {@code version-2} subdirectory of {@code dir}. */
     public static long sizeOf(Path dir) {
         return files(dir).stream().mapToLong(file -> file.toFile().length()).sum();
     }
 
-    /** Where the files are that {@code dir} is configured for. */
+    /** Returns the {@code version-2} subdirectory of {@code dir}. */
     static Path versioned(Path dir) {
         return dir.toAbsolutePath().resolve("version-2");
     }
@@ -83,7 +83,7 @@ public final class DirectoryFacts {
         try (Stream<Path> files = Files.list(versioned(dir))) {
             return files.toList();
         } catch (IOException e) {
-            // It may not be there yet, or be replaced at this moment.
+            // The directory may not exist yet, or may be in the middle of a replacement.
             return List.of();
         }
     }

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** How the server stands among the others. */
+/** Reports the server's role and its view of the ensemble for admin commands. */
 final class EnsembleFacts {
     private EnsembleFacts() {}
 
@@ -40,7 +40,7 @@ final class EnsembleFacts {
         return fields;
     }
 
-    /** May look the name up. */
+    /** May block on a DNS lookup. */
     private static String ipOf(String host) {
         try {
             return InetAddress.getByName(host).getHostAddress();
@@ -119,7 +119,7 @@ final class EnsembleFacts {
         return fields;
     }
 
-    /** Compat: the fields of a class of Apache's. A server reaches itself at each of its own addresses. */
+    /** Compat: the fields of ZooKeeper's MultipleAddresses. All of a server's own addresses count as reachable. */
     private static Map<String, Object> addressView(List<HostPort> addresses) {
         List<String> all = texts(addresses);
         Map<String, Object> view = new LinkedHashMap<>();

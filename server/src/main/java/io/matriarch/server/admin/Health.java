@@ -8,34 +8,34 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers to probes, within {@link #PATIENCE_MILLIS} however busy the server is: each probe asks it anew, and if it does not
- * answer by then, what it said last counts. For the thread of the port but where another is named.
+ * Responds to health probes within {@link #PATIENCE_MILLIS}, however busy the server is. Each probe queries the event loop, and falls back
+ * to the last known state if the query times out. Called on the HTTP thread.
  */
 final class Health {
     static final int PATIENCE_MILLIS = 250;
 
-    /** Without an answer for so long the server cannot be working for its clients. */
+    /** The server is not ready if its event loop has not responded for this long. */
     private static final int READY_SECONDS = 5;
 
-    /** And for so long it will not come back by itself. */
+    /** The server needs a restart if its event loop has not responded for this long. */
     private static final int LIVE_SECONDS = 60;
 
     private static final State STARTING = new State(false, false, false, "is starting: loading its database");
 
     private volatile State last = STARTING;
-    /** When the question was put that is not answered yet; 0 if there is none. */
+    /** When the oldest pending query was sent, or 0 if there is none. */
     private volatile long openSinceNanos;
 
     /**
-     * What the server said of itself.
+     * The state that the server reported.
      *
-     * @param isAnswering whether it serves anybody
-     * @param isReady whether a majority serves clients through it
-     * @param text a clause about this server
+     * @param isAnswering whether it serves clients, possibly read-only
+     * @param isReady whether it serves clients as part of a quorum
+     * @param text a description that follows the words "this server"
      */
     record State(boolean isAnswering, boolean isReady, boolean isLeading, String text) {}
 
-    /** Whether a restart would help. */
+    /** The liveness probe, which fails only if a restart would help. */
     CompletableFuture<HttpAnswer> live(@Nullable AskedServer server) {
         return state(server)
                 .thenApply(state -> silentSeconds() < LIVE_SECONDS
@@ -43,7 +43,7 @@ final class Health {
                         : answer(503, "not alive", "has not responded for " + silentSeconds() + " s"));
     }
 
-    /** Whether clients should be sent here. */
+    /** The readiness probe, which succeeds if clients should be sent to this server. */
     CompletableFuture<HttpAnswer> ready(@Nullable AskedServer server) {
         return state(server).thenApply(state -> {
             if (silentSeconds() >= READY_SECONDS) {
@@ -53,7 +53,7 @@ final class Health {
         });
     }
 
-    /** Whether this is the server that leads. */
+    /** The leader probe, which succeeds only on the leader or a standalone server. */
     CompletableFuture<HttpAnswer> leading(@Nullable AskedServer server) {
         return state(server)
                 .thenApply(state -> state.isLeading && silentSeconds() < READY_SECONDS
@@ -61,7 +61,7 @@ final class Health {
                         : answer(503, "not the leader", state.text));
     }
 
-    /** Whether it serves anybody, if only readers. */
+    /** Returns whether the server serves clients, possibly read-only. */
     CompletableFuture<Boolean> isAnswering(AskedServer server) {
         return state(server).thenApply(state -> state.isAnswering && silentSeconds() < READY_SECONDS);
     }

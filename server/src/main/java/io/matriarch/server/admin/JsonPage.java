@@ -5,9 +5,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An answer as JSON for people to read: maps, lists, texts, numbers, truth values and null.
+ * Pretty-prints maps, lists, strings, numbers, booleans and null as JSON.
  *
- * <p>Compat: to the space as Apache's server writes it, since scripts look for {@code "error" : null} with {@code grep}.
+ * <p>Compat: the whitespace is exactly ZooKeeper's, because scripts {@code grep} for {@code "error" : null}.
  */
 final class JsonPage {
     private static final String INDENT = "  ";

@@ -3,15 +3,15 @@ package io.matriarch.server.admin;
 import io.matriarch.wire.ServerId;
 
 /**
- * One observer that gets everything from the server that is asked.
+ * An observer that replicates from this server.
  *
  * @param address the observer's end of the connection
- * @param establishedMillis when it connected, in milliseconds since 1970
- * @param waitingBytes sent, and not taken by it yet
- * @param received packets from it
- * @param sent packets to it
- * @param requests those among the received that its clients asked for
- * @param lastZxid the last one that it was told; -1 if none was
+ * @param establishedMillis when it connected, in milliseconds since the Unix epoch
+ * @param waitingBytes the bytes queued for it
+ * @param received the packets received from it
+ * @param sent the packets sent to it
+ * @param requests the client requests among the received packets
+ * @param lastZxid the last zxid sent to it, or -1
  */
 public record ObserverLine(
         ServerId sid,

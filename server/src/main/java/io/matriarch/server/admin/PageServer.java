@@ -8,31 +8,31 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** The server behind the page: what it tells and does beyond what it does for clients. From any thread. */
+/** The operations that the console needs beyond the client protocol. May be called from any thread. */
 public interface PageServer {
     /**
-     * What somebody presents to prove who he is, as a client does.
+     * A credential, as a client passes it to addAuthInfo.
      *
-     * @param secret such as {@code user:password}
+     * @param secret for example {@code user:password}
      */
     record Proof(String scheme, String secret) {
-        /** Without the secret. */
+        /** Masks the secret. */
         @Override
         public String toString() {
             return scheme + ":***";
         }
     }
 
-    /** What came of the wish to end a session. */
+    /** The result of a request to close a session. */
     enum End {
         BEGUN,
-        /** Only those may who may do everything at the root of the tree. */
+        /** The caller does not have all permissions on the root znode. */
         REFUSED,
-        /** No server knows such a session. */
+        /** The session does not exist. */
         UNKNOWN
     }
 
-    /** Where clients reach it. */
+    /** Returns the server's client address. */
     HostPort clientAddress();
 
     /** Returns the size in bytes of the largest request that the server accepts ({@code jute.maxbuffer}). */
@@ -40,15 +40,15 @@ public interface PageServer {
         return ServerConfig.DEFAULT_JUTE_MAX_BUFFER;
     }
 
-    /** The newest transaction that its clients see; fails if it keeps no log. */
+    /** Returns the zxid of the newest transaction that clients can see. Fails if the server keeps no transaction log. */
     CompletableFuture<Zxid> applied();
 
-    /** The changes of {@code path} and of all below it behind {@code from}, of those that {@code caller} may know. */
+    /** Returns the changes to {@code path} and its descendants after {@code from} that {@code caller} is allowed to see. */
     CompletableFuture<ChangeHistory.Page> changes(List<Proof> caller, String path, ChangeHistory.Position from);
 
-    /** The first paths that a session watches; null if its client is not connected here. */
+    /** Returns a bounded list of the paths that a session watches, or null if its client is not connected to this server. */
     CompletableFuture<@Nullable List<String>> watchesOf(long sessionId);
 
-    /** Ends a session, whichever server its client is connected to. */
+    /** Closes a session, whichever server its client is connected to. */
     CompletableFuture<End> endSession(List<Proof> caller, long sessionId);
 }

@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/** The process and the machine below it. */
+/** Reports on the JVM and the operating system for admin commands. */
 final class ProcessFacts {
     private ProcessFacts() {}
 
-    /** The name of the machine may have to be looked up. */
+    /** Runs in the background, because the host name may need a DNS lookup. */
     static CompletableFuture<Map<String, Object>> environment() {
         return CompletableFuture.supplyAsync(
                 () -> {
@@ -36,7 +36,7 @@ final class ProcessFacts {
         }
     }
 
-    /** Deviation: passwords among them are not shown. */
+    /** Deviation: passwords are masked. */
     static Map<String, Object> systemProperties() {
         Map<String, Object> fields = new TreeMap<>();
         for (String name : System.getProperties().stringPropertyNames()) {

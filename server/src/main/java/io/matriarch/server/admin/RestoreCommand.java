@@ -28,15 +28,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Puts a snapshot that is sent in the place of the database, on all servers of the ensemble.
+ * Replaces the database on all servers of the ensemble with an uploaded snapshot.
  *
- * <p>Compat: the fields of the answer. Deviation: Apache's changes the memory of the one server that is asked.
+ * <p>Compat: the response fields. Deviation: ZooKeeper replaces only the in-memory database of the server that receives the request.
  */
 final class RestoreCommand {
     private static final Logger LOG = LoggerFactory.getLogger(RestoreCommand.class);
     private static final String NAME = "restore";
 
-    /** Storage deletes what begins so when the server starts. */
+    /** Storage deletes files with this name prefix at startup. */
     private static final String FILE = "incoming.restore.tmp";
 
     private final AtomicBoolean isBusy = new AtomicBoolean();
@@ -52,7 +52,7 @@ final class RestoreCommand {
         this.metrics = metrics;
     }
 
-    /** Why this server cannot do it now; null if it can. */
+    /** Returns an error response if this server is not the leader, or else null. */
     private static @Nullable HttpAnswer refusal(AskedServer.Now now) {
         PeerStatus status = now.status();
         if (status == null || status.role() == PeerState.LEADING) {
@@ -70,7 +70,7 @@ final class RestoreCommand {
     }
 
     /** Completes when the outcome is known, or known to be uncertain. Call on the event loop. */
-    @SuppressWarnings("FutureReturnValueIgnored") // the inner future is what is waited for
+    @SuppressWarnings("FutureReturnValueIgnored") // the caller waits for the inner future
     CompletableFuture<HttpAnswer> answer(HttpRequest request, AskedServer server, AskedServer.Now now) {
         HttpAnswer refusal = refusal(now);
         if (refusal != null) {

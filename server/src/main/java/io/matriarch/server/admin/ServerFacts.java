@@ -8,9 +8,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Settings and database of the server. */
+/** Reports the server's configuration and tree digests for admin commands. */
 final class ServerFacts {
-    /** Compat: of the way to calculate digests. */
+    /** Compat: the version of ZooKeeper's digest algorithm. */
     private static final int DIGEST_VERSION = 2;
 
     private ServerFacts() {}

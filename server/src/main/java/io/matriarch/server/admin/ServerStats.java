@@ -6,12 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * The commands server_stats and stats. What is measured comes from where monitor has it too; a figure that this server does not
- * measure is left out.
- */
+/** The server_stats and stats commands. They use the same metrics as the monitor command, and omit those that this server lacks. */
 final class ServerStats {
-    /** Apache's name here, and that of the same figure in monitor. */
+    /** Maps ZooKeeper's field names in these commands to the metric names in monitor. */
     private static final Map<String, String> MEASURED = Map.of(
             "uptime", "uptime",
             "auth_failed_count", "auth_failed_count",
@@ -24,10 +21,14 @@ final class ServerStats {
         this.measured = measured;
     }
 
-    /** What the event loop tells at one instant. */
+    /** The values that are read together on the event loop. */
     private record Look(ServerFigures figures, int connections, Map<String, Object> eachConnection) {}
 
-    /** @param withConnections whether each client is listed, as with stats */
+    /**
+     * Returns the response fields.
+     *
+     * @param withConnections whether to list each client, as stats does
+     */
     static CompletableFuture<Map<String, Object>> of(AskedServer server, boolean withConnections) {
         CompletableFuture<Look> look = Command.ask(
                 server,

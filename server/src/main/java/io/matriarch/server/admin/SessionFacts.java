@@ -12,14 +12,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** Sessions, their ephemeral znodes and their watches. */
+/** Reports sessions, ephemeral znodes and watches for admin commands. */
 final class SessionFacts {
-    /** Deviation: of millions no more are listed, since clients wait meanwhile; the error tells how many are left out. */
+    /** Deviation: listings are truncated, because building them blocks clients. The error field gives the number of omitted entries. */
     static final int MAX_ENTRIES = 100_000;
 
     private SessionFacts() {}
 
-    /** Takes entries as long as there is room. */
+    /** A multimap that counts entries beyond {@link #MAX_ENTRIES} instead of storing them. */
     private static final class Lists<K, V> {
         private final Map<K, List<V>> byKey = new LinkedHashMap<>();
         private int entries;
@@ -65,7 +65,7 @@ final class SessionFacts {
         return fields;
     }
 
-    /** Compat: on the monotonic clock, in milliseconds. */
+    /** Compat: expiry times are in milliseconds on the monotonic clock. */
     private static void addTo(Lists<Long, Long> expiring, List<Expiry> expiries) {
         for (Expiry expiry : expiries) {
             long atMillis = TimeUnit.NANOSECONDS.toMillis(expiry.atNanos());

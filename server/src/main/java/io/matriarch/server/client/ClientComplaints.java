@@ -3,7 +3,7 @@ package io.matriarch.server.client;
 import io.matriarch.server.link.Outbox;
 import io.matriarch.server.link.RemoteAddress;
 
-/** What operators are told of single clients that lose their connections by what they do. For the core thread only. */
+/** Logs warnings about clients that are disconnected for misbehavior. Core thread only. */
 final class ClientComplaints {
     private final ClientPort port;
 
@@ -11,7 +11,7 @@ final class ClientComplaints {
         this.port = port;
     }
 
-    /** {@code client} takes nothing of what waits for it, and is hung up on; answers why, without {@code more}. */
+    /** Warns that {@code client} is disconnected because it does not read its responses. Returns the reason without {@code more}. */
     String unread(ClientLink client, long stalledMillis, int timeoutMillis, Outbox outbox, String more) {
         String why = "has read nothing for " + stalledMillis + " ms (session timeout " + timeoutMillis + " ms), and "
                 + outbox.backlogBytes() + " bytes are queued for it";
@@ -19,7 +19,7 @@ final class ClientComplaints {
         return why;
     }
 
-    /** {@code client} announces a frame of {@code length} bytes, and is hung up on; answers why. */
+    /** Warns that {@code client} is disconnected because it sent an invalid frame length. Returns the reason. */
     String badLength(ClientLink client, int length) {
         if (length > 0) {
             port.warn(

@@ -32,24 +32,24 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client connection. The core hears of it only when its first four bytes are no four-letter word.
+ * One client connection. It is reported to the core only if its first four bytes are not a four-letter word.
  *
  * <pre>
  * length int, 0 to jute.maxbuffer | that many bytes     (CLIENT-2)
  * </pre>
  */
 public final class ClientLink extends ChannelInboundHandlerAdapter implements Link, DirectSocket.Owner {
-    /** How long a client may take to hang up once it was sent everything and our side of the connection is closed. */
+    /** How long a client may take to close the connection after the server has sent everything and shut down its output. */
     private static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** How long a client may hold memory without progress while other clients wait for it. */
     private static final long HOLD_MILLIS = 2000;
 
-    /** Of most connections, which wait; never appended to. */
+    /** An empty buffer that all idle connections share. Never appended to. */
     private static final ReceiveBuffer NOTHING = new ReceiveBuffer();
 
     private enum Phase {
-        /** Until it is known whether a four-letter word comes. */
+        /** The first bytes may still turn out to be a four-letter word. */
         FIRST_BYTES,
         FRAMES,
         CLOSING
@@ -59,10 +59,10 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     final Conduit conduit;
     private final Outbox outbox;
     private ReceiveBuffer received = NOTHING;
-    /** Null while no request is under way, after a while. */
+    /** Released some time after the last request has completed. */
     private @Nullable RequestTimes times;
 
-    /** Null while no request is in flight, after a while. */
+    /** Released some time after the last request has completed. */
     private RequestMemory.@Nullable Account memory;
 
     /** Whether the memory for the next frame is granted. */
@@ -73,28 +73,28 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     private Phase phase = Phase.FIRST_BYTES;
     private @Nullable LinkId id;
     private boolean isPausedByCore;
-    /** When it was accepted; once our side of it has ended, when that was. */
+    /** When the connection was accepted, or when the server shut down its output. */
     private long sinceNanos;
 
-    /** 0 until it has one. */
+    /** 0 until a session is established. */
     long sessionId;
 
     private long framesReceived;
     private long framesSent;
     private int timeoutMillis = ClientPort.FIRST_BYTES_MILLIS;
-    /** Frames of this client that are not answered yet. */
+    /** The number of requests in flight. */
     private int unanswered;
-    /** The client has said all that it will say, or is gone. */
+    /** Whether the client has shut down its output or disconnected. */
     private boolean isInputEnded;
 
     private boolean isOutputEnded;
-    // The next three are for ConnectedClients to change.
+    // ConnectedClients maintains the next three fields.
     String ip;
     int place = -1;
-    /** Whether it keeps others from its address out. */
+    /** Whether this connection counts toward maxClientCnxns for its address. */
     boolean isCounted;
 
-    /** Whether it may speak TLS, which takes more memory. */
+    /** Whether this connection may use TLS, which takes more memory. */
     boolean isSecure;
 
     ClientLink(ClientPort port, Conduit conduit, String ip) {
@@ -106,7 +106,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
 
     // --- from the core -----------------------------------------------------------------------------------------------
 
-    /** Answers the handshake; {@code scratch} is used meanwhile. */
+    /** Sends the handshake response, using {@code scratch} as the encoding buffer. */
     public void send(ConnectResponse response, JuteWriter scratch) {
         if (response.sessionId() != 0) {
             sessionId = response.sessionId();
@@ -119,7 +119,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         answered(scratch, false);
     }
 
-    /** Answers a request, or tells of a watch. */
+    /** Sends a response or a watch event. */
     public void send(Reply reply, JuteWriter scratch) {
         scratch.reset();
         reply.encodeFramed(scratch);
@@ -134,7 +134,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         }
     }
 
-    /** Reports when the client has taken everything that was sent so far. */
+    /** Sends LinkWritable to the core when the socket has accepted everything sent so far. */
     public void tellWhenTaken() {
         if (phase == Phase.FRAMES) {
             LinkId asked = requiredId();
@@ -146,18 +146,18 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         }
     }
 
-    /** Has it found out whether the client is who it says. */
+    /** Starts verifying the client's credentials. */
     public void judge(Effect.JudgeProof proof) {
         port.proofs().judge(proof, ip);
     }
 
-    /** No further frames are wanted for now; those already received may still be reported. */
+    /** Stops reading from the socket. Frames that were already received may still be delivered. */
     public void pause() {
         isPausedByCore = true;
         adjustReading();
     }
 
-    /** Frames are wanted again. */
+    /** Resumes reading from the socket. */
     public void resume() {
         isPausedByCore = false;
         admittedNanos = System.nanoTime();
@@ -168,7 +168,8 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     public void close(String reason) {
         long stalledMillis = outbox.stalledMillis(System.nanoTime());
         if (phase == Phase.FRAMES && stalledMillis > timeoutMillis / 2) {
-            // Who reads nothing mostly says nothing either, and then its session ends first.
+            // A client that stops reading usually stops sending too, so its session expires before the stall check
+            // runs.
             port.complaints().unread(this, stalledMillis, timeoutMillis, outbox, ": " + reason);
         }
         forget();
@@ -198,7 +199,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         return times;
     }
 
-    /** A client that closed its sending side is sent every answer that it is owed. */
+    /** Closes a half-closed connection once all of its responses have been sent. */
     private void hangUpIfDone() {
         if (isInputEnded && phase == Phase.FRAMES && unanswered <= 0 && !isWaitingForMemory()) {
             dropped("closed by the client");
@@ -206,9 +207,10 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         }
     }
 
-    /** Closes the connection of a client that takes nothing for its session timeout, or has said nothing yet for too long. */
+    /** Closes the connection if the client has read nothing for its session timeout, or has sent no handshake in time. */
     void closeIfStalled(long nowNanos) {
-        // This is asked every second: most clients of a large number say nothing for longer, and are to need little.
+        // This runs every second, so it also frees buffers: with many clients, most are idle and should use little
+        // memory.
         outbox.trim();
         received = received.length() == 0 ? NOTHING : received;
         if (memory != null && memory.heldBytes() == 0 && !memory.isWaiting()) {
@@ -294,13 +296,13 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     }
 
     private void adjustReading() {
-        // While closing, reads go on: what the client still sends is thrown away until it hangs up.
+        // Keep reading while closing: input is discarded until the client closes its side.
         conduit.setReading(phase == Phase.CLOSING || !(isPausedByCore || isWaitingForMemory()));
     }
 
     // --- from the socket ---------------------------------------------------------------------------------------------
 
-    /** The connection can be used, if there is room for it. */
+    /** Registers the new connection, or closes it if a connection limit is reached. */
     void opened() {
         sinceNanos = System.nanoTime();
         if (!port.admit(this)) {
@@ -426,9 +428,9 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         port.left(this, id);
     }
 
-    // --- the end -----------------------------------------------------------------------------------------------------
+    // --- closing ---------------------------------------------------------------------------------------------------
 
-    /** Answers a four-letter word and hangs up. */
+    /** Sends the response to a four-letter word and closes the connection. */
     void answer(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         outbox.append(bytes, 0, bytes.length);
@@ -442,7 +444,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         conduit.close();
     }
 
-    /** The core is told, if it did not close this link itself. */
+    /** Notifies the core, unless the core closed this link itself. */
     private void dropped(String reason) {
         if (forget()) {
             port.meter().drops.increment();
@@ -450,14 +452,14 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         }
     }
 
-    /** The core no longer knows this link; answers whether it did. */
+    /** Removes this link from the link table, and returns whether it was there. */
     private boolean forget() {
         return id != null && port.remove(id);
     }
 
     /**
-     * Sends everything that waits, then our FIN, and waits for the client's: closing with unread requests in the socket would
-     * reset the connection and could destroy our last words on their way.
+     * Sends all queued output and a FIN, then waits for the client's FIN. Closing a socket with unread input would reset the connection and
+     * could discard the last responses in transit.
      */
     private void closeAfterFlush() {
         phase = Phase.CLOSING;

@@ -13,7 +13,7 @@ import io.matriarch.wire.client.WatchEvent;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What is measured of all clients together. For the core thread only. */
+/** Metrics of all client connections. Core thread only. */
 final class ClientMeter {
     final SecurityMeter security;
     final Latency reads;
@@ -29,7 +29,7 @@ final class ClientMeter {
     final Counter drops;
     final Counter silent;
     private final Sizes answerSizes = new Sizes();
-    /** The watch event that was sent last, and to how many; null if it is counted. */
+    /** The most recent watch event, whose recipients are still being counted; null once the count is recorded. */
     private @Nullable WatchEvent toldEvent;
 
     private long toldZxid;
@@ -64,7 +64,7 @@ final class ClientMeter {
         return metrics.summary(name, Detail.MEDIAN, "watches triggered by " + how);
     }
 
-    /** A watch event leaves, so long with its frame. Those about the same change follow one another. */
+    /** Records a sent watch event and its frame size. Events for the same change are sent consecutively. */
     void told(long zxid, WatchEvent event, int bytes) {
         watchBytes.add(bytes);
         if (zxid != toldZxid
@@ -87,7 +87,7 @@ final class ClientMeter {
         toldCount = 0;
     }
 
-    /** An answer leaves, so long with its frame. */
+    /** Records a sent response and its frame size. */
     void answered(int bytes) {
         if (toldEvent != null) {
             countTold();

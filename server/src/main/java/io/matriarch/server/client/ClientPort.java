@@ -41,10 +41,10 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Where clients connect. For the core thread only. */
-@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the channel, which is noticed
+/** Accepts and manages client connections. Core thread only. */
+@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close closes the channel, which is handled
 public final class ClientPort {
-    /** How long a connection may take until its first frame is complete. */
+    /** How long a new connection may take to send its first complete frame. */
     static final int FIRST_BYTES_MILLIS = 10_000;
 
     private static final int STALL_SCAN_MILLIS = 1000;
@@ -71,33 +71,33 @@ public final class ClientPort {
     private final HandshakeThrottle throttle;
     private final RequestMemory requestMemory;
 
-    /** What the server tells in answer to four-letter words. */
+    /** The server state that four-letter words report. */
     public interface Answers {
-        /** Its state now. */
+        /** Returns the current statistics. */
         ServerFigures figures();
 
-        /** Its core in detail; null while there is none. */
+        /** Returns a detailed view of the core, or null before the core has started. */
         @Nullable
         PeerInspection inspection();
 
-        /** The newest part of its election journal, with a line per entry; done on any thread. */
+        /** Returns the newest election journal entries, one per line. The future may complete on any thread. */
         CompletableFuture<String> journal();
 
-        /** How it stands in its ensemble, as a line; {@code clients} is how many are connected. */
+        /** Returns the response to {@code peer}, given the number of connected {@code clients}. */
         String standing(int clients);
 
-        /** Has {@code server} lead, and tells what became of it; done on the event loop. */
+        /** Transfers leadership to {@code server} and returns the result. The future completes on the event loop. */
         CompletableFuture<String> lead(ServerId server);
 
-        /** All that is measured, by those who tell it and those who measure. */
+        /** Returns the server's metrics, both for reporting and for registering more. */
         MeasuredServer measured();
     }
 
     /**
-     * Does not listen yet.
+     * Creates the port without listening.
      *
-     * @param keys for TLS; null if all clients speak clear text
-     * @param answers the server's side of four-letter words
+     * @param keys the TLS keys, or null if all clients use plaintext
+     * @param answers supplies the responses to four-letter words
      */
     public ClientPort(
             Transport transport,
@@ -163,7 +163,7 @@ public final class ClientPort {
                 : settings.withHandshakes(config.memory().maxTlsHandshakes());
     }
 
-    /** Listens where the configuration says; done when it does, and failing with why it cannot. */
+    /** Listens on the configured addresses. The future completes when they are bound, or fails with the reason. */
     public CompletableFuture<Void> open(NameLookup names) {
         CompletableFuture<?>[] opening = Stream.of(
                         config.clientAddress().map(address -> clear.open(names, address)),
@@ -173,12 +173,12 @@ public final class ClientPort {
         return CompletableFuture.allOf(opening);
     }
 
-    /** Listens at {@code address} instead, trying until it is bound; clients that are connected stay. */
+    /** Moves the port to {@code address}, retrying until it is bound. Existing connections stay open. */
     public void move(NameLookup names, HostPort address) {
         clear.move(names, address);
     }
 
-    /** Accepts no more clients; the core closes those that are connected. */
+    /** Stops accepting clients. The core closes the existing connections. */
     public void close() {
         clear.close();
         secure.close();
@@ -207,7 +207,7 @@ public final class ClientPort {
 
                 @Override
                 public void refused(String why) {
-                    // The end of the connection tells, too.
+                    // The link handles this when the channel closes.
                 }
             });
         } else {
@@ -227,12 +227,12 @@ public final class ClientPort {
                 || remote.getAddress().isLoopbackAddress());
     }
 
-    /** Frames received from clients since the start. */
+    /** Returns the number of frames received from clients since startup. */
     public long framesReceived() {
         return framesReceived;
     }
 
-    /** Frames sent to clients since the start. */
+    /** Returns the number of frames sent to clients since startup. */
     public long framesSent() {
         return framesSent;
     }
@@ -250,7 +250,7 @@ public final class ClientPort {
         return true;
     }
 
-    /** Whether a connection may go on that asks for a session with this frame. */
+    /** Returns whether the connection throttle admits this handshake. */
     boolean admits(long nowNanos, Bytes handshake, String ip) {
         if (throttle.admits(nowNanos, RequestTimes.isReturning(handshake))) {
             return true;
@@ -269,12 +269,12 @@ public final class ClientPort {
         connections.remove(link);
     }
 
-    /** Its client is gone or will say no more: it does not keep others from its address out. */
+    /** Stops counting a closed or half-closed connection toward maxClientCnxns. */
     void uncount(ClientLink link) {
         connections.uncount(link);
     }
 
-    /** Closes the connections of clients that take nothing, or have said nothing yet, for too long. */
+    /** Closes connections that have stopped reading or have sent no handshake in time. */
     void closeStalled(long nowNanos) {
         connections.copy().forEach(link -> link.closeIfStalled(nowNanos));
         StalledReaders.evict(connections.copy(), config.memory().stalledResponseBytes(), nowNanos);
@@ -341,7 +341,7 @@ public final class ClientPort {
         warnings.warn(kind, text);
     }
 
-    /** All connections; {@code asking} is the one on which this is asked, null if that is none of them. */
+    /** Lists all connections. {@code asking} is the connection that requested the list, or null. */
     public List<ConnectionLine> connections(@Nullable ClientLink asking) {
         Map<LinkId, ClientStats.Link> known = new HashMap<>();
         PeerInspection inspection = answers.inspection();
@@ -353,37 +353,35 @@ public final class ClientPort {
         return lines;
     }
 
-    /** The port that is bound for everybody; -1 if none is. */
+    /** Returns the bound client port, or -1 if there is none. */
     public int boundPort() {
         return clear.port();
     }
 
-    /** The port that is bound for TLS only; -1 if none is. */
+    /** Returns the bound TLS-only port, or -1 if there is none. */
     public int secureBoundPort() {
         return secure.port();
     }
 
-    /** Who the client has proved to be by its certificate. */
+    /** Returns the identities from the client's TLS certificate. */
     List<Id> identities(Conduit conduit) {
         return tls != null && conduit instanceof ChannelConduit netty ? tls.identities(netty.channel()) : List.of();
     }
 
-    /** What {@code gtmk} tells. */
+    /** Returns the trace mask, as {@code gtmk} does. */
     public long traceMask() {
         return words.traceMask();
     }
 
-    /** As {@code stmk} does. */
+    /** Sets the trace mask, as {@code stmk} does. */
     public void keepTraceMask(long mask) {
         words.keepTraceMask(mask);
     }
 
-    /** How many are connected. */
     int connectionCount() {
         return connections.size();
     }
 
-    /** Answers four-letter words. */
     WordAnswers words() {
         return words;
     }

@@ -13,9 +13,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One socket on which clients connect, and the port that it got. For the core thread only. */
+/** One listening socket for clients. Core thread only. */
 final class ClientSocket {
-    /** The first pause, where it tries until it listens. */
+    /** The initial delay between attempts to bind. */
     private static final int PAUSE_MILLIS = 20;
 
     private final Transport transport;
@@ -28,11 +28,11 @@ final class ClientSocket {
     private int port = -1;
 
     /**
-     * Does not listen yet.
+     * Creates the socket without listening.
      *
-     * @param what its name for the log
-     * @param accepted told of each connection before anything comes on it
-     * @param direct told instead, where connections can go past Netty's channels; null if these cannot
+     * @param what the port's name in log lines
+     * @param accepted called for each new connection before any data is read
+     * @param direct called instead if the transport can bypass Netty's channels; null to always use channels
      */
     ClientSocket(
             Transport transport,
@@ -54,13 +54,13 @@ final class ClientSocket {
         };
     }
 
-    /** Listens on {@code address}; the answer is the port, or fails with why that cannot be. */
+    /** Listens on {@code address}. The future completes with the bound port, or fails with the reason. */
     CompletableFuture<Integer> open(NameLookup names, HostPort address) {
         return listen(names, new Listener.Spec(what, address.host(), address.port(), backlog, 1, 0));
     }
 
-    /** Listens on {@code address} instead, trying until it is bound. */
-    @SuppressWarnings("FutureReturnValueIgnored") // it never gives up
+    /** Moves the socket to {@code address}, retrying until it is bound. */
+    @SuppressWarnings("FutureReturnValueIgnored") // binding is retried forever
     void move(NameLookup names, HostPort address) {
         close();
         listen(names, new Listener.Spec(what, address.host(), address.port(), backlog, 0, PAUSE_MILLIS));
@@ -87,14 +87,14 @@ final class ClientSocket {
         return done;
     }
 
-    /** Accepts nobody more; connections stay. */
+    /** Stops accepting connections. Existing connections stay open. */
     void close() {
         if (listener != null) {
             listener.close();
         }
     }
 
-    /** The port that is bound; -1 if none was. */
+    /** Returns the bound port, or -1 if the socket was never bound. */
     int port() {
         return port;
     }

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Warnings that clients can cause as often as they like: at most one of each kind in a minute, and it tells how many were
- * left out. For the core thread only.
+ * Rate-limits warnings that clients can trigger: at most one of each kind per minute, with the number of suppressed warnings. Core thread
+ * only.
  */
 final class ClientWarnings {
     private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -17,9 +17,9 @@ final class ClientWarnings {
     private final Map<Kind, Pause> pauses = new EnumMap<>(Kind.class);
 
     enum Kind {
-        /** A caller that is no client. */
+        /** A connection that does not use the ZooKeeper protocol. */
         STRANGER,
-        /** A connection beyond a bound. */
+        /** A connection that exceeds a limit. */
         REFUSED,
         TOO_LARGE,
         /** A connection that is closed to free memory. */

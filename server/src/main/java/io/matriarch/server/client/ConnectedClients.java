@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Who is connected, and whether there is room for one more. For the core thread only, but for {@link #size}. */
+/** Tracks the client connections and enforces the connection limits. Core thread only, except for {@link #size}. */
 final class ConnectedClients {
     /** The heap use of an idle connection, in the host and in the core. */
     private static final int PLAINTEXT_BYTES = 1500;
@@ -18,14 +18,14 @@ final class ConnectedClients {
     private final ServerConfig config;
     private final Descriptors descriptors = Descriptors.ofThisProcess();
     private final Map<String, Origin> origins = new HashMap<>();
-    /** In no order: each knows its place. */
+    /** Unordered. Each link stores its own index, so removal takes constant time. */
     private final List<ClientLink> links = new ArrayList<>();
-    /** Of {@link #links}, for other threads. */
+    /** The size of {@link #links}, for other threads. */
     private volatile int size;
 
     private long heapBytes;
 
-    /** An address, and how many of its connections keep others of it out. */
+    /** A client address and the number of its connections that count toward maxClientCnxns. */
     private static final class Origin {
         final String ip;
         int count;
@@ -39,7 +39,7 @@ final class ConnectedClients {
         this.config = config;
     }
 
-    /** Why there is no room for one more from {@code ip}; null if there is. */
+    /** Returns why a new connection from {@code ip} must be rejected, or null if it is allowed. */
     @Nullable
     String refusal(String ip) {
         Origin origin = origins.get(ip);
@@ -69,11 +69,11 @@ final class ConnectedClients {
         Origin origin = origins.computeIfAbsent(link.ip, Origin::new);
         origin.count++;
         link.isCounted = true;
-        // There may be many of one address.
+        // Share one string among all connections from an address.
         link.ip = origin.ip;
     }
 
-    /** Others of its address may come in its stead. */
+    /** Stops counting {@code link} toward maxClientCnxns. */
     void uncount(ClientLink link) {
         if (link.isCounted) {
             link.isCounted = false;
@@ -99,7 +99,6 @@ final class ConnectedClients {
         return link.isSecure ? TLS_BYTES : PLAINTEXT_BYTES;
     }
 
-    /** All of them now. */
     List<ClientLink> copy() {
         return List.copyOf(links);
     }

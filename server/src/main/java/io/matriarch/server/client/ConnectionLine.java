@@ -6,22 +6,22 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection in the words of operators, as {@code stat} and {@code cons} show it (SURFACE-3.2).
+ * A client connection as {@code stat} and {@code cons} show it (SURFACE-3.2).
  *
- * @param isOwn whether the word came on this connection
- * @param received frames
- * @param sent frames
- * @param core what the core knows of it; null before its first frame
- * @param isSecure whether it speaks TLS
+ * @param isOwn whether the four-letter word arrived on this connection
+ * @param received the number of frames received
+ * @param sent the number of frames sent
+ * @param core the core's statistics for the connection, or null before its first frame
+ * @param isSecure whether the connection uses TLS
  */
 public record ConnectionLine(
         String address, boolean isOwn, long received, long sent, ClientStats.@Nullable Link core, boolean isSecure) {
-    /** A line of {@code stat}. */
+    /** Formats the line for {@code stat}. */
     String shortText() {
         return head(received, sent) + ")\n";
     }
 
-    /** A line of {@code cons}. */
+    /** Formats the line for {@code cons}. */
     String longText() {
         if (core == null || core.sessionId() == 0) {
             return shortText();
@@ -54,12 +54,12 @@ public record ConnectionLine(
                 .toString();
     }
 
-    /** Of its session; 0 without one. */
+    /** Returns the session id, or 0 if there is no session. */
     long sessionId() {
         return core == null ? 0 : core.sessionId();
     }
 
-    /** When it will be closed if nothing is heard of it; a connection without a session gets a little time for its handshake. */
+    /** Returns when the connection will be closed if it stays idle. Without a session, the handshake timeout applies. */
     long silentUntilNanos(long nowNanos) {
         long heardNanos = core == null ? nowNanos : core.lastHeardNanos();
         int millis = sessionId() == 0 ? ClientPort.FIRST_BYTES_MILLIS : core.timeoutMillis();
@@ -71,7 +71,7 @@ public record ConnectionLine(
         return " " + address + "[" + (isOwn ? 0 : 1) + "](queued=" + queued + ",recved=" + in + ",sent=" + out;
     }
 
-    /** The code of the request that was answered last; NA before the first. */
+    /** Returns the abbreviation of the last completed operation, or NA if there is none. */
     public String lastOperation() {
         return core == null ? "NA" : operation(core.lastOpcode());
     }

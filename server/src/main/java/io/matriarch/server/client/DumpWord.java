@@ -15,13 +15,12 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sessions, ephemeral znodes and connections: dump, to the byte as Apache's server writes it (SURFACE-3.2).
+ * The four-letter word {@code dump}: sessions, ephemeral znodes and connections, in exactly ZooKeeper's format (SURFACE-3.2).
  *
- * <p>Deviation: connections are listed by the second in which each is closed if it stays silent; Apache, which closes them
- * later, lists steps of ten seconds.
+ * <p>Deviation: connections are grouped by the second in which they would expire. ZooKeeper closes them later and uses ten-second buckets.
  */
 final class DumpWord {
-    /** Compat: as Java writes a date, whatever the language of the machine. */
+    /** Compat: the format of Date.toString(), in any locale. */
     private static final DateTimeFormatter DATE =
             DateTimeFormatter.ofPattern("EEE MMM dd HH:mm:ss zzz yyyy", Locale.ENGLISH);
 
@@ -29,7 +28,11 @@ final class DumpWord {
     private final ZoneId zone;
     private final LongAnswer text = new LongAnswer();
 
-    /** @param zone for the dates */
+    /**
+     * Creates the formatter.
+     *
+     * @param zone the time zone for dates
+     */
     DumpWord(Now now, ZoneId zone) {
         this.now = now;
         this.zone = zone;
@@ -55,7 +58,7 @@ final class DumpWord {
             expiries(local == null ? "Session Sets" : "Global Session Sets", global);
             return;
         }
-        // Only the leader keeps their time.
+        // Only the leader tracks the expiry times of global sessions.
         Map<Long, Integer> timeouts = new TreeMap<>(inspection.tree().sessions());
         text.line("Global Sessions(" + timeouts.size() + "):");
         timeouts.forEach((id, millis) -> text.line(hex(id) + "\t" + millis + "ms"));

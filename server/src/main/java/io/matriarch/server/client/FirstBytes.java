@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What the first four bytes of a connection say about who is calling. */
+/** Identifies a connection's protocol from its first four bytes. */
 final class FirstBytes {
     private static final Set<String> HTTP =
             Set.of("GET ", "POST", "HEAD", "PUT ", "DELE", "OPTI", "PATC", "CONN", "PRI ");
@@ -13,13 +13,13 @@ final class FirstBytes {
 
     private FirstBytes() {}
 
-    /** The four bytes as a word if it is a four-letter word, else null. */
+    /** Returns the four-letter word that the bytes spell, or null if they spell none. */
     static @Nullable String word(int first) {
         String text = text(first);
         return FourLetterWords.isKnown(text) ? text : null;
     }
 
-    /** What a caller that is no ZooKeeper client seems to speak; null for what may be one. */
+    /** Describes what a caller of another protocol sent, or returns null if the caller may be a ZooKeeper client. */
     static @Nullable String foreignProtocol(int first) {
         if (HTTP.contains(text(first))) {
             return "an HTTP request; send HTTP requests to the admin port instead";

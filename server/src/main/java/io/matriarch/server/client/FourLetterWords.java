@@ -16,18 +16,18 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The texts of the four-letter words, to the byte as Apache writes them where tools read them (SURFACE-3). */
+/** Formats the responses to four-letter words. Output that tools parse is exactly ZooKeeper's (SURFACE-3). */
 final class FourLetterWords {
-    /** Deviation: a word of ours, for {@code matriarch explain}; allowed unless the whitelist is configured otherwise. */
+    /** Deviation: a Matriarch command for {@code matriarch explain}. It is in the default whitelist. */
     static final String JOURNAL = "jrnl";
 
-    /** Deviation: a word of ours, for {@code matriarch ensemble}; allowed like the one before. */
+    /** Deviation: a Matriarch command for {@code matriarch ensemble}. It is in the default whitelist. */
     static final String STANDING = "peer";
 
-    /** Answered by all that is measured. */
+    /** Reports all metrics. */
     static final String MONITOR = "mntr";
 
-    /** Lets the server's figures start over. */
+    /** Resets the server statistics. */
     static final String RESET = "srst";
 
     private static final Set<String> KNOWN = Set.of(
@@ -61,7 +61,7 @@ final class FourLetterWords {
         this.config = config;
     }
 
-    /** What a word may need to know; asked only when it does. */
+    /** The data for a response. Each method is called only if the command needs it. */
     interface Sources {
         ServerFigures figures();
 
@@ -69,10 +69,10 @@ final class FourLetterWords {
 
         int clientPort();
 
-        /** The port that is bound for TLS; -1 if none is. */
+        /** Returns the bound TLS port, or -1 if there is none. */
         int secureClientPort();
 
-        /** The core in detail; not to be asked of a server that serves nobody. */
+        /** Returns a detailed view of the core. Call only while the server is serving. */
         PeerInspection inspection();
     }
 
@@ -80,12 +80,12 @@ final class FourLetterWords {
         return KNOWN.contains(word);
     }
 
-    /** Whether the answer needs a walk through the data directories, which must not happen on the event loop. */
+    /** Returns whether the command lists the data directories, which must not happen on the event loop. */
     static boolean readsDirectories(String word) {
         return word.equals("conf") || word.equals("dirs");
     }
 
-    /** The refusal of a word that the configuration does not allow; null if it is allowed. */
+    /** Returns the error response if {@code word} is not in the whitelist, or else null. */
     @Nullable
     String refusal(String word) {
         Set<String> allowed = config.fourLetterWords();
@@ -97,7 +97,7 @@ final class FourLetterWords {
         return word + " is not executed because it is not in the whitelist.\n";
     }
 
-    /** The answer to an allowed word. */
+    /** Returns the response to an allowed command. */
     String answer(String word, Sources sources) {
         return switch (word) {
             case "ruok" -> "imok";
@@ -108,7 +108,7 @@ final class FourLetterWords {
         };
     }
 
-    /** Compat: clients compare this text to the letter. */
+    /** Compat: clients compare this text exactly. */
     private static String readOnlyState(ServerFigures figures) {
         if (figures.isServing()) {
             return "rw";
@@ -119,7 +119,7 @@ final class FourLetterWords {
     private String answerWhileServing(String word, Sources sources) {
         ServerFigures figures = sources.figures();
         if (!figures.isServing() && !figures.isReadOnly()) {
-            // Compat: one word leaves the line open.
+            // Compat: hash omits the final newline.
             return word.equals("hash") ? NOT_SERVING.strip() : NOT_SERVING;
         }
         return switch (word) {
@@ -152,7 +152,7 @@ final class FourLetterWords {
         return traceMask;
     }
 
-    /** Remembers the mask, and answers. */
+    /** Stores the mask and returns the response. */
     String setTraceMask(long mask) {
         traceMask = mask;
         return Long.toString(mask);
@@ -263,7 +263,7 @@ final class FourLetterWords {
         return text.toString();
     }
 
-    /** The line of this server among the members of today, which need not be those that it started with. */
+    /** Returns this server's entry in the current membership, which may have changed since startup. */
     private static MemberConfig asAgreed(MemberConfig atStart, String membership) {
         Member member = Configuration.parse(membership).member(atStart.sid());
         return member == null ? atStart : MemberConfig.of(member);
@@ -277,7 +277,7 @@ final class FourLetterWords {
         try (Stream<Path> files = Files.list(versioned(dir))) {
             return files.mapToLong(file -> file.toFile().length()).sum();
         } catch (IOException e) {
-            // The directory may not exist yet, or change meanwhile.
+            // The directory may not exist yet, or may change concurrently.
             return 0;
         }
     }
@@ -292,7 +292,7 @@ final class FourLetterWords {
         return text.toString();
     }
 
-    /** Up to four decimals, at least one: 0.0, 2.6857. */
+    /** Formats with one to four decimals: 0.0, 2.6857. */
     private static String fourDecimals(double value) {
         return Double.toString(Math.round(value * 10_000) / 10_000.0);
     }

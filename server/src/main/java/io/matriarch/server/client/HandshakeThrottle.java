@@ -7,7 +7,7 @@ import io.matriarch.server.metrics.Summary;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
-/** Decides which connections get a session now, by {@link HandshakeLimits}. For the core thread only. */
+/** Rate-limits session handshakes with a token bucket, as configured by {@link HandshakeLimits}. Core thread only. */
 final class HandshakeThrottle {
     private final HandshakeLimits limits;
     private final boolean hasLocalSessions;
@@ -16,7 +16,7 @@ final class HandshakeThrottle {
     private long tokens;
     private long filledMillis;
     private long changedMillis;
-    /** Of a connection to be closed though there are tokens; other threads read it. */
+    /** The probability of dropping a connection even though tokens are available. Read by other threads. */
     private volatile double chance;
 
     HandshakeThrottle(HandshakeLimits limits, boolean hasLocalSessions, Metrics metrics, Random random) {
@@ -30,7 +30,7 @@ final class HandshakeThrottle {
                 "connection_drop_probability", "probability that the throttle drops a new connection", () -> chance);
     }
 
-    /** Whether a connection may go on that wants a new session, or to go on with one. */
+    /** Returns whether to admit a connection that creates or resumes a session. */
     boolean admits(long nowNanos, boolean isReturning) {
         if (limits.tokens() > 0) {
             long nowMillis = TimeUnit.NANOSECONDS.toMillis(nowNanos);

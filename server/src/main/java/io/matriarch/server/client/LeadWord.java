@@ -9,25 +9,25 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code lead N}, a line feed behind it: server N is to lead. The one word that changes something, and the one with an
- * argument: it is taken from this machine, or from anywhere if the whitelist names it; {@code *} does not.
+ * The command {@code lead N}, terminated by a line feed, which transfers leadership to server N. Because it changes the ensemble, it is
+ * accepted only from localhost unless the whitelist names it explicitly. {@code *} is not enough.
  */
 final class LeadWord {
     static final String NAME = "lead";
-    /** A line with any server id fits. */
+    /** Long enough for any server id. */
     static final int MAX_BYTES = 32;
 
     static final String USAGE = "refused: lead needs a server's id behind it, and a line feed: lead 2\n";
 
     private LeadWord() {}
 
-    /** Whether the line has come to its end, or is none. */
+    /** Returns whether the line is terminated or has reached the maximum length. */
     static boolean isComplete(Bytes received) {
         int last = received.length() - 1;
         return received.length() >= MAX_BYTES || (last >= 0 && received.array()[received.offset() + last] == '\n');
     }
 
-    /** The refusal for a caller from {@code remote}; null if it may. */
+    /** Returns the error response if {@code remote} may not use the command, or else null. */
     static @Nullable String refusal(Set<String> whitelist, SocketAddress remote) {
         boolean isLocal = remote instanceof InetSocketAddress internet
                 && internet.getAddress().isLoopbackAddress();
@@ -36,7 +36,7 @@ final class LeadWord {
                 : "refused: lead is taken from this machine only, unless 4lw.commands.whitelist names it\n";
     }
 
-    /** The server that the line names; null if it names none. */
+    /** Returns the server id in the line, or null if there is no valid id. */
     static @Nullable ServerId server(Bytes line) {
         String text = new String(line.array(), line.offset(), line.length(), StandardCharsets.US_ASCII);
         try {

@@ -1,11 +1,11 @@
 package io.matriarch.server.client;
 
 /**
- * The text of an answer with a line per session, znode or watch, of which there may be millions. Deviation: beyond a bound
- * lines are counted and not written, and the last line tells how many.
+ * Builds a response with one line per session, znode or watch, of which there may be millions. Deviation: the output is truncated, and its
+ * last line gives the number of omitted lines.
  */
 final class LongAnswer {
-    /** Some megabytes; written in a fraction of a second. */
+    /** A few megabytes, which take a fraction of a second to format. */
     static final int MAX_LINES = 100_000;
 
     private final StringBuilder text = new StringBuilder();

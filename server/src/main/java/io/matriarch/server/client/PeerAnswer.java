@@ -5,30 +5,30 @@ import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.PeerState;
 
 /**
- * How a server stands in its ensemble, at one instant: the answer to the four-letter word {@code peer}, as a line of JSON.
+ * The response to the four-letter word {@code peer}: a server's current state in its ensemble, sent as one line of JSON.
  *
- * @param sid the server
- * @param version of its program
- * @param startedMicros when its process began, in microseconds since 1970
- * @param state what it is
+ * @param sid the server id
+ * @param version the software version
+ * @param startedMicros when the process started, in microseconds since the Unix epoch
+ * @param state the server's role
  * @param phase election, discovery, synchronization or broadcast
- * @param isServing whether clients are served
- * @param leader whom it follows, itself if it leads, -1 while it looks
- * @param round of its last election
- * @param lastLogged newest zxid in its log; with {@code currentEpoch} what it would vote with
- * @param lastCommitted newest zxid that it knows to be committed
- * @param clients connections on its client port
- * @param sessions that all servers know
- * @param outstanding requests that are not answered yet
- * @param digestMismatches transactions after which its tree was not the leader's
- * @param forces of the log, of which the next two are the latency
- * @param forceMedianMicros of the last 256; 0 if there was none
- * @param forceMaxMicros of the same
- * @param silenceMillis how long the others wait for a word of a leader of Apache's, or this server does
- * @param heartbeatMillis the same between servers of ours, at most; 0 if they do as Apache's
- * @param priority how gladly it leads, 0 to 255 (docs/elections.md)
- * @param stands whether it leads while another server can
- * @param config the members as agreed (ELECTION-5.2)
+ * @param isServing whether it is serving clients
+ * @param leader the leader's id, or -1 while looking
+ * @param round the round of its last election
+ * @param lastLogged the newest zxid in its log; together with {@code currentEpoch}, the basis of its vote
+ * @param lastCommitted the newest zxid that it knows to be committed
+ * @param clients the number of client connections
+ * @param sessions the number of global sessions
+ * @param outstanding the number of client requests in flight
+ * @param digestMismatches the number of transactions after which its tree digest differed from the leader's
+ * @param forces the number of fsyncs of the log
+ * @param forceMedianMicros the median latency of the last 256 fsyncs, or 0 if there were none
+ * @param forceMaxMicros the maximum latency of the last 256 fsyncs
+ * @param silenceMillis the leader timeout without Matriarch heartbeats: tickTime times syncLimit
+ * @param heartbeatMillis the maximum leader timeout between Matriarch servers, or 0 if heartbeats are disabled
+ * @param priority the leader priority, 0 to 255 (docs/elections.md)
+ * @param stands whether it is willing to lead when another server could
+ * @param config the committed membership (ELECTION-5.2)
  */
 public record PeerAnswer(
         ServerId sid,
@@ -55,10 +55,10 @@ public record PeerAnswer(
         int priority,
         boolean stands,
         String config) {
-    /** In the place of a leader's id where there is none. */
+    /** The leader id when there is no leader. */
     public static final ServerId NOBODY = new ServerId(-1);
 
-    /** Of two servers the one with the greater rank is to lead. */
+    /** Returns the preference for this server as leader. Of two servers, the one with the higher rank should lead. */
     public int rank() {
         return stands ? priority : -1;
     }

@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What {@code envi} and the admin port's {@code environment} tell of the process and the machine below it, in Apache's order. */
+/** The JVM and system properties that {@code envi} and the admin command {@code environment} report, in ZooKeeper's order. */
 public final class ProcessEnvironment {
     private static final List<String> PROPERTIES = List.of(
             "java.version",
@@ -23,7 +23,7 @@ public final class ProcessEnvironment {
 
     private ProcessEnvironment() {}
 
-    /** By name, without the version of the server and the name of its host. */
+    /** Returns the properties by name, without the server version and the host name. */
     public static Map<String, String> fields() {
         Map<String, String> fields = new LinkedHashMap<>();
         PROPERTIES.forEach(key -> fields.put(key, System.getProperty(key, "<NA>")));

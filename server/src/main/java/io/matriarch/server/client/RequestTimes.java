@@ -9,29 +9,29 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures the requests of one connection from their arrival to their answers. Answers come in the order of requests, but for
- * some pings and authentications, which are not timed; where one of them overtakes a read, the two are taken for each other.
+ * Measures the request latency of one connection. It relies on responses arriving in request order. The exceptions are some pings and
+ * authentication requests, which are not timed; if one of them overtakes a read, their measurements are swapped.
  *
- * <p>Requests of the same kind that were read from the socket in one go are measured together, by the answer to the last of
- * them: a client that sends a million a second must not pay for each.
+ * <p>Requests of the same kind from one socket read are measured as a group, at the response to the last of them. This keeps the overhead
+ * low for a client that sends a million requests per second.
  *
  * <pre>
  * handshake   version int | last zxid long | timeout int | session long | …     (CLIENT-3)
- * request     xid int | operation int | mostly a path: length int, bytes | …    (CLIENT-4)
+ * request     xid int | operation int | usually a path: length int, bytes | …   (CLIENT-4)
  * </pre>
  */
 final class RequestTimes {
     private static final int SESSION_AT = 16;
     private static final int OPERATION_AT = 4;
     private static final int PATH_AT = 12;
-    /** Of an answer, what is neither data nor Stat: lengths of frame and data, and the header. */
+    /** The bytes of a response other than its data and Stat: the frame length, the header and the data length. */
     private static final int AROUND_DATA = 4 + Reply.HEADER_BYTES + 4;
 
-    /** Room for so many groups is made first, a power of two, and given back when all are answered. */
+    /** The initial capacity in groups, a power of two. A buffer that has grown large shrinks back to it when it is empty. */
     private static final int FIRST_ROOM = 4;
 
     private static final int KEPT_ROOM = 256;
-    /** In the place of a time: not timed. */
+    /** The start time of a group that is not timed. */
     private static final long UNTIMED = Long.MIN_VALUE;
 
     private static final TopZnode WRITE = new TopZnode(new byte[0]);
@@ -42,21 +42,21 @@ final class RequestTimes {
     private static final TopZnode[] NO_PLACES = new TopZnode[0];
 
     private final ClientMeter meter;
-    // Groups of requests under way, the oldest at the place first.
+    // A ring buffer of the request groups in flight. The oldest is at index first.
     private long[] since = NO_LONGS;
     private int[] requests = NO_INTS;
     private int[] unanswered = NO_INTS;
     private long[] bytes = NO_LONGS;
-    /** {@link #WRITE}, or where the reads look; null for what has no data. */
+    /** {@link #WRITE}, the top-level znode of a group of reads, or null for requests that return no data. */
     private @Nullable TopZnode[] places = NO_PLACES;
 
     private int first;
     private int count;
-    /** Where the last read was: mostly the next one is there too. */
+    /** Caches the top-level znode of the last read, because the next read usually has the same one. */
     private TopZnode lastRead = NOWHERE;
 
     private boolean hasHandshake;
-    /** Whether one of the oldest group was answered without an error: names of znodes that are not there are not shown. */
+    /** Whether a request in the oldest group succeeded. Nonexistent znodes must not appear as metric labels. */
     private boolean hasFound;
 
     private enum Kind {
@@ -65,7 +65,7 @@ final class RequestTimes {
         OTHER
     }
 
-    /** A znode right below the root; its figure is made when something there was read, so that no others are shown. */
+    /** A top-level znode. Its metric is created by the first successful read, so that only existing znodes are reported. */
     private static final class TopZnode {
         final byte[] name;
 
@@ -77,13 +77,13 @@ final class RequestTimes {
         }
     }
 
-    /** For a new connection, or one that {@code hasHandshake} behind it. */
+    /** Creates the tracker. {@code hasHandshake} is true if the connection has already sent its handshake. */
     RequestTimes(ClientMeter meter, boolean hasHandshake) {
         this.meter = meter;
         this.hasHandshake = hasHandshake;
     }
 
-    /** A frame came. */
+    /** Records a received frame. */
     void asked(long nowNanos, Bytes frame) {
         if (hasHandshake) {
             asked(nowNanos, frame, frame.length() < OPERATION_AT + 4 ? OpCode.PING : intAt(frame, OPERATION_AT));
@@ -101,7 +101,7 @@ final class RequestTimes {
         add(UNTIMED, 0, null);
     }
 
-    /** Whether a handshake asks to go on with a session. */
+    /** Returns whether a handshake resumes an existing session. */
     static boolean isReturning(Bytes handshake) {
         return handshake.length() >= SESSION_AT + 8
                 && (intAt(handshake, SESSION_AT) | intAt(handshake, SESSION_AT + 4)) != 0;
@@ -136,7 +136,7 @@ final class RequestTimes {
         bytes[last] += pathBytes;
     }
 
-    /** Whether no request is under way: then another one may go on in its place. */
+    /** Returns whether no request is in flight, in which case this object can be discarded. */
     boolean isIdle() {
         return count == 0;
     }
@@ -163,7 +163,7 @@ final class RequestTimes {
         first = 0;
     }
 
-    /** An answer leaves, {@code length} long with its frame. */
+    /** Records a sent response of {@code length} bytes, including the frame length. */
     void answered(long nowNanos, boolean isError, int length) {
         meter.answered(length);
         if (count == 0) {
@@ -231,7 +231,7 @@ final class RequestTimes {
         };
     }
 
-    /** The znode right below the root that the path goes through; null for the root and what is no path. */
+    /** Returns the top-level znode of the request's path, or null for the root or an invalid path. */
     private @Nullable TopZnode readBelow(Bytes frame, int pathBytes) {
         byte[] array = frame.array();
         int from = frame.offset() + PATH_AT + 1;

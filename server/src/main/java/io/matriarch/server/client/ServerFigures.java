@@ -5,23 +5,23 @@ import io.matriarch.wire.Zxid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What four-letter words tell about a server, at one instant.
+ * A snapshot of the server statistics that four-letter words report.
  *
- * @param isServing whether it answers clients now
- * @param isReadOnly whether it answers only those that read, because there is no quorum
+ * @param isServing whether the server is serving clients
+ * @param isReadOnly whether it is in read-only mode because there is no quorum
  * @param mode standalone, leader, follower, observer, read-only, or looking
- * @param peerState such as {@code leading - broadcast}; null standalone and read-only
- * @param lastApplied zxid of the last transaction that its clients can see
- * @param nodeCount znodes as Apache counts them: the real ones and one
- * @param sessionCount sessions that all servers know
- * @param localSessionCount sessions that only this server knows
- * @param digestMismatches transactions after which the tree's digest was not the leader's
- * @param slowForces times that forcing the log took longer than fsync.warningthresholdms
- * @param traffic what passed through the client port
- * @param leader null unless it leads
- * @param membership the members and their version (ELECTION-5.2); empty standalone
- * @param syncedObservers observers that a follower serves; null unless it follows
- * @param observerMaster id of the server that an observer is connected to; null unless it observes
+ * @param peerState for example {@code leading - broadcast}; null in standalone and read-only mode
+ * @param lastApplied the zxid of the last transaction that clients can see
+ * @param nodeCount the number of znodes plus one, as ZooKeeper counts them
+ * @param sessionCount the number of global sessions
+ * @param localSessionCount the number of local sessions on this server
+ * @param digestMismatches the number of transactions after which the tree digest differed from the leader's
+ * @param slowForces the number of fsyncs that took longer than fsync.warningthresholdms
+ * @param traffic the client port's statistics
+ * @param leader the leader's statistics, or null on other servers
+ * @param membership the members and the configuration version (ELECTION-5.2); empty on a standalone server
+ * @param syncedObservers the number of observers that this follower serves; null unless it is a follower
+ * @param observerMaster the id of the server that this observer is connected to; null unless it is an observer
  */
 public record ServerFigures(
         boolean isServing,
@@ -43,7 +43,7 @@ public record ServerFigures(
         @Nullable Integer syncedObservers,
         @Nullable Long observerMaster) {
 
-    /** Requests and answers since the start; latency in milliseconds from a request to its answer. */
+    /** Request and response counts since startup, and request latency in milliseconds. */
     public record Traffic(
             long received,
             long sent,
@@ -52,14 +52,14 @@ public record ServerFigures(
             double averageLatency,
             long maxLatency,
             ThrottleFigures throttled) {
-        /** Nobody was held back. */
+        /** Creates the statistics of a server that has throttled no requests. */
         public Traffic(
                 long received, long sent, int outstanding, long minLatency, double averageLatency, long maxLatency) {
             this(received, sent, outstanding, minLatency, averageLatency, maxLatency, ThrottleFigures.NONE);
         }
     }
 
-    /** What only a leader knows; sizes in bytes, -1 before the first proposal. */
+    /** The statistics that only a leader has. */
     public record Leader(
             int learners,
             int syncedFollowers,

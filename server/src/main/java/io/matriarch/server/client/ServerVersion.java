@@ -5,16 +5,16 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Properties;
 
-/** What this server calls itself. */
+/** The version string that the server reports. */
 public final class ServerVersion {
-    /** Compat: the Apache release whose protocol and files this server speaks; tools look for three numbers. */
+    /** Compat: the ZooKeeper release whose protocol and file formats this server implements. Tools expect three numbers. */
     private static final String COMPATIBLE_WITH = "3.9.5";
 
     private static final String TEXT = read();
 
     private ServerVersion() {}
 
-    /** Such as {@code 3.9.5-matriarch-0.1.0, built on 2026-01-01 00:00 UTC}. */
+    /** Returns the version, for example {@code 3.9.5-matriarch-0.1.0, built on 2026-01-01 00:00 UTC}. */
     public static String text() {
         return TEXT;
     }

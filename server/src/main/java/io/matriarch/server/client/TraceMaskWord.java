@@ -4,27 +4,26 @@ import io.matriarch.wire.Bytes;
 import io.matriarch.wire.JuteReader;
 
 /**
- * {@code stmk} and eight bytes behind it, the new trace mask (SURFACE-3.2).
+ * The command {@code stmk}, followed by the new trace mask in eight bytes (SURFACE-3.2).
  *
- * <p>Compat: the mask is kept and told by {@code gtmk}, as scripts expect. Deviation: it decides nothing. What is traced is the
- * log level's to say.
+ * <p>Compat: the mask is stored and {@code gtmk} returns it, as scripts expect. Deviation: it has no effect, because the log level controls
+ * tracing.
  */
 final class TraceMaskWord {
     static final String NAME = "stmk";
 
-    /** Compat: client requests, packets of servers, sessions and warnings. */
+    /** Compat: ZooKeeper's default, which traces client requests, server packets, sessions and warnings. */
     static final long DEFAULT_MASK = 306;
 
     private static final int BYTES = 12;
 
     private TraceMaskWord() {}
 
-    /** Whether all of it has come. */
     static boolean isComplete(Bytes received) {
         return received.length() >= BYTES;
     }
 
-    /** The mask in what is complete. */
+    /** Returns the mask in a complete command. */
     static long mask(Bytes received) {
         return new JuteReader(received.slice(NAME.length(), BYTES)).readLong();
     }

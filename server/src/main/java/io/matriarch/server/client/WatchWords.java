@@ -3,21 +3,21 @@ package io.matriarch.server.client;
 import io.matriarch.core.request.ClientFigures;
 
 /**
- * Who watches what: wchs, wchc and wchp, to the byte as Apache's server writes them (SURFACE-3.2).
+ * The four-letter words wchs, wchc and wchp, in exactly ZooKeeper's format (SURFACE-3.2).
  *
- * <p>Compat: of data and existence only, watches on children are left out. Each word walks all watches, which is why Apache
- * advises against allowing the last two.
+ * <p>Compat: they list data and existence watches, but not child watches. Each command iterates over all watches, which is why ZooKeeper
+ * advises against enabling the last two.
  */
 final class WatchWords {
     private WatchWords() {}
 
-    /** Takes part in the walk: how many groups of equal keys followed one another, and how many watches in all. */
+    /** Counts the watches and the runs of equal keys during an iteration. */
     private static final class Groups {
         private Object last = "";
         private int groups;
         private int watches;
 
-        /** Whether {@code key} begins a group. */
+        /** Counts a watch and returns whether {@code key} starts a new run. */
         boolean begins(Object key) {
             watches++;
             if (key.equals(last)) {

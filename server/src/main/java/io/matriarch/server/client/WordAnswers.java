@@ -11,8 +11,8 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** What a client port says to four-letter words, by the words that are allowed and what the server tells. For the core thread only. */
-@SuppressWarnings("FutureReturnValueIgnored") // who does not get an answer asks again
+/** Dispatches four-letter words: checks the whitelist, gathers the server state and sends the response. Core thread only. */
+@SuppressWarnings("FutureReturnValueIgnored") // a caller that gets no response retries
 final class WordAnswers {
     private final ServerConfig config;
     private final ClientPort.Answers answers;
@@ -28,7 +28,10 @@ final class WordAnswers {
         this.words = new FourLetterWords(config);
     }
 
-    /** Answers the word with which {@code said} begins, if it is complete, and whether it was; {@code isEnded}: no more will come. */
+    /**
+     * Handles the command at the start of {@code said} if it is complete, and returns whether it was. {@code isEnded} is true if the client
+     * will send no more input.
+     */
     boolean hear(String word, Bytes said, boolean isEnded, ClientLink asking) {
         boolean isComplete = isComplete(word, said, isEnded);
         if (isComplete) {
@@ -102,7 +105,7 @@ final class WordAnswers {
         if (word.equals(FourLetterWords.RESET)
                 && now.isServing()
                 && !config.metrics().isPrometheus()) {
-            // Compat: what Prometheus reads goes on.
+            // Compat: srst does not reset Prometheus metrics.
             answers.measured().metrics().reset();
         }
         if (FourLetterWords.readsDirectories(word)) {
@@ -112,12 +115,12 @@ final class WordAnswers {
         }
     }
 
-    /** What {@code gtmk} tells. */
+    /** Returns the trace mask, as {@code gtmk} does. */
     long traceMask() {
         return words.traceMask();
     }
 
-    /** As {@code stmk} does. */
+    /** Sets the trace mask, as {@code stmk} does. */
     String keepTraceMask(long mask) {
         return words.setTraceMask(mask);
     }

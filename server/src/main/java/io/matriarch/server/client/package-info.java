@@ -1,9 +1,7 @@
 /**
- * The client port: connections counted and bounded, bytes cut into frames, four-letter words answered. What a frame
- * means is the core's business.
+ * The client port: connection limits, framing and four-letter words. The core interprets the frames.
  *
- * <p>Source: CLIENT-2 and CLIENT-17, SURFACE-3. May use: wire, core.port, server.link, server.config,
- * server.metrics, Netty.
+ * <p>Source: CLIENT-2 and CLIENT-17, SURFACE-3. May use: wire, core.port, server.link, server.config, server.metrics, Netty.
  */
 @NullMarked
 package io.matriarch.server.client;

@@ -2,10 +2,10 @@ package io.matriarch.server.election;
 
 import org.jspecify.annotations.Nullable;
 
-/** One socket, as {@link ElectionLinks} sees it: not yet opened (no peer), being dialled, or in use. */
+/** The state of one socket in {@link ElectionLinks}: awaiting the handshake (no peer yet), connecting, or in use. */
 final class Connection {
     final long id;
-    /** The address it came from; "" for one that we dialled. */
+    /** The remote address of an inbound connection, or "" for an outbound one. */
     final String origin;
 
     final long openingDeadlineNanos;

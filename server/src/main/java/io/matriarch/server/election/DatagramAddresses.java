@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the others send their datagrams from, and so who sent one: just the address and port of the server line. Names are looked up
- * anew from time to time, while the address found last is used.
+ * Maps server ids to UDP addresses and back. A datagram belongs to a member only if it comes from exactly the address and port in that
+ * member's server line. Host names are resolved again periodically, and the last result is used in the meantime.
  */
 final class DatagramAddresses {
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -27,12 +27,12 @@ final class DatagramAddresses {
         this.configured = configured;
     }
 
-    /** Learns all addresses. */
+    /** Starts resolving all addresses. */
     void open() {
         configured.keySet().forEach(this::of);
     }
 
-    /** Null while it is not known, or for a stranger. */
+    /** Returns the address of {@code sid}, or null if it is not resolved yet or {@code sid} is not a member. */
     @Nullable
     InetSocketAddress of(ServerId sid) {
         HostPort where = configured.get(sid);
@@ -48,14 +48,14 @@ final class DatagramAddresses {
 
                 @Override
                 public void failed(String why) {
-                    // What was known before goes on to be used; reports tell of a server that is not heard.
+                    // Keep the previous address. The "no leader" warning reports a server that does not respond.
                 }
             });
         }
         return found.get(sid);
     }
 
-    /** Who sends from there; null if nobody is listed with it. */
+    /** Returns the member with this address, or null if there is none. */
     @Nullable
     ServerId at(InetSocketAddress address) {
         for (Map.Entry<ServerId, InetSocketAddress> entry : found.entrySet()) {

@@ -33,13 +33,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The UDP port of elections with datagrams (ELECTION-9): the number of the quorum port where {@code electionAlg} is 0, that of the
- * election port where it is 1 or 2. For the core thread only.
+ * The UDP port for datagram elections (ELECTION-9). It uses the quorum port's number if {@code electionAlg} is 0, and the election port's
+ * number if it is 1 or 2. Core thread only.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a datagram that is not sent is one that got lost
+@SuppressWarnings("FutureReturnValueIgnored") // a failed send is equivalent to a lost datagram
 public final class DatagramPort implements ElectionTransport {
     private static final int FIRST_BIND_PAUSE_MILLIS = 1000;
-    /** Every server that runs answers at once. */
+    /** How long to wait before a server is reported as unresponsive. A running server responds immediately. */
     private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
 
     private static final Logger LOG = LoggerFactory.getLogger(DatagramPort.class);
@@ -50,15 +50,15 @@ public final class DatagramPort implements ElectionTransport {
     private final DatagramAddresses addresses;
     private final Listener listener;
     private final Contacts contacts = new Contacts();
-    /** Since when a server owes an answer. */
+    /** When the oldest unanswered datagram was sent to each server. */
     private final Map<ServerId, Long> owingNanos = new HashMap<>();
 
     private @Nullable Channel channel;
 
     /**
-     * A port that is not open yet.
+     * Creates the port without opening it.
      *
-     * @param gaveUp told when the port could not be bound in the configured number of tries
+     * @param gaveUp called if the port cannot be bound within the configured number of attempts
      */
     public DatagramPort(
             Transport transport, NameLookup names, EventQueue events, ServerConfig config, Consumer<String> gaveUp) {
@@ -69,8 +69,8 @@ public final class DatagramPort implements ElectionTransport {
         config.members().forEach(member -> configured.put(member.sid(), addressOf(member)));
         this.addresses = new DatagramAddresses(names, configured);
         HostPort own = configured.getOrDefault(self, new HostPort(Listener.ANY, 0));
-        // Compat: servers of 3.4 know a voter by the address that its datagrams come from, so it is not left to the
-        // system.
+        // Compat: ZooKeeper 3.4 identifies a voter by the source address of its datagrams, so bind to the configured
+        // one.
         String host = config.listensOnAllAddresses() ? Listener.ANY : own.host();
         this.listener = Listener.ofDatagrams(
                 transport,
@@ -162,7 +162,7 @@ public final class DatagramPort implements ElectionTransport {
     }
 
     private final class Receiver extends SimpleChannelInboundHandler<DatagramPacket> {
-        /** Not before it is bound: the system would choose a port for the first datagram otherwise. */
+        /** Enables sending only after the bind. Otherwise the first datagram would bind the socket to a random port. */
         @Override
         public void channelActive(ChannelHandlerContext context) {
             channel = context.channel();
@@ -175,7 +175,7 @@ public final class DatagramPort implements ElectionTransport {
 
         @Override
         public boolean isSharable() {
-            return true; // added anew to the socket of each attempt to listen
+            return true; // each attempt to bind adds this handler to a new socket
         }
 
         @Override
@@ -183,7 +183,7 @@ public final class DatagramPort implements ElectionTransport {
             received(packet.sender(), Bytes.wrap(ByteBufUtil.getBytes(packet.content())));
         }
 
-        /** Such as a host that cannot be reached: the next datagram may arrive. */
+        /** Ignores errors such as an unreachable host, because the next datagram may still arrive. */
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
             LOG.debug("server {}: a datagram failed: {}", self, String.valueOf(cause));

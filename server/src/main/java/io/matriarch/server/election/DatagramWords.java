@@ -12,11 +12,11 @@ import io.matriarch.wire.election.VoteDatagram;
 import io.matriarch.wire.election.VoteDatagram.Kind;
 import org.jspecify.annotations.Nullable;
 
-/** Tells what a datagram says as a notification would, for reports and for the journal of elections. */
+/** Converts election datagrams to notifications, for diagnostics and the election journal. */
 final class DatagramWords {
     private DatagramWords() {}
 
-    /** The state and the vote of who sent it; null if it tells neither. */
+    /** Returns the sender's state and vote, or null if the datagram contains neither. */
     static @Nullable Notification of(ElectionAlgorithm algorithm, Bytes datagram) {
         try {
             return algorithm == ElectionAlgorithm.POLLS
@@ -33,7 +33,7 @@ final class DatagramWords {
                 : null;
     }
 
-    /** The vote in the acknowledgement of a server that looks is an old one. */
+    /** Ignores the vote in an ack from a looking server, because that vote is stale. */
     private static @Nullable Notification ofVote(VoteDatagram datagram) {
         boolean isVote =
                 datagram.kind() == Kind.VOTE || (datagram.kind() == Kind.ACK && datagram.state() != PeerState.LOOKING);

@@ -17,13 +17,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One socket of the election port, once both sides know each other.
+ * One connection of the election port, after its handshake.
  *
  * <pre>
  * both ways: length int, 1 to 524288 | notification (ELECTION-1.4), or repair message (DISK-12)
  * </pre>
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the channel, which is noticed
+@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close closes the channel, which is handled
 final class ElectionChannel extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(ElectionChannel.class);
 
@@ -72,7 +72,7 @@ final class ElectionChannel extends ChannelInboundHandlerAdapter {
                 .writeBytes(body.array(), body.offset(), body.length());
     }
 
-    /** Closes after what was sent before; the port hears nothing more of it. */
+    /** Closes the connection after the queued output is sent. The port receives no further callbacks for it. */
     void close() {
         isClosed = true;
         if (channel != null) {
@@ -124,7 +124,7 @@ final class ElectionChannel extends ChannelInboundHandlerAdapter {
         try {
             notification = Notification.decode(body);
         } catch (MalformedException e) {
-            // 2.2: a body that makes no sense is ignored, and the connection stays.
+            // ELECTION-2.2: a malformed body is ignored, and the connection stays open.
             LOG.debug("server {} ignores a malformed notification: {}", port.self(), e.getMessage());
             return;
         }

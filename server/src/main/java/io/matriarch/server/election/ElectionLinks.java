@@ -14,35 +14,34 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which connections live between the election ports of this server and its peers (ELECTION-1). Pure logic:
- * the host reports what happened, with the monotonic time in nanoseconds, and then does the {@link LinkCommand}s that
- * {@link #commands} hands out, in order.
+ * Manages the connections between the election ports of this server and its peers (ELECTION-1). This class does no I/O. The host reports
+ * events with the monotonic time in nanoseconds, and then executes the {@link LinkCommand}s from {@link #commands} in order.
  *
- * <p>Of a pair of servers, the one with the larger id dials. A connection opened by the smaller is only a request to be
- * called back (1.3), so the smaller opens one only while it has no connection and waits for no call. Peers do not wait
- * for each other: nothing here ever blocks, and each has its own dial, back-off and pending notification.
+ * <p>For each pair of servers, the one with the larger id opens the connection. A connection from the smaller id only requests a callback
+ * (1.3), so that server connects only while it has no connection and is not waiting for a callback. Nothing here blocks, and each peer has
+ * its own connection attempt, backoff and pending notification, so peers never delay each other.
  */
 final class ElectionLinks {
-    /** Connections that have not said who they are; beyond it the oldest is closed. */
+    /** The limit on connections that have not completed their handshake. At the limit, the oldest is closed. */
     static final int MAX_UNOPENED = 64;
-    /** Of these, connections from one address. */
+    /** The same limit for a single remote address. */
     static final int MAX_UNOPENED_PER_ORIGIN = 32;
-    /** How long the smaller of two servers waits to be called back before it asks again. */
+    /** How long the server with the smaller id waits for a callback before it repeats the request. */
     static final int CALL_BACK_WAIT_MILLIS = 500;
-    /** Pause after the first failed dial; doubles up to {@link #MAX_BACK_OFF_MILLIS}, each time with jitter. */
+    /** The backoff after the first failed connection attempt. It doubles up to {@link #MAX_BACK_OFF_MILLIS}, with jitter. */
     static final int MIN_BACK_OFF_MILLIS = 20;
 
     static final int MAX_BACK_OFF_MILLIS = 200;
 
     /**
-     * While we look, a connection on which we spoke and heard nothing for so long is opened anew: after a partition, what
-     * TCP holds back may not be sent again for minutes (1.3). Doubles up to {@link #MAX_PATIENCE_MILLIS}: an Apache peer
-     * that looks in our own round does not answer.
+     * While looking, this server reconnects if it has sent a notification and received nothing for this long. After a partition, TCP may
+     * not retransmit for minutes (1.3). The timeout doubles up to {@link #MAX_PATIENCE_MILLIS}, because a ZooKeeper peer that is looking in
+     * the same round does not respond.
      */
     static final int MIN_PATIENCE_MILLIS = 3000;
 
     static final int MAX_PATIENCE_MILLIS = 30_000;
-    /** A server outside the configuration that says nothing for so long is hung up on. */
+    /** The idle timeout for a server that is not in the configuration. */
     static final int STRANGER_PATIENCE_MILLIS = 120_000;
 
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -60,9 +59,11 @@ final class ElectionLinks {
     private long lastAnonymous;
 
     /**
-     * @param members election addresses of the whole ensemble, none empty; our own entry is ignored
-     * @param openingTimeoutMillis how long a dialler may take to say who it is
-     * @param seed of the jitter
+     * Creates the state without any connection.
+     *
+     * @param members the election addresses of all members, at least one each; this server's entry is ignored
+     * @param openingTimeoutMillis how long an inbound connection may take to send its handshake
+     * @param seed the seed for the jitter
      */
     ElectionLinks(long now, ServerId self, Map<ServerId, List<HostPort>> members, int openingTimeoutMillis, long seed) {
         this.self = self;
@@ -72,14 +73,14 @@ final class ElectionLinks {
         peers.replaceMembers(now, members);
     }
 
-    /** What is to be done now, in order; the list is the caller's. */
+    /** Removes and returns the pending commands, in order. */
     List<LinkCommand> commands() {
         List<LinkCommand> taken = commands;
         commands = new ArrayList<>();
         return taken;
     }
 
-    /** Earliest instant at which {@link #timePassed} has something to do; Long.MAX_VALUE for none. */
+    /** Returns the earliest time at which {@link #timePassed} has work to do, or Long.MAX_VALUE if there is none. */
     long deadlineNanos() {
         long deadline = Long.MAX_VALUE;
         for (PeerLink peer : peers.all()) {
@@ -101,15 +102,15 @@ final class ElectionLinks {
         return deadline;
     }
 
-    // --- what the core wants -----------------------------------------------------------------------------------------
+    // --- requests from the core ------------------------------------------------------------------------------------
 
-    /** From now on these are the members; connections stay, whoever is at their other end. */
+    /** Replaces the membership. Existing connections stay open, even to removed members. */
     void members(long now, Map<ServerId, List<HostPort>> members) {
         peers.replaceMembers(now, members);
         timePassed(now);
     }
 
-    /** Deliver {@code notification}, replacing one that waits (1.6). A stranger we do not know any more is forgotten. */
+    /** Sends {@code notification}, replacing any pending one (1.6). Drops it if the recipient is a non-member that is no longer tracked. */
     void send(long now, ServerId to, Notification notification) {
         PeerLink peer = peers.get(to);
         if (peer == null) {
@@ -120,7 +121,7 @@ final class ElectionLinks {
         dialIfDue(now, peer);
     }
 
-    /** While looking, a server keeps a connection to every member, whether it has something to say or not. */
+    /** While looking, a server keeps a connection to every member, even if it has nothing to send. */
     void looking(long now, boolean looking) {
         if (looking && !isLooking) {
             lookingSinceNanos = now;
@@ -133,9 +134,9 @@ final class ElectionLinks {
         timePassed(now);
     }
 
-    // --- what happened -----------------------------------------------------------------------------------------------
+    // --- socket and timer events -----------------------------------------------------------------------------------
 
-    /** Closes who did not open in time, and dials whom it is time to dial. */
+    /** Closes connections that have timed out, and starts the connection attempts that are due. */
     void timePassed(long now) {
         if (unopened > 0) {
             for (Connection connection : List.copyOf(connections.values())) {
@@ -176,9 +177,9 @@ final class ElectionLinks {
     }
 
     /**
-     * Somebody dialled us; the answer is the number of the connection.
+     * Registers an inbound connection and returns its id.
      *
-     * @param origin the address it comes from
+     * @param origin the remote address
      */
     long accepted(long now, String origin) {
         if (unopenedFrom(origin) >= MAX_UNOPENED_PER_ORIGIN) {
@@ -192,7 +193,7 @@ final class ElectionLinks {
         return connection.id;
     }
 
-    /** The opening of an accepted connection is complete (1.3). */
+    /** Handles the completed handshake of an inbound connection (1.3). */
     void opened(long now, long id, Opening opening) {
         Connection connection = connections.get(id);
         if (connection == null || connection.peer != null) {
@@ -216,7 +217,7 @@ final class ElectionLinks {
         }
     }
 
-    /** Our dial is through, and the peer knows who we are. */
+    /** Handles an outbound connection that is established and has sent its handshake. */
     void connected(long now, long id) {
         Connection connection = connections.get(id);
         if (connection == null || connection.peer == null) {
@@ -233,7 +234,7 @@ final class ElectionLinks {
         }
     }
 
-    /** Our dial failed; {@code isRefused} says that the host is there and nobody listens. */
+    /** Handles a failed connection attempt. {@code isRefused} means that the host is up but the port is closed. */
     void dialFailed(long now, long id, boolean isRefused) {
         Connection connection = connections.remove(id);
         if (connection == null || connection.peer == null) {
@@ -249,7 +250,7 @@ final class ElectionLinks {
         peers.forgetIfIdleStranger(peer);
     }
 
-    /** A notification that could be decoded arrived. */
+    /** Handles a valid notification. */
     void received(long now, long id, Notification notification) {
         Connection connection = connections.get(id);
         if (connection != null && connection.peer != null) {
@@ -275,7 +276,7 @@ final class ElectionLinks {
         }
     }
 
-    /** The socket took what was sent; a newer notification that waited goes out. */
+    /** Handles a completed write, and sends the pending notification if there is one. */
     void flushed(long id) {
         Connection connection = connections.get(id);
         if (connection != null && connection.peer != null && connection.peer.live == id) {
@@ -284,7 +285,7 @@ final class ElectionLinks {
         }
     }
 
-    /** A connection is gone: closed by the other side, broken, or closed for a bad frame. */
+    /** Handles a connection that was closed by the peer, by an error, or because of an invalid frame. */
     void lost(long now, long id) {
         Connection connection = connections.remove(id);
         if (connection == null) {
@@ -299,7 +300,8 @@ final class ElectionLinks {
                 peer.failures = 0;
                 peer.nextDialNanos = now;
             } else {
-                // Accepted and hung up at once: pace the dials, or two servers that disagree spin.
+                // The connection closed before any notification. Back off, or two servers that disagree would reconnect
+                // in a loop.
                 backOff(now, peer);
             }
             dialIfDue(now, peer);
@@ -322,7 +324,7 @@ final class ElectionLinks {
         beginUse(now, connection, peer);
     }
 
-    /** A dial in progress is the call back already (1.3). */
+    /** Handles a callback request. A connection attempt that is already in progress counts as the callback (1.3). */
     private void callBack(long now, Connection request, PeerLink peer, List<HostPort> addresses) {
         drop(request, "will be called back");
         if (peer.live != PeerLink.NONE) {

@@ -39,8 +39,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The sockets of the election port: does what {@link ElectionLinks} decides. For the core thread only. */
-@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the channel, which is noticed
+/** The sockets of the election port. Executes the commands of {@link ElectionLinks}. Core thread only. */
+@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close closes the channel, which is handled
 public final class ElectionPort implements ElectionTransport {
     private static final int FIRST_BIND_PAUSE_MILLIS = 1000;
 
@@ -53,13 +53,13 @@ public final class ElectionPort implements ElectionTransport {
     private final ElectionLinks links;
     private final Map<Long, ElectionChannel> channels = new HashMap<>();
     private final Map<Long, Dialler.Attempt> dials = new HashMap<>();
-    /** Connections whose two ends do not know each other yet. */
+    /** Connections that have not completed their handshake. */
     private final Map<Long, Channel> entering = new HashMap<>();
 
     private final Contacts contacts = new Contacts();
     private final Namesakes namesakes = new Namesakes();
     private final RepeatedWarnings warnings;
-    /** What to note if a connection that we dialled ends before its first word. */
+    /** For each outbound connection, records the diagnosis if it closes before its first notification. */
     private final Map<Long, Runnable> unheard = new HashMap<>();
 
     private final PeerGates gates;
@@ -71,11 +71,11 @@ public final class ElectionPort implements ElectionTransport {
     private boolean isClosed;
 
     /**
-     * A port that is not open yet.
+     * Creates the port without opening it.
      *
-     * @param book the members, ourselves included
-     * @param gates what connections go through
-     * @param gaveUp told when the port could not be bound in the configured number of tries
+     * @param book the members, including this server
+     * @param gates the TLS and SASL handshakes
+     * @param gaveUp called if the port cannot be bound within the configured number of attempts
      */
     public ElectionPort(
             Transport transport,
@@ -131,7 +131,7 @@ public final class ElectionPort implements ElectionTransport {
     }
 
     private void membersChanged() {
-        // A server that has left the ensemble goes on answering at its last address.
+        // A server that was removed from the ensemble keeps listening on its last address.
         if (book.own() != null) {
             ownOpening = ownOpening(book);
             listeners.at(ownOpening.addresses());
@@ -245,7 +245,7 @@ public final class ElectionPort implements ElectionTransport {
         perform();
     }
 
-    /** For the log only: {@code channel} is closed, as what came on it makes no sense. */
+    /** Logs that {@code channel} is being closed because of malformed input. */
     void tellClosed(Channel channel, Throwable cause) {
         Throwable reason = cause instanceof DecoderException && cause.getCause() != null ? cause.getCause() : cause;
         LOG.debug(
@@ -276,7 +276,7 @@ public final class ElectionPort implements ElectionTransport {
         channel.pipeline().addLast(adopted);
     }
 
-    /** A connection that is refused is closed, and its close future tells the rest. */
+    /** Closes a rejected connection. The listener on its close future does the cleanup. */
     private static Gate.Passage passage(Channel channel, Runnable ready, Consumer<String> refused) {
         return new Gate.Passage() {
             @Override
@@ -318,7 +318,7 @@ public final class ElectionPort implements ElectionTransport {
         perform();
     }
 
-    // --- what the links decided --------------------------------------------------------------------------------------
+    // --- commands from ElectionLinks -------------------------------------------------------------------------------
 
     private void perform() {
         if (isPerforming || isClosed) {
@@ -417,7 +417,7 @@ public final class ElectionPort implements ElectionTransport {
         Consumer<String> noTls = why -> contact.failed(address, new Obstacle(Obstacle.Kind.NOT_ADMITTED, why));
         Consumer<String> noSasl = why -> noTls.accept("no SASL with " + address + ": " + why);
         Runnable ready = () -> {
-            // In one write: Apache reads the address text with a single read.
+            // Use a single write, because ZooKeeper reads the address with a single read.
             Bytes opening = ownOpening.encode();
             channel.writeAndFlush(Unpooled.wrappedBuffer(opening.array(), opening.offset(), opening.length()));
             Runnable known = () -> {

@@ -7,18 +7,18 @@ import io.matriarch.wire.election.Notification;
 import io.matriarch.wire.election.RepairMessage;
 import org.jspecify.annotations.Nullable;
 
-/** What carries votes between servers: connections, or datagrams where {@code electionAlg} is 0 to 2. For the core thread only. */
+/** Carries votes between servers: over TCP, or over UDP if {@code electionAlg} is 0 to 2. Core thread only. */
 public interface ElectionTransport {
-    /** Listens from now on, in all roles. */
+    /** Starts listening. The port stays open in every role. */
     void open();
 
     /** Closes all sockets. */
     void close();
 
-    /** Whether the core is looking for a leader now. */
+    /** Sets whether the core is looking for a leader. */
     default void looking(boolean isLooking) {}
 
-    /** Delivers {@code notification}, or the next one if that replaces it. */
+    /** Sends {@code notification}, unless a newer one replaces it first. */
     default void send(ServerId to, Notification notification) {}
 
     /** Sends a repair message if there is a connection. The core repeats requests that get no response. */
@@ -27,14 +27,14 @@ public interface ElectionTransport {
     /** Sends a datagram to a member. */
     default void send(ServerId to, Bytes datagram) {}
 
-    /** What a datagram tells of its sender, as a notification would; null if nothing. */
+    /** Converts a datagram to a notification, or returns null if it contains no vote. */
     default @Nullable Notification wordOf(Bytes datagram) {
         return null;
     }
 
-    /** Sends a datagram to where one came from. */
+    /** Sends a datagram to the source address of an earlier one. */
     default void answer(String address, Bytes datagram) {}
 
-    /** How the latest attempts to talk to the others went. */
+    /** Returns the results of the latest attempts to reach the other servers. */
     Contacts contacts();
 }

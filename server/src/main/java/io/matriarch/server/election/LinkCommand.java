@@ -6,21 +6,18 @@ import io.matriarch.wire.election.HostPort;
 import io.matriarch.wire.election.Notification;
 import java.util.List;
 
-/** What {@link ElectionLinks} decided, to be done in order. Connections are numbered by it, from 1, never reused. */
+/** An action that {@link ElectionLinks} requests. Execute commands in order. Connection ids start at 1 and are never reused. */
 sealed interface LinkCommand {
 
-    /**
-     * Dial one of {@code addresses} and say who we are; answered by connected, once the peer knows that, or by
-     * dialFailed.
-     */
+    /** Connect to one of {@code addresses} and send the handshake. Report the result with connected or dialFailed. */
     record Dial(long connection, ServerId peer, List<HostPort> addresses) implements LinkCommand {}
 
-    /** Send one frame; answered by flushed when the socket took it. */
+    /** Send one frame. Report with flushed when the socket has accepted it. */
     record Send(long connection, Notification notification) implements LinkCommand {}
 
-    /** Close, or give up dialling, after what was sent before. Nothing is reported about this connection any more. */
+    /** Close the connection after its queued output, or cancel the attempt. Report nothing more about it. */
     record Close(long connection, String reason) implements LinkCommand {}
 
-    /** Tell the core. */
+    /** Pass an event to the core. */
     record Report(Event event) implements LinkCommand {}
 }

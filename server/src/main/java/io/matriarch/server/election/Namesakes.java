@@ -10,11 +10,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notices two servers that call themselves by one id: each call replaces the connection of the other, which calls again, so that calls
- * come from two addresses in turn. A server that only moved calls from the new one on.
+ * Detects two servers with the same id. Each one's connection replaces the other's, which then reconnects, so connections alternate between
+ * two addresses. A server that has only moved keeps connecting from its new address.
  */
 final class Namesakes {
-    /** Changes of the address in a row that are no accident. */
+    /** The number of consecutive address changes that triggers the warning. */
     static final int CHANGES = 3;
 
     private static final long WINDOW_NANOS = TimeUnit.SECONDS.toNanos(60);
@@ -24,13 +24,13 @@ final class Namesakes {
     private record Caller(Origin origin, long nanos, int changes) {}
 
     /**
-     * Where a call comes from.
+     * The source of a connection.
      *
-     * @param host as digits
-     * @param claimed the election addresses that the caller says are its own: two servers may share a host
+     * @param host the IP address
+     * @param claimed the election addresses in the handshake, which distinguish two servers on one host
      */
     record Origin(String host, List<HostPort> claimed) {
-        /** As equals, which Java makes at its first call: that takes some milliseconds of a server's start. */
+        /** Avoids the record's equals method, whose bootstrap on first use adds several milliseconds to startup. */
         private boolean isSameAs(Origin other) {
             return host.equals(other.host) && claimed.equals(other.claimed);
         }
@@ -40,7 +40,7 @@ final class Namesakes {
         }
     }
 
-    /** {@code member} calls from {@code origin}; the answer is a warning, null if there is nothing to warn of. */
+    /** Records a connection of {@code member} from {@code origin}. Returns a warning if the id is duplicated, or else null. */
     @Nullable
     String called(long now, ServerId member, Origin origin) {
         Caller before = callers.get(member);

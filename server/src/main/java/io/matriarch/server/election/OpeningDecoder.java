@@ -11,7 +11,7 @@ import io.netty.handler.ssl.SslHandler;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Reads who dialled us (ELECTION-1.2), however the bytes are split, then makes way for what follows. */
+/** Decodes the handshake of an inbound connection (ELECTION-1.2), however it is fragmented, and then removes itself. */
 final class OpeningDecoder extends ByteToMessageDecoder {
     private static final int TLS_HEADER_BYTES = 5;
 
@@ -20,9 +20,11 @@ final class OpeningDecoder extends ByteToMessageDecoder {
     private final Consumer<Throwable> failed;
 
     /**
-     * @param opened called once; adds what comes next to the pipeline, behind this handler, which then goes away
-     * @param speaksTls called in its place if TLS comes where it is not spoken; the connection is closed then
-     * @param failed called with what makes no sense; the connection is closed then
+     * Creates the decoder.
+     *
+     * @param opened called once; adds the next handler to the pipeline, after this one
+     * @param speaksTls called instead if a TLS handshake arrives on a plaintext port; the connection is then closed
+     * @param failed called on malformed input; the connection is then closed
      */
     OpeningDecoder(Consumer<Opening> opened, Runnable speaksTls, Consumer<Throwable> failed) {
         this.opened = opened;
@@ -31,10 +33,10 @@ final class OpeningDecoder extends ByteToMessageDecoder {
     }
 
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // a closed connection is gone whatever closing it says
+    @SuppressWarnings("FutureReturnValueIgnored") // the channel is closed even if close fails
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
-        // No id of a server looks like the head of a TLS record. To ask Netty loads all that speaks TLS: 30 ms of a
-        // server's start.
+        // No server id looks like a TLS record header. Check the first byte before calling Netty, which would load its
+        // TLS classes and add 30 ms to startup.
         boolean maySpeakTls = in.readableBytes() >= TLS_HEADER_BYTES && in.getByte(in.readerIndex()) > 0;
         if (maySpeakTls && SslHandler.isEncrypted(in, false)) {
             in.skipBytes(in.readableBytes());
@@ -52,7 +54,7 @@ final class OpeningDecoder extends ByteToMessageDecoder {
     }
 
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // a closed connection is gone whatever closing it says
+    @SuppressWarnings("FutureReturnValueIgnored") // the channel is closed even if close fails
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         failed.accept(cause);
         context.close();

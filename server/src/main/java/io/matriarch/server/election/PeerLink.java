@@ -6,41 +6,41 @@ import io.matriarch.wire.election.Notification;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What {@link ElectionLinks} knows about one other server. */
+/** The state that {@link ElectionLinks} keeps for one peer. */
 final class PeerLink {
-    /** Connection number that stands for none. */
+    /** The connection id that means no connection. */
     static final long NONE = 0;
 
     final ServerId sid;
-    /** Its addresses in our configurations; empty for a stranger. */
+    /** The peer's configured addresses; empty for a non-member. */
     List<HostPort> configured;
-    /** From which address a stranger came; null for a member. */
+    /** The remote address of a non-member; null for a member. */
     @Nullable
     String origin;
 
     /** The connection that carries notifications, or {@link #NONE}. */
     long live = NONE;
-    /** The dial in progress, or {@link #NONE}. */
+    /** The connection attempt in progress, or {@link #NONE}. */
     long dialling = NONE;
-    /** The newest notification not yet given to a connection; an older one is simply replaced (1.6). */
+    /** The newest notification that has not been sent. It replaces any older one (1.6). */
     @Nullable
     Notification pending;
-    /** The last notification given to a connection: first word on the next one (1.6). */
+    /** The last notification sent, which is repeated at the start of the next connection (1.6). */
     @Nullable
     Notification last;
-    /** Whether the socket still holds what was sent before. */
+    /** Whether the previous write is still in progress. */
     boolean isWriting;
-    /** Whether this peer asked to be called back, and at which address; none is the configured one. */
+    /** Whether the peer requested a callback. It goes to {@link #callBackAddresses}, or to the configured addresses if that is empty. */
     boolean owesCall;
 
     List<HostPort> callBackAddresses = List.of();
-    /** Dials that failed or connections that broke without a word, in a row. */
+    /** The number of consecutive attempts that failed or closed before any notification. */
     int failures;
-    /** When the live connection began, or was last heard. */
+    /** When the live connection was established or last received a message. */
     long heardNanos;
-    /** How long the live connection may be silent while we look, in milliseconds; doubles when silence recurs. */
+    /** The idle timeout of the live connection while this server is looking. It doubles after each timeout. */
     int patienceMillis = ElectionLinks.MIN_PATIENCE_MILLIS;
-    /** No dial before this instant. */
+    /** The earliest time for the next connection attempt. */
     long nextDialNanos;
 
     PeerLink(ServerId sid, List<HostPort> configured, long now) {
@@ -57,7 +57,7 @@ final class PeerLink {
         return live != NONE || dialling != NONE;
     }
 
-    /** Where a dial would go now; empty if nowhere. */
+    /** Returns the addresses for the next connection attempt, which may be empty. */
     List<HostPort> dialAddresses() {
         return owesCall && !callBackAddresses.isEmpty() ? callBackAddresses : configured;
     }

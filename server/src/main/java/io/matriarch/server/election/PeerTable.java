@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The servers that {@link ElectionLinks} knows: the members, and a bounded number of others. */
+/** The peers that {@link ElectionLinks} tracks: all members and a bounded number of non-members. */
 final class PeerTable {
-    /** Servers outside the configuration that are remembered at a time. */
+    /** The limit on tracked servers that are not in the configuration. */
     static final int MAX_STRANGERS = 16;
-    /** Of these, those that came from one address. */
+    /** The same limit for a single remote address. */
     static final int MAX_STRANGERS_PER_ORIGIN = 8;
 
     private final ServerId self;
@@ -27,12 +27,12 @@ final class PeerTable {
         return peers.get(sid);
     }
 
-    /** All, in ascending order of their ids. */
+    /** Returns all peers in ascending order of id. */
     Collection<PeerLink> all() {
         return peers.values();
     }
 
-    /** Adds, moves and removes members; one that is connected when it is removed stays as a stranger. */
+    /** Adds, updates and removes members. A removed member that is still connected is kept as a non-member. */
     void replaceMembers(long now, Map<ServerId, List<HostPort>> members) {
         for (PeerLink peer : List.copyOf(peers.values())) {
             if (peer.isMember() && !members.containsKey(peer.sid)) {
@@ -55,7 +55,7 @@ final class PeerTable {
         });
     }
 
-    /** The server of this id, new if it has to be; null if there are too many outside the configuration. */
+    /** Returns the peer with this id, adding a non-member if necessary. Returns null if there are too many non-members. */
     @Nullable
     PeerLink memberOrStranger(long now, ServerId sid, String origin) {
         PeerLink known = peers.get(sid);

@@ -1,9 +1,9 @@
 /**
- * The election port: who dials whom, which connection of a pair survives, and what is sent on it. Start at
- * {@link io.matriarch.server.election.ElectionLinks}, which decides without touching a socket;
- * {@link io.matriarch.server.election.ElectionPort} does what it decides.
+ * The election port: which server connects to which, which of two connections is kept, and what is sent on it. Start with {@link
+ * io.matriarch.server.election.ElectionLinks}, which makes the decisions without I/O. {@link io.matriarch.server.election.ElectionPort}
+ * executes them.
  *
- * <p>Where votes are datagrams, {@link io.matriarch.server.election.DatagramPort} takes its place.
+ * <p>{@link io.matriarch.server.election.DatagramPort} replaces both for elections over UDP.
  *
  * <p>Source: ELECTION-1, ELECTION-9. May use: wire, core.port, core.election, server.link, Netty.
  */

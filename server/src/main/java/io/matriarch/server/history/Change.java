@@ -3,13 +3,13 @@ package io.matriarch.server.history;
 import io.matriarch.wire.Zxid;
 
 /**
- * One znode changed.
+ * A change to one znode.
  *
- * @param zxid of the transaction that did it
- * @param index how many changes of the same transaction came before, of those that the reader may know
+ * @param zxid the transaction that made the change
+ * @param index the position among the changes of that transaction that the reader is allowed to see
  */
 public record Change(Zxid zxid, int index, Kind kind, String path) {
-    /** What became of the znode, or of its data. */
+    /** The type of change. CHANGED means that the data was set. */
     public enum Kind {
         CREATED,
         CHANGED,

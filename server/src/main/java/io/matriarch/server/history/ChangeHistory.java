@@ -20,11 +20,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The changes that the log tells of, as a watch would have told them: each to those who might read the znode then, by the access list
- * that it had at that moment. Reads files and holds one page of changes, however large the log and the database are.
+ * Reads past znode changes from the transaction log. As with a watch, a reader sees a change only if the znode's ACL at that time allowed
+ * it to read the znode. Holds one page of changes in memory, regardless of the size of the log and the database.
  */
 public final class ChangeHistory {
-    /** Changes and access lists of a page; a transaction is never divided. */
+    /** The maximum number of changes and ACLs in a page. A transaction is never split across pages. */
     private static final int PAGE = 5_000;
 
     /** The total length of the paths and ACLs in a page. */
@@ -36,19 +36,19 @@ public final class ChangeHistory {
     private final PastAccess access;
     private volatile String lastWarning = "";
 
-    /** Of the server that keeps its files as {@code options} say. */
+    /** Creates a reader for the files that {@code options} locate. */
     public ChangeHistory(FileSystem files, StorageOptions options) {
         this.log = new PastLog(files, options);
         this.access = new PastAccess(files, log);
     }
 
     /**
-     * Where a reader stands.
+     * A reader's position in the history.
      *
-     * @param seen how many changes of that transaction he knows; {@link #ALL} if he needs none of them
+     * @param seen how many changes of that transaction the reader has received, or {@link #ALL}
      */
     public record Position(Zxid zxid, int seen) {
-        /** More than there can be. */
+        /** Means that the reader has received the whole transaction. */
         public static final int ALL = Integer.MAX_VALUE;
 
         private Zxid after() {
@@ -57,11 +57,11 @@ public final class ChangeHistory {
     }
 
     /**
-     * What follows a position.
+     * The changes that follow a position.
      *
-     * @param next where the reader stands now
-     * @param isWhole whether that is all there was, up to what was asked for
-     * @param start null, or there are no changes here because the log tells only of those behind this
+     * @param next the position from which to continue
+     * @param isWhole whether the page reaches the end of the requested range
+     * @param start null on success; otherwise the page is empty, because the history is available only after this zxid
      */
     public record Page(
             List<Change> changes,
@@ -73,14 +73,14 @@ public final class ChangeHistory {
         }
     }
 
-    /** A change, and the access list that decides who may know of it; null if that is older. */
+    /** A change and the ACL that controls its visibility. The ACL is null if it was set before this page. */
     record Found(Change change, @Nullable List<Acl> acl) {}
 
     /**
-     * The changes of {@code path} and of all below it that follow {@code from}.
+     * Returns the changes to {@code path} and its descendants after {@code from}.
      *
-     * @param upTo the newest transaction that is committed
-     * @param mayRead whether the reader may see a znode with this access list
+     * @param upTo the newest committed transaction
+     * @param mayRead whether the reader may see a znode with the given ACL
      */
     public Page read(String path, Position from, Zxid upTo, Predicate<List<Acl>> mayRead) throws IOException {
         Zxid start = log.start();
@@ -109,7 +109,7 @@ public final class ChangeHistory {
             }
             older = lists.byPath();
         }
-        // He may have been told by a server that is ahead of this one.
+        // The reader's position may come from a server that is ahead of this one.
         boolean isAhead = from.zxid().isAfter(upTo);
         boolean isStalled = !isWhole && recorder.last.equals(from.after());
         Position next = isAhead || isStalled ? from : new Position(isWhole ? upTo : recorder.last, Position.ALL);
@@ -145,14 +145,14 @@ public final class ChangeHistory {
         return visible;
     }
 
-    /** Takes transactions until a page is full. */
+    /** Collects changes until a page is full. */
     private static final class Recorder implements Changes.Taker {
         private final String path;
         private final String below;
         private final List<Found> found = new ArrayList<>();
-        /** What the access lists became meanwhile, of the znodes that matter. */
+        /** The ACLs that transactions in this page set on the requested znodes. */
         private final Map<String, List<Acl>> lists = new HashMap<>();
-        /** Znodes of which the access list is older than what is read. */
+        /** Znodes whose ACL was set before this page. */
         private final Set<String> unknown = new HashSet<>();
 
         private long chars;

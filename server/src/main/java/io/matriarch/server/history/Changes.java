@@ -14,27 +14,27 @@ import io.matriarch.wire.txn.Txn;
 import io.matriarch.wire.txn.TxnBody;
 import java.util.List;
 
-/** What a transaction does to znodes, without the tree that it was applied to. */
+/** Extracts the znode changes from a transaction, without access to the tree. */
 final class Changes {
     private Changes() {}
 
-    /** Takes the changes of transactions in their order. */
+    /** Receives the changes in transaction order. */
     interface Taker {
         void created(String path, List<Acl> acl);
 
-        /** Its data was written. */
+        /** The znode's data was set. */
         void changed(String path);
 
         void deleted(String path);
 
-        /** It has another access list. */
+        /** The znode's ACL was set. */
         void permitted(String path, List<Acl> acl);
     }
 
     /**
-     * Tells {@code taker} what {@code txn} did.
+     * Passes the changes in {@code txn} to {@code taker}.
      *
-     * @return false if it does not say itself: the end of a session, as a leader of ZooKeeper 3.5 writes it
+     * @return false if the transaction does not list its changes, as in a closeSession from a ZooKeeper 3.5 leader
      */
     static boolean tell(Txn txn, Taker taker) {
         return tell(txn.body(), taker);

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The access lists that znodes had at some time: from the last snapshot before it, and the log behind that. */
+/** Reconstructs the ACLs that znodes had at a past zxid, from the preceding snapshot and the log. */
 final class PastAccess {
     private final FileSystem files;
     private final PastLog log;
@@ -28,13 +28,17 @@ final class PastAccess {
         this.log = log;
     }
 
-    /** @param start null, or nothing is known, and would only be from this zxid on */
+    /**
+     * The reconstructed ACLs.
+     *
+     * @param start null on success; otherwise the earliest zxid for which ACLs can be reconstructed
+     */
     record Lists(Map<String, List<Acl>> byPath, @Nullable Zxid start) {}
 
     /**
-     * The lists of the znodes at {@code paths}, of those that there were, when {@code at} had been applied.
+     * Returns the ACLs of those {@code paths} that existed after {@code at} was applied.
      *
-     * @param start where the log begins
+     * @param start the zxid at which the log starts
      * @param upTo the newest committed transaction
      */
     Lists at(Zxid at, Zxid start, Zxid upTo, Set<String> paths) throws IOException {
@@ -50,7 +54,7 @@ final class PastAccess {
             Loaded loaded = new Loaded(paths);
             SnapshotScan scan = SnapshotScan.read(files, file, loaded::take);
             Zxid end = scan.endOf(named);
-            // One that was written while clients wrote may lack what was deleted after its zxid.
+            // A fuzzy snapshot may lack znodes that were deleted after its zxid.
             if (scan.damage() == null && !end.isAfter(at)) {
                 return replayed(loaded, named, at, later);
             }
@@ -84,7 +88,7 @@ final class PastAccess {
         return new Lists(loaded.lists, null);
     }
 
-    /** The lists that are wanted, out of a snapshot and what followed. */
+    /** Collects the requested ACLs from a snapshot and the transactions after it. */
     private static final class Loaded implements Changes.Taker {
         private final Set<String> paths;
         private final Map<String, List<Acl>> lists = new HashMap<>();
@@ -115,7 +119,7 @@ final class PastAccess {
 
         @Override
         public void changed(String path) {
-            // Nothing that matters here.
+            // Data changes do not affect ACLs.
         }
 
         @Override

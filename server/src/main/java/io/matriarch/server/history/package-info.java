@@ -1,5 +1,5 @@
 /**
- * What changed in the database while somebody was away, read from the server's log, and who may know it.
+ * Reads past changes from the transaction log for clients that missed them, and filters them by ACL.
  *
  * <p>Source: docs/console.md. May use: wire, core.port, core.tree, storage.
  */

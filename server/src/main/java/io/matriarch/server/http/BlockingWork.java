@@ -7,18 +7,18 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Threads for the parts of answers that take long, so that the thread of the ports always has time for a probe. A few for the
- * whole process, since Java's own pool starts a thread for each task on small machines, and strangers can ask as often as they
- * like.
+ * Thread pools for slow work in HTTP handlers, which keep the HTTP thread free for probes. They are small and shared by the whole process,
+ * because the JDK's default executor starts a thread per task on small machines, and unauthenticated callers can send any number of
+ * requests.
  */
 public final class BlockingWork {
-    /** For what may block: a look at a disk, or for a name. */
+    /** For work that may block, such as disk access or a DNS lookup. */
     public static final Executor THREADS = threads("matriarch-http-look", 4);
 
-    /** For what only takes time, such as writing a long text; one at a time. */
+    /** For CPU-bound work, such as formatting a large response. Runs one task at a time. */
     public static final Executor WRITER = threads("matriarch-http-writer", 1);
 
-    /** For what reads much from a disk, while clients want it too; one at a time. */
+    /** For large disk reads, which compete with client requests. Runs one task at a time. */
     public static final Executor READER = threads("matriarch-http-reader", 1);
 
     private static final int IDLE_SECONDS = 10;

@@ -2,14 +2,14 @@ package io.matriarch.server.http;
 
 import io.netty.handler.codec.http.HttpContent;
 
-/** Takes the body of a request, part by part. On the thread of the port. */
+/** Consumes a request body in parts. HTTP thread only. */
 interface BodyTaker {
-    /** Whether it is the client's turn. */
+    /** Returns whether this consumer is waiting for more data from the client. */
     boolean isHungry();
 
-    /** The next part came; it is released here. */
+    /** Consumes and releases the next part. */
     void take(HttpContent part);
 
-    /** The client is gone, and all that it sent was handed over. */
+    /** Called when the client has disconnected and all of its data has been delivered. */
     void ended();
 }

@@ -21,10 +21,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the body of a request to a file, and reads no more from the client than the disk has taken. On the thread of the port, but
- * for the writing. Stops at the {@link DiskReserve}, and deletes the file after any failure.
+ * Writes a request body to a file, and reads from the client no faster than the disk accepts the data. Runs on the HTTP thread, except for
+ * the writes. Stops at the {@link DiskReserve}, and deletes the file after any failure.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // what fails is told through the one future that is returned
+@SuppressWarnings("FutureReturnValueIgnored") // every failure is reported through the returned future
 final class BodyToFile implements BodyTaker {
     private static final Logger LOG = LoggerFactory.getLogger(BodyToFile.class);
 
@@ -38,7 +38,7 @@ final class BodyToFile implements BodyTaker {
     private boolean isLastTaken;
     private boolean hasFailed;
 
-    /** Nothing is in the file yet; it is made, or made empty. */
+    /** Creates the consumer. The first write creates or truncates the file. */
     BodyToFile(Channel channel, Path path) {
         this.channel = channel;
         this.path = path;
@@ -46,7 +46,7 @@ final class BodyToFile implements BodyTaker {
         channel.closeFuture().addListener(closed -> ended());
     }
 
-    /** Done when all of the body is in the file; fails if it cannot be written, or the client is gone before. */
+    /** Completes when the whole body is in the file. Fails if a write fails or the client disconnects early. */
     CompletableFuture<Void> written() {
         return written;
     }
@@ -121,7 +121,7 @@ final class BodyToFile implements BodyTaker {
         }
     }
 
-    /** Gives up if the client is gone and sent less than it said. */
+    /** Fails the upload if the client disconnected before the end of the body. */
     @Override
     public void ended() {
         if (isHungry() && !channel.isActive()) {

@@ -2,7 +2,7 @@ package io.matriarch.server.http;
 
 import java.io.Serial;
 
-/** The body of a request is longer than whoever answers it takes. */
+/** Thrown when a request body exceeds the handler's limit. */
 public final class BodyTooLargeException extends RuntimeException {
     @Serial
     private static final long serialVersionUID = 1L;

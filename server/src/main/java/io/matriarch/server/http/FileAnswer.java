@@ -14,10 +14,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Sends an open file as the body of an answer, a piece when the client has taken the one before. Pieces are read beside the
- * thread of the ports, which a slow disk must not stop.
+ * Sends an open file as a response body, one chunk after the socket has accepted the previous one. Chunks are read in the background, so
+ * that a slow disk does not block the HTTP thread.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // what fails is told through the channel, or is only a file left to close
+@SuppressWarnings("FutureReturnValueIgnored") // failures are reported through the channel, or affect only closing the file
 final class FileAnswer {
     private static final int PIECE_BYTES = 256 * 1024;
 
@@ -28,10 +28,10 @@ final class FileAnswer {
     private final Consumer<Boolean> sent;
 
     /**
-     * Takes {@code file} over, and closes it.
+     * Takes ownership of {@code file} and closes it at the end.
      *
-     * @param progress called after each piece
-     * @param sent called once, with whether all of it was sent
+     * @param progress called after each chunk
+     * @param sent called once, with whether the whole file was sent
      */
     FileAnswer(
             Channel channel, OutputBudget.Account output, FileChannel file, Runnable progress, Consumer<Boolean> sent) {
@@ -42,7 +42,7 @@ final class FileAnswer {
         this.sent = sent;
     }
 
-    /** The head is on its way. */
+    /** Sends the next chunk. The response headers must already have been written. */
     void sendNext() {
         CompletableFuture.supplyAsync(this::read, BlockingWork.THREADS)
                 .whenCompleteAsync(

@@ -8,13 +8,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is sent back; the length and what concerns the connection is added.
+ * An HTTP response. The connection adds the length and connection headers.
  *
- * @param status such as 200
- * @param headers by their names
- * @param body may be empty
- * @param file the body instead, open and at its beginning; null if there is none
- * @param stream or else takes a body that goes on, on the thread of the ports; null if there is none
+ * @param status the status code, such as 200
+ * @param headers the headers by name
+ * @param body the body, which may be empty
+ * @param file an open file, positioned at its start, to send instead of {@code body}; or null
+ * @param stream produces a streaming body instead, and is called on the HTTP thread; or null
  */
 public record HttpAnswer(
         int status,
@@ -22,45 +22,45 @@ public record HttpAnswer(
         Bytes body,
         @Nullable FileChannel file,
         @Nullable Consumer<HttpStream> stream) {
-    /** There is nothing at this path. */
+    /** The 404 response. */
     public static final HttpAnswer NOT_FOUND = text(404, "not found\n");
 
-    /** Takes a copy of the headers. */
+    /** Copies the headers. */
     public HttpAnswer {
         headers = Map.copyOf(headers);
     }
 
-    /** With a body that ends. */
+    /** Creates a response that is not streamed. */
     public HttpAnswer(int status, Map<String, String> headers, Bytes body, @Nullable FileChannel file) {
         this(status, headers, body, file, null);
     }
 
-    /** Without a file. */
+    /** Creates a response with an in-memory body. */
     public HttpAnswer(int status, Map<String, String> headers, Bytes body) {
         this(status, headers, body, null);
     }
 
-    /** All of {@code file}, which is closed afterwards. */
+    /** Returns a response that sends all of {@code file} and then closes it. */
     public static HttpAnswer ofFile(String contentType, FileChannel file) {
         return new HttpAnswer(200, Map.of("Content-Type", contentType), Bytes.EMPTY, file);
     }
 
-    /** What {@code source} sends, from when it is called until it or the client ends that. */
+    /** Returns a streaming response, which continues until {@code source} or the client ends it. */
     public static HttpAnswer ofStream(String contentType, Consumer<HttpStream> source) {
         return new HttpAnswer(200, Map.of("Content-Type", contentType), Bytes.EMPTY, null, source);
     }
 
-    /** Plain text. */
+    /** Returns a plain text response. */
     public static HttpAnswer text(int status, String text) {
         return of(status, "text/plain; charset=utf-8", text);
     }
 
-    /** Text of the type {@code contentType}, in UTF-8. */
+    /** Returns a response with {@code text} encoded in UTF-8. */
     public static HttpAnswer of(int status, String contentType, String text) {
         return new HttpAnswer(status, Map.of("Content-Type", contentType), Bytes.utf8(text));
     }
 
-    /** The same with one more header. */
+    /** Returns a copy with an additional header. */
     public HttpAnswer with(String name, String value) {
         Map<String, String> all = new LinkedHashMap<>(headers);
         all.put(name, value);

@@ -38,49 +38,51 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One connection: a request is read, answered, and only then the next one looked at. */
-@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the channel, which is noticed
+/** One HTTP connection. It handles one request at a time. */
+@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close closes the channel, which is handled
 final class HttpConnection extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(HttpConnection.class);
     private static final int MAX_LINE_BYTES = 4096;
     private static final int MAX_HEADER_BYTES = 8192;
     private static final int CHUNK_BYTES = 65_536;
-    /** How long a client may go on sending what nobody reads; without it, it might never see the answer. */
+    /**
+     * How long input is discarded before the connection is closed. An immediate close could reset it before the client reads the response.
+     */
     private static final int LINGER_MILLIS = 1000;
 
     /** A smaller response is never replaced with 503, so that probes and metrics get through. */
     private static final int MIN_REJECTED_BYTES = 256 << 10;
 
     private enum Phase {
-        /** Nothing was asked that is not answered. */
+        /** No request is in progress. */
         WAITING,
-        /** The handler is at work. */
+        /** The handler is processing a request. */
         ANSWERING,
         SENDING,
-        /** The answer goes on, and what comes in is not looked at. */
+        /** A streaming response is in progress, and input is discarded. */
         STREAMING,
-        /** The last answer was sent, and what comes in is not looked at. */
+        /** The last response was sent, and input is discarded. */
         CLOSING
     }
 
-    /** What follows an answer. */
+    /** What to do after a response. */
     private enum Next {
         REQUEST,
         END,
-        /** The end, and the client may still be sending. */
+        /** Close the connection, but allow for a client that is still sending. */
         REST_OF_BODY
     }
 
     private final HttpServer owner;
     private final Channel channel;
     private final HttpHandler handler;
-    /** Parts of requests that came in while an earlier one was answered; no more than was read in one go. */
+    /** Request parts that arrived while an earlier request was in progress. Holds at most one socket read. */
     private final InboundQueue received = new InboundQueue();
 
     private final OutputBudget.Account output;
 
     private Phase phase = Phase.WAITING;
-    /** Takes the body of what is asked now, if the handler wants it. */
+    /** Consumes the body of the current request, if the handler has requested it. */
     private @Nullable BodyTaker body;
 
     private HttpConnection(HttpServer owner, Channel channel, HttpHandler handler) {
@@ -90,7 +92,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         this.output = owner.output().open(() -> onLoop(this::close));
     }
 
-    /** Reads requests from {@code channel} from now on. */
+    /** Starts reading requests from {@code channel}. */
     static void begin(HttpServer owner, Channel channel, int idleMillis, HttpHandler handler) {
         HttpConnection connection = new HttpConnection(owner, channel, handler);
         channel.pipeline()
@@ -119,14 +121,14 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         takeUp();
     }
 
-    /** Looks at what came in until there is something to answer. */
+    /** Processes queued input until a request is in progress. */
     private void takeUp() {
         while (phase == Phase.WAITING && !received.isEmpty()) {
             Object message = received.remove();
             if (message instanceof io.netty.handler.codec.http.HttpRequest head) {
                 asked(head);
             }
-            // All else is the empty end of a request that was answered.
+            // Any other message is the empty last part of a completed request.
             ReferenceCountUtil.release(message);
         }
         BodyTaker taker = phase == Phase.ANSWERING ? body : null;
@@ -372,7 +374,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        // Who waits for us is not the one that is idle.
+        // A client that is waiting for the server's response is not idle.
         boolean isOurTurn = phase == Phase.ANSWERING && (body == null || !body.isHungry());
         if (event instanceof IdleStateEvent && !isOurTurn) {
             context.close();

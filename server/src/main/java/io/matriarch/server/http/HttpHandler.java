@@ -2,13 +2,13 @@ package io.matriarch.server.http;
 
 import java.util.concurrent.CompletableFuture;
 
-/** What a port answers. */
+/** Handles the requests to an HTTP port. */
 @FunctionalInterface
 public interface HttpHandler {
     /**
-     * Called on the thread of the ports, which it must not block.
+     * Handles a request. Called on the HTTP thread, so it must not block.
      *
-     * @return done on any thread; a failure is logged and answered with 500
+     * @return the response, completed on any thread; a failure is logged and results in status 500
      */
     CompletableFuture<HttpAnswer> answer(HttpRequest request);
 }

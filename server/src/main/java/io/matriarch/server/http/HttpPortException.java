@@ -2,7 +2,7 @@ package io.matriarch.server.http;
 
 import java.io.Serial;
 
-/** A port cannot be listened on; the message says which and why. */
+/** Thrown when a port cannot be bound. The message names the port and the cause. */
 public final class HttpPortException extends RuntimeException {
     @Serial
     private static final long serialVersionUID = 1L;

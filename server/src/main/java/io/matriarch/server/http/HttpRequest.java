@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** What somebody asks. */
+/** An HTTP request. */
 public final class HttpRequest {
     private final String method;
     private final String path;
@@ -20,7 +20,7 @@ public final class HttpRequest {
     private final Body body;
     private final RequestBudget.Reservation reservation;
 
-    /** What follows the head; one of the two is called, at most once. */
+    /** Reads the request body. At most one method may be called, once. */
     interface Body {
         CompletableFuture<Void> toFile(Path file);
 
@@ -28,9 +28,9 @@ public final class HttpRequest {
     }
 
     /**
-     * Everything but the body, which may still be to come.
+     * Creates a request whose body may not have arrived yet.
      *
-     * @throws IllegalArgumentException if {@code target} is no path with parameters
+     * @throws IllegalArgumentException if {@code target} is not a valid path and query
      */
     HttpRequest(
             String method,
@@ -49,47 +49,46 @@ public final class HttpRequest {
         this.reservation = reservation;
     }
 
-    /** Such as GET, in capital letters. */
+    /** Returns the method in upper case, such as GET. */
     public String method() {
         return method;
     }
 
-    /** Decoded, without parameters; begins with a slash. */
+    /** Returns the decoded path, which starts with a slash and excludes the query. */
     public String path() {
         return path;
     }
 
-    /** The first value of {@code ?name=value}; null if there is none. */
+    /** Returns the first value of a query parameter, or null if it is absent. */
     public @Nullable String parameter(String name) {
         List<String> values = parameters.get(name);
         return values == null || values.isEmpty() ? null : values.get(0);
     }
 
-    /** The first header of that name, in any case; null if there is none. */
+    /** Returns the first value of a header, or null if it is absent. The name is case-insensitive. */
     public @Nullable String header(String name) {
         return headers.get(name);
     }
 
-    /** Who asks. */
+    /** Returns the client's address. */
     public InetSocketAddress remote() {
         return remote;
     }
 
     /**
-     * Writes the body to {@code file}, which is made or made empty. At most once, and before the answer; a body that nobody wants is
-     * not read.
+     * Writes the body to {@code file}, which is created or truncated. Call at most once, before responding. A body is read only on request.
      *
-     * @return done when all of it is there; fails if the file cannot be written or the client leaves before the end
+     * @return completes when the whole body is written; fails if a write fails or the client disconnects early
      */
     public CompletableFuture<Void> saveBody(Path file) {
         return body.toFile(file);
     }
 
     /**
-     * Reads the body, which may be empty. At most once, and before the answer, as {@link #saveBody}.
+     * Reads the body, which may be empty, into memory. Call at most once, before responding.
      *
-     * @return all of it; fails with {@link BodyTooLargeException} if it has more than {@code maxBytes}, with {@link
-     *     OverloadedException} if other requests hold too much memory, or if the client leaves before its end
+     * @return the body; fails with {@link BodyTooLargeException} if it exceeds {@code maxBytes}, with {@link OverloadedException} if other
+     *     requests hold too much memory, or if the client disconnects early
      */
     public CompletableFuture<Bytes> readBody(int maxBytes) {
         return readBody(maxBytes, 1);

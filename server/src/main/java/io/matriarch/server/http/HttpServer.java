@@ -13,13 +13,13 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** One thread with HTTP ports. Methods may be called from any thread. */
+/** Serves any number of HTTP ports on one thread. Methods may be called from any thread. */
 public final class HttpServer {
-    /** Beyond it the connection that was of no use for longest makes room, so that a health check always gets in. */
+    /** At this limit, the least recently used connection is closed, so that a health check can always connect. */
     static final int MAX_CONNECTIONS = 256;
 
     private final Transport transport;
-    /** Those that did something last stand last; for the thread of the ports only. */
+    /** The connections, least recently used first. HTTP thread only. */
     private final Set<HttpConnection> connections = new LinkedHashSet<>();
 
     private final Descriptors descriptors = Descriptors.ofThisProcess();
@@ -48,13 +48,13 @@ public final class HttpServer {
     }
 
     /**
-     * Listens, or says at once why that is not possible.
+     * Starts listening, without retries.
      *
-     * @return the address that was bound; fails with the cause in words and what to do
+     * @return the bound address; fails with a message that describes the cause
      */
     public CompletableFuture<InetSocketAddress> listen(HttpPort port, HttpHandler handler) {
         CompletableFuture<InetSocketAddress> bound = new CompletableFuture<>();
-        // A name is looked up first, and not on the thread that others wait for.
+        // Resolve the host name off the HTTP thread, because the lookup may block.
         CompletableFuture.supplyAsync(() -> new InetSocketAddress(port.host(), port.port()), BlockingWork.THREADS)
                 .thenAcceptAsync(address -> bind(port, address, handler, bound), transport.loop())
                 .exceptionally(failure -> {
@@ -94,14 +94,14 @@ public final class HttpServer {
 
                     @Override
                     public void refused(String why) {
-                        // The gate has told, and closes the connection.
+                        // The gate has logged the reason and closes the connection.
                     }
                 });
             }
         };
     }
 
-    /** {@code connection} is new, or was of use just now. */
+    /** Registers {@code connection}, or marks it as recently used. */
     void used(HttpConnection connection) {
         if (!connection.isOpen()) {
             return;
@@ -129,12 +129,12 @@ public final class HttpServer {
         connections.remove(connection);
     }
 
-    /** Closes all ports and connections and ends the thread; does not wait. */
+    /** Closes all ports and connections and stops the thread. Does not wait. */
     public void close() {
         transport.shutDown();
     }
 
-    /** Waits until the thread has ended; not to be called on it. */
+    /** Waits until the thread has stopped. Must not be called on that thread. */
     public void awaitEnd() {
         transport.awaitEnd();
     }

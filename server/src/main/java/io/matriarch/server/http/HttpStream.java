@@ -1,20 +1,20 @@
 package io.matriarch.server.http;
 
-/** The body of an answer that goes on until one side ends it. From any thread. */
+/** A streaming response body, which continues until either side ends it. May be used from any thread. */
 public interface HttpStream {
     /**
-     * Sends {@code text} after all that was sent before.
+     * Appends {@code text} to the stream.
      *
-     * @return whether anybody still listens; one who takes too little for too long is sent away
+     * @return whether the client is still connected; a client that falls too far behind is disconnected
      */
     boolean send(String text);
 
-    /** The same, and runs {@code taken} when the client has taken it, on the thread of the ports; never if it does not. */
+    /** Appends {@code text}, and runs {@code taken} on the HTTP thread if and when the socket has accepted it. */
     boolean send(String text, Runnable taken);
 
-    /** No more follows. */
+    /** Ends the stream. */
     void end();
 
-    /** Runs {@code task} when the connection has ended, on the thread of the ports; at once if it has. */
+    /** Runs {@code task} on the HTTP thread when the connection closes, or immediately if it is already closed. */
     void whenClosed(Runnable task);
 }

@@ -18,7 +18,7 @@ final class InboundQueue {
     private static final int HEAD_WEIGHT = 8;
 
     private final Deque<Object> messages = new ArrayDeque<>();
-    /** Of all messages since the queue was last empty. */
+    /** The total weight of all messages added since the queue was last empty. */
     private int weight;
 
     private boolean hasOverflowed;

@@ -8,10 +8,10 @@ import io.netty.handler.codec.http.LastHttpContent;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Sends the parts of an answer as they come, and holds no more than a bound for a client that does not take them. */
-@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the channel, which is noticed
+/** Sends a streaming response, and disconnects a client that falls too far behind. */
+@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close closes the channel, which is handled
 final class LiveAnswer implements HttpStream {
-    /** What a client may be behind. */
+    /** The maximum unsent backlog for one client. */
     private static final int MAX_WAITING_BYTES = 1 << 20;
 
     private final Channel channel;
@@ -19,7 +19,11 @@ final class LiveAnswer implements HttpStream {
     private final Runnable progress;
     private final AtomicLong waiting = new AtomicLong();
 
-    /** @param progress called on the thread of the port when the client has taken a part */
+    /**
+     * Creates the stream.
+     *
+     * @param progress called on the HTTP thread when the socket has accepted a part
+     */
     LiveAnswer(Channel channel, OutputBudget.Account output, Runnable progress) {
         this.output = output;
         this.channel = channel;
@@ -31,7 +35,7 @@ final class LiveAnswer implements HttpStream {
         return send(text, () -> {});
     }
 
-    /** What is longer than the bound is sent all the same, to one who has taken everything before. */
+    /** Sends a part. A part that exceeds the backlog limit is still sent if nothing else is queued. */
     @Override
     public boolean send(String text, Runnable taken) {
         ByteBuf part = Unpooled.copiedBuffer(text, StandardCharsets.UTF_8);

@@ -1,6 +1,6 @@
 /**
- * Small HTTP ports beside the clients' one, for operators and their tools. They have a thread of their own, so that neither
- * waits for the other.
+ * A small HTTP server for the admin and metrics ports. It runs on its own thread, so HTTP requests and ZooKeeper clients do not delay each
+ * other.
  *
  * <pre>{@code
  * HttpServer http = new HttpServer("matriarch-1-http");
@@ -11,7 +11,7 @@
  *         .whenComplete((bound, failure) -> ...);
  * }</pre>
  *
- * A handler runs on that thread and must not block it: what takes longer is a future that somebody else completes.
+ * Handlers run on that thread and must not block it. For slow work, return a future that another thread completes.
  *
  * <p>Source: RFC 9110 and 9112. May use: server.link, Netty.
  */

@@ -24,25 +24,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What happened in this server's elections, kept in files across restarts (docs/elections.md).
+ * Records this server's election events in files that survive restarts (docs/elections.md).
  *
- * <p>Nothing of it is on the way of an election: entries are noted on the core thread, and some time later, when the
- * election is over as a rule, handed to a thread that turns them into text and writes them. That thread ends when there is
- * nothing to do. A journal that cannot be written stops nobody: it warns once, and tries again with the next entries.
+ * <p>The journal never delays an election. Entries are buffered on the core thread. After a delay, when the election is usually over, a
+ * background thread formats and writes them. That thread exits when it is idle. A write failure does not stop the server: the journal warns
+ * once and retries with the next entries.
  *
- * <p>Methods are for the core thread, but for {@link #close}.
+ * <p>Core thread only, except for {@link #close}.
  */
 public final class ElectionJournal {
-    /** How long after the first entry they are written. */
+    /** The delay between the first buffered entry and the write. */
     public static final int DELAY_MILLIS = 200;
 
-    /** Entries that may wait for the disk; those beyond are left out, and counted. */
+    /** The maximum number of buffered entries. Further entries are dropped and counted. */
     static final int MAX_WAITING = 20_000;
 
-    /** What {@link #recent} answers at most, but for its first line. */
+    /** The maximum size of the result of {@link #recent}, excluding its first line. */
     static final int MAX_ANSWER_BYTES = 1 << 19;
 
-    /** A clock that is off by more than this was set. */
+    /** A larger drift between the wall clock and the monotonic clock means that the wall clock was set. */
     private static final long CLOCK_SET_MILLIS = 200;
 
     private static final int IDLE_SECONDS = 1;
@@ -103,9 +103,9 @@ public final class ElectionJournal {
     }
 
     /**
-     * The journal in {@code dataDir}; its directory is made with the first entry.
+     * Returns the journal in {@code dataDir}. Its directory is created with the first entry.
      *
-     * @param later runs what it is given on the core thread, {@link #DELAY_MILLIS} from then
+     * @param later runs a task on the core thread after {@link #DELAY_MILLIS}
      */
     public static ElectionJournal in(
             Path dataDir, ServerId self, String version, Supplier<Now> clock, Consumer<Runnable> later) {
@@ -113,22 +113,22 @@ public final class ElectionJournal {
                 dataDir.resolve(JournalFiles.DIRECTORY), JournalFiles.MAX_FILE_BYTES, self, version, clock, later);
     }
 
-    /** As {@link #in}, with files of another size. */
+    /** Like {@link #in}, with a different file size limit. */
     static ElectionJournal small(
             Path dataDir, long maxFileBytes, ServerId self, Supplier<Now> clock, Consumer<Runnable> later) {
         return new ElectionJournal(dataDir.resolve(JournalFiles.DIRECTORY), maxFileBytes, self, "test", clock, later);
     }
 
-    // --- what happens ------------------------------------------------------------------------------------------------
+    // --- recording -------------------------------------------------------------------------------------------------
 
-    /** This process began, with these members and what it found on disk. */
+    /** Records the start of the process, with its membership and recovered state. */
     public void started(Configuration members, Recovered recovered) {
         members(members);
         note(new JournalEntry.Started(
                 self, recovered.lastLogged(), recovered.currentEpoch(), recovered.acceptedEpoch()));
     }
 
-    /** The members are these from now on. */
+    /** Records the membership if it has changed. */
     public void members(Configuration members) {
         JournalEntry.Roster next = new JournalEntry.Roster(
                 self,
@@ -141,7 +141,7 @@ public final class ElectionJournal {
         }
     }
 
-    /** The core or the host told {@code event}; what has nothing to do with elections is not kept. */
+    /** Records a trace event if it concerns elections. */
     public void traced(TraceEvent event) {
         boolean isOfElection = event.topic() == TraceEvent.Topic.ELECTION && event.level() != TraceEvent.Level.TRACE;
         if (!isOfElection && !(event instanceof TraceEvent.LearnerSynced)) {
@@ -157,7 +157,7 @@ public final class ElectionJournal {
         }
     }
 
-    /** A notification goes to {@code to}. */
+    /** Records a notification sent to {@code to}. */
     public void told(ServerId to, Notification notification) {
         TraceEvent.Vote vote = new TraceEvent.Vote(
                 notification.peerEpoch(), notification.zxid(), notification.leader(), notification.round());
@@ -167,7 +167,7 @@ public final class ElectionJournal {
         }
     }
 
-    /** This process ends, for this reason. */
+    /** Records that the process is stopping, and why. */
     public void stopped(String reason) {
         note(new JournalEntry.Stopped(reason));
         flush();
@@ -191,7 +191,7 @@ public final class ElectionJournal {
         }
     }
 
-    /** Wall-clock time that runs as evenly as the monotonic clock, until somebody sets it. */
+    /** Returns wall-clock time that advances with the monotonic clock, and is rebased only when the wall clock is set. */
     private long micros(Now now) {
         Now from = zero;
         if (from == null) {
@@ -207,7 +207,7 @@ public final class ElectionJournal {
         return from.wallMillis() * 1000 + TimeUnit.NANOSECONDS.toMicros(now.nanos() - from.nanos());
     }
 
-    // --- out ---------------------------------------------------------------------------------------------------------
+    // --- output ----------------------------------------------------------------------------------------------------
 
     private void flush() {
         isFlushDue = false;
@@ -227,8 +227,8 @@ public final class ElectionJournal {
     }
 
     /**
-     * What was kept, newest lines up to a bound, each on a line of its own: first whose it is and who belongs to the
-     * ensemble now, at last {@code {"kind":"end"}}, so that a reader sees that nothing was cut off.
+     * Returns the newest entries, one per line, up to a size limit. The first line identifies the server and the current members. The last
+     * line is {@code {"kind":"end"}}, so that a reader can detect truncation.
      */
     public CompletableFuture<String> recent() {
         flush();
@@ -239,7 +239,7 @@ public final class ElectionJournal {
         return CompletableFuture.supplyAsync(() -> head + "\n" + tail() + "{\"kind\":\"end\"}\n", writer);
     }
 
-    /** Writes what was noted before and ends; waits for that, within a bound. For any thread, after the last entry. */
+    /** Waits, with a timeout, for the submitted entries to be written. May be called from any thread after the last entry. */
     public void close() {
         writer.shutdown();
         try {
@@ -255,14 +255,14 @@ public final class ElectionJournal {
         }
     }
 
-    /** Ends as in a killed process: what was not handed to the disk is lost. */
+    /** Stops abruptly, like a killed process. Unwritten entries are lost. */
     public void abandon() {
         noted.clear();
         writer.getQueue().clear();
         writer.shutdown();
     }
 
-    // --- on the thread that writes -----------------------------------------------------------------------------------
+    // --- on the writer thread --------------------------------------------------------------------------------------
 
     private void write(String head, List<Noted> batch) {
         List<String> lines = new ArrayList<>(batch.size());

@@ -6,30 +6,29 @@ import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.PeerState;
 import java.util.List;
 
-/** What the journal holds besides trace events of the core: what only the host around it knows. */
+/** The journal entries that come from the host. All other entries are trace events of the core. */
 public sealed interface JournalEntry {
 
     /**
-     * Whose journal this is, and who belonged to the ensemble from here on; at the top of each file, and wherever the
-     * members change.
+     * The journal's owner and the membership from this point on. Written at the top of each file and after each membership change.
      *
-     * @param version of this server's program
+     * @param version the server's software version
      */
     record Roster(ServerId sid, String version, List<ServerId> voters, List<ServerId> observers)
             implements JournalEntry {}
 
-    /** A process began, with what it had on disk. */
+    /** The process started with this state on disk. */
     record Started(ServerId sid, Zxid lastLogged, long currentEpoch, long acceptedEpoch) implements JournalEntry {}
 
-    /** The process ends, and could say so. */
+    /** The process is stopping. A crash leaves no such entry. */
     record Stopped(String reason) implements JournalEntry {}
 
-    /** This server told {@code to} its vote; whether that arrives is not known. */
+    /** This server sent its vote to {@code to}. The vote may not have arrived. */
     record Told(ServerId to, PeerState state, TraceEvent.Vote vote) implements JournalEntry {}
 
-    /** The wall clock was set; entries from here on are on the new time. */
+    /** The wall clock was set. Later entries use the new time. */
     record ClockSet(long byMillis) implements JournalEntry {}
 
-    /** So many entries had to be left out here, because the disk did not take them in time. */
+    /** This many entries were dropped here, because the disk was too slow. */
     record LeftOut(long count) implements JournalEntry {}
 }

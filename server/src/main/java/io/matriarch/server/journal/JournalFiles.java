@@ -13,16 +13,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The journal's directory: {@code journal.jsonl}, and once that is full, {@code journal.1.jsonl} with what came before.
- * No more is kept. A line that a crash tore stays as it is, and the next one begins on a line of its own.
+ * The journal's two files: {@code journal.jsonl}, which is rotated to {@code journal.1.jsonl} when it is full. A line that a crash left
+ * incomplete is kept, and the next entry starts on a new line.
  *
- * <p>For one thread at a time. Nothing is forced: no promise rests on it.
+ * <p>Not thread-safe. The files are never fsynced, because no guarantee depends on them.
  */
 final class JournalFiles {
-    /** The directory's name in dataDir. Compat: ZooKeeper looks at {@code version-2}, {@code myid} and the like only. */
+    /** The directory's name in dataDir. Compat: ZooKeeper reads only {@code version-2}, {@code myid} and a few other names there. */
     static final String DIRECTORY = "election-journal";
 
-    /** A file of this size is full; there are two of them at most. */
+    /** The size at which a file is rotated. */
     static final long MAX_FILE_BYTES = 4L << 20;
 
     static final String NEWER = "journal.jsonl";
@@ -40,7 +40,7 @@ final class JournalFiles {
     /**
      * Appends lines.
      *
-     * @param head goes before them if they begin a file
+     * @param head the line to write first in a new file
      */
     void append(String head, List<String> lines) throws IOException {
         try {
@@ -50,12 +50,12 @@ final class JournalFiles {
             }
             write(out, String.join("\n", lines) + "\n");
         } catch (IOException e) {
-            close(); // so that the next attempt opens anew: the directory may have been replaced meanwhile
+            close(); // the next attempt reopens the file, in case the directory was replaced
             throw e;
         }
     }
 
-    /** The newest whole lines, of {@code maxBytes} at most. */
+    /** Returns the newest complete lines, at most {@code maxBytes} in total. */
     String tail(long maxBytes) throws IOException {
         String newer = tailOf(directory.resolve(NEWER), maxBytes);
         long left = maxBytes - newer.length();
@@ -70,7 +70,7 @@ final class JournalFiles {
                 open.close();
             }
         } catch (IOException e) {
-            // What was written is in the system's hands; there is nothing to save.
+            // The data has already been passed to the operating system, so there is nothing to recover.
             channel = null;
         }
     }
@@ -126,7 +126,7 @@ final class JournalFiles {
             byte[] bytes = new byte[(int) (in.length() - from)];
             in.seek(from);
             in.readFully(bytes);
-            // Not all that is read may be ours: whatever it is, a byte stays a character.
+            // The file may contain arbitrary bytes. ISO 8859-1 maps each byte to one character.
             String text = new String(bytes, StandardCharsets.ISO_8859_1);
             int firstWhole = from == 0 ? 0 : text.indexOf('\n') + 1;
             return text.substring(firstWhole, text.lastIndexOf('\n') + 1);

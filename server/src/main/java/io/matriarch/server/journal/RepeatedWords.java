@@ -7,15 +7,12 @@ import io.matriarch.wire.election.PeerState;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * Tells words that only repeat what was said before: a server that finds no quorum says the same for days, and the
- * journal would hold nothing else.
- */
+/** Detects repeated notifications. A server without a quorum sends the same vote for days, which would fill the journal. */
 final class RepeatedWords {
-    /** Strangers may speak too; beyond this many all is forgotten, and noted once more. */
+    /** Non-members can send notifications too, so the map is cleared at this size. Each notification is then recorded once more. */
     private static final int MAX_REMEMBERED = 1000;
 
-    /** Which of several that were told was heard, only their times can show. */
+    /** Several repeats of a sent notification are recorded, because only their times show which one was received. */
     private static final int MAX_TOLD = 10;
 
     private static final long NOTED_AGAIN_MILLIS = 600_000;
@@ -40,7 +37,7 @@ final class RepeatedWords {
         }
     }
 
-    /** Whether the last words on this way were the same, and that not long ago; if not, remembers this one. */
+    /** Returns whether this notification repeats a recent one for the same peer and direction. If not, remembers it. */
     boolean isRepeated(Now now, ServerId peer, boolean isOut, PeerState state, TraceEvent.Vote vote) {
         Way way = new Way(peer, isOut);
         Word before = last.get(way);
@@ -56,7 +53,7 @@ final class RepeatedWords {
         return false;
     }
 
-    /** A new election begins: what is said in it is worth noting again. */
+    /** Clears the history, so that the notifications of a new election are recorded. */
     void forget() {
         last.clear();
     }

@@ -1,6 +1,5 @@
 /**
- * The election journal: what happened in this server's elections, kept across restarts, so that one can ask later why
- * this server leads and why it took that long.
+ * The election journal: a persistent record of this server's elections, which explains why a leader was elected and how long it took.
  *
  * <p>Source: docs/elections.md. May use: wire, core.port, core.quorum, server.json.
  */

@@ -13,34 +13,34 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who the members are and where, at this moment. Ports read it and are told when it changes, so that a reconfiguration
- * is one call of {@link #replace}: peers come, go and move, and our own ports are bound anew where they moved. To be
- * changed on the core thread only; may be read by any.
+ * The current members and their addresses. The ports listen for changes, so a reconfiguration is a single call of {@link #replace}: peers
+ * are added, removed or moved, and this server's ports are rebound if necessary. Modified only on the core thread, and readable from any
+ * thread.
  */
 public final class AddressBook {
     private final ServerId self;
     private final List<Runnable> listeners = new ArrayList<>();
     private volatile Members now;
 
-    /** What changes at once; never altered. */
+    /** An immutable pair of memberships, replaced atomically. */
     private record Members(Map<ServerId, MemberConfig> committed, Map<ServerId, MemberConfig> proposed) {}
 
-    /** The members of a configuration that nobody is about to change. */
+    /** Creates the address book for a committed configuration with no pending change. */
     public AddressBook(ServerId self, Collection<MemberConfig> members) {
         this.self = self;
         this.now = new Members(bySid(members), Map.of());
     }
 
-    /** Our own id. */
+    /** Returns this server's id. */
     public ServerId self() {
         return self;
     }
 
     /**
-     * From now on these are the members.
+     * Replaces the members.
      *
-     * @param proposed those of a configuration that is not yet committed; empty if there is none. Where they differ both
-     *     addresses of a member are dialled (ELECTION-1.7).
+     * @param proposed the members of an uncommitted configuration, or empty. If a member's addresses differ between the two, both are tried
+     *     (ELECTION-1.7).
      */
     public void replace(Collection<MemberConfig> committed, Collection<MemberConfig> proposed) {
         now = new Members(bySid(committed), bySid(proposed));
@@ -52,12 +52,12 @@ public final class AddressBook {
         listeners.add(listener);
     }
 
-    /** This server's entry, of the committed configuration first; null if neither has one. */
+    /** Returns this server's entry, preferring the committed configuration, or null if neither configuration has one. */
     public @Nullable MemberConfig own() {
         return member(self);
     }
 
-    /** A member, of the committed configuration first; null if neither has one. */
+    /** Returns a member, preferring the committed configuration, or null if neither configuration has it. */
     public @Nullable MemberConfig member(ServerId sid) {
         Members members = now;
         MemberConfig committed = members.committed.get(sid);
@@ -82,7 +82,7 @@ public final class AddressBook {
         return hosts;
     }
 
-    /** Where to dial a member's election port, the most likely address first; empty for a stranger. */
+    /** Returns a member's election addresses, the most likely first. Empty for a non-member. */
     public List<HostPort> electionAddresses(ServerId sid) {
         Members members = now;
         Set<HostPort> addresses = new LinkedHashSet<>();
@@ -92,7 +92,7 @@ public final class AddressBook {
         return List.copyOf(addresses);
     }
 
-    /** Where to dial a member's quorum port, the most likely address first; empty for a stranger. */
+    /** Returns a member's quorum addresses, the most likely first. Empty for a non-member. */
     public List<HostPort> quorumAddresses(ServerId sid) {
         Members members = now;
         Set<HostPort> addresses = new LinkedHashSet<>();

@@ -7,9 +7,9 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/** What one connection is to send and the other side has not taken yet, and who waits for that. For the core thread only. */
+/** The unsent output of one connection, and the callbacks that wait for it to be sent. Core thread only. */
 final class Backlog {
-    /** Bytes, or somebody who is told when all before has been taken. */
+    /** Either bytes to send, or a callback that runs when all earlier bytes are sent. */
     private static final class Entry {
         final byte[] array;
         final int end;
@@ -35,7 +35,7 @@ final class Backlog {
         bytes += length;
     }
 
-    /** Tells when everything before has been taken, or will not be. */
+    /** Calls {@code outcome} when all earlier bytes have been sent or discarded. */
     void add(Conduit.Outcome outcome) {
         entries.add(new Entry(NOTHING, 0, 0, outcome));
     }
@@ -44,7 +44,7 @@ final class Backlog {
         return bytes;
     }
 
-    /** Writes what {@code socket} takes, through {@code scratch}; answers whether nothing is left. */
+    /** Writes as much as {@code socket} accepts, copying through {@code scratch}. Returns whether the backlog is now empty. */
     boolean drainTo(WritableByteChannel socket, ByteBuffer scratch) throws IOException {
         Entry first = entries.peek();
         while (first != null) {
@@ -63,7 +63,7 @@ final class Backlog {
         return true;
     }
 
-    /** Nothing more of it will be taken. */
+    /** Discards the backlog and fails its callbacks. */
     void fail() {
         bytes = 0;
         Entry first = entries.poll();

@@ -9,20 +9,20 @@ import io.netty.handler.ssl.SslHandler;
 import java.net.SocketAddress;
 import org.jspecify.annotations.Nullable;
 
-/** A connection of Netty's: of other servers, and of clients that may speak TLS. */
-@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the channel, which is noticed
+/** A connection that uses a Netty channel: to another server, or from a client that may use TLS. */
+@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close closes the channel, which is handled
 public final class ChannelConduit implements Conduit {
     private final Channel channel;
-    /** Whether it is known how to send. */
+    /** Whether {@link #socket} has been determined. */
     private boolean hasSent;
-    /** Where to send past Netty; null if that cannot be. */
+    /** The socket for writes that bypass Netty, or null if that is not possible. */
     private @Nullable PlainSocket socket;
 
     public ChannelConduit(Channel channel) {
         this.channel = channel;
     }
 
-    /** What Netty calls it. */
+    /** Returns the Netty channel. */
     public Channel channel() {
         return channel;
     }
@@ -30,7 +30,7 @@ public final class ChannelConduit implements Conduit {
     @Override
     public int writeNow(byte[] array, int length) {
         if (!hasSent) {
-            // Whether TLS is spoken is decided before a link has anything to say.
+            // By the first write, it is known whether the connection uses TLS.
             hasSent = true;
             socket = PlainSocket.of(channel);
         }
@@ -50,7 +50,7 @@ public final class ChannelConduit implements Conduit {
     @Override
     public long waitingBytes() {
         ChannelOutboundBuffer queued = channel.unsafe().outboundBuffer();
-        // Netty counts some bytes more for each write, so none of them are left out that wait.
+        // Netty adds an overhead to each write, so this never underestimates.
         return queued == null ? 0 : queued.totalPendingWriteBytes() - queued.currentProgress();
     }
 
@@ -59,9 +59,9 @@ public final class ChannelConduit implements Conduit {
         tell(written(), outcome);
     }
 
-    /** Done when all that was written so far is taken. */
+    /** Returns a future that completes when the socket has accepted all earlier writes. */
     ChannelFuture written() {
-        // What TLS holds until both sides have agreed waits nowhere else.
+        // Only plaintext can take the shortcut: writes that wait for a TLS handshake are not counted in waitingBytes.
         return socket != null && waitingBytes() == 0 && channel.isActive()
                 ? channel.newSucceededFuture()
                 : channel.writeAndFlush(Unpooled.EMPTY_BUFFER);
@@ -72,7 +72,7 @@ public final class ChannelConduit implements Conduit {
         tell(ended(), outcome);
     }
 
-    /** As {@link #written}, and where TLS is spoken it says that this was the end. */
+    /** Like {@link #written}, but also sends close_notify on a TLS connection. */
     ChannelFuture ended() {
         SslHandler tls = channel.pipeline().get(SslHandler.class);
         return tls == null ? written() : tls.closeOutbound();

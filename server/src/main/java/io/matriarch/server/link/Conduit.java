@@ -2,45 +2,45 @@ package io.matriarch.server.link;
 
 import java.net.SocketAddress;
 
-/** The connection of a link, whether Netty moves its bytes or {@link DirectSocket}. For the core thread only. */
+/** The transport of a link: a Netty channel or a {@link DirectSocket}. Core thread only. */
 public interface Conduit {
-    /** Told once what became of bytes that were sent. */
+    /** A callback that receives the result of earlier writes, once. */
     @FunctionalInterface
     interface Outcome {
-        /** Called with whether the system took them all; false if the connection ended before. */
+        /** Called with true if the socket accepted all bytes, or false if the connection closed first. */
         void told(boolean isTaken);
     }
 
     /**
-     * Sends what the system takes at once, in order with what waits; answers how many of the first {@code length} bytes of
-     * {@code array} that were.
+     * Writes as many of the first {@code length} bytes as the socket accepts immediately, and returns their number. Writes nothing while
+     * earlier output is queued.
      */
     int writeNow(byte[] array, int length);
 
-    /** Has bytes wait until the other side takes them; {@code array} is the connection's from now on. */
+    /** Queues bytes for sending, and takes ownership of {@code array}. */
     void write(byte[] array, int offset, int length);
 
-    /** Sends of what waits as much as the system takes. */
+    /** Sends as much queued output as the socket accepts. */
     void flush();
 
-    /** About how many bytes wait; 0 only if none do. */
+    /** Returns the approximate number of queued bytes, which is 0 only if nothing is queued. */
     long waitingBytes();
 
-    /** Tells when the system has taken all that was written so far. */
+    /** Calls {@code outcome} when the socket has accepted all earlier writes. */
     void whenTaken(Outcome outcome);
 
-    /** As {@link #whenTaken}; where TLS is spoken, it tells the other side first that nothing more comes. */
+    /** Like {@link #whenTaken}, but first sends close_notify on a TLS connection. */
     void end(Outcome outcome);
 
-    /** Tells the other side's system that nothing more comes, while it may still send. */
+    /** Sends a FIN. The remote side may continue to send. */
     void shutDownOutput();
 
-    /** Whether what the other side sends is read. */
+    /** Pauses or resumes reading. */
     void setReading(boolean isReading);
 
-    /** The other end. */
+    /** Returns the remote address. */
     SocketAddress remoteAddress();
 
-    /** Closes the connection at once. */
+    /** Closes the connection immediately. */
     void close();
 }

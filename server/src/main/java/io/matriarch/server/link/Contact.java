@@ -9,12 +9,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * How the latest attempts to talk to one port of another server went. Times are monotonic, in nanoseconds. For the core thread
- * only.
- */
+/** The results of the latest attempts to reach one port of another server. Times are monotonic, in nanoseconds. Core thread only. */
 public final class Contact {
-    /** An address, or a connection, that is silent for longer is worth a word. */
+    /** An address or connection that has not responded for this long is reported. */
     static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
 
     private final Map<HostPort, Obstacle> obstacles = new LinkedHashMap<>();
@@ -27,7 +24,7 @@ public final class Contact {
     private @Nullable Notification word;
     private List<HostPort> claimed = List.of();
 
-    /** A dial to {@code addresses} begins. */
+    /** Records the start of a connection attempt to {@code addresses}. */
     public void dialling(long now, List<HostPort> addresses) {
         isDialling = true;
         dialledNanos = now;
@@ -35,18 +32,18 @@ public final class Contact {
         obstacles.keySet().retainAll(addresses);
     }
 
-    /** The dial is over, or was given up. */
+    /** Records that the attempt has finished or was canceled. */
     public void dialled() {
         isDialling = false;
     }
 
-    /** {@code address} could not be used. */
+    /** Records a failure to use {@code address}. */
     public void failed(HostPort address, Obstacle obstacle) {
         obstacles.put(address, obstacle);
         isQuiet = false;
     }
 
-    /** The connection to {@code address} ended before a word, if nothing worse is known of it. */
+    /** Records that the connection to {@code address} closed before any message, unless another failure is already recorded. */
     public void hungUp(HostPort address) {
         isQuiet = false;
         obstacles.putIfAbsent(
@@ -54,16 +51,16 @@ public final class Contact {
                         + " accepts connections and closes them immediately"));
     }
 
-    /** There is a connection to {@code address}, on which nothing was heard yet. */
+    /** Records a new connection to {@code address}, on which nothing has been received yet. */
     public void connected(long now, HostPort address, @Nullable String remoteHost) {
         isDialling = false;
         reached = remoteHost;
-        // What was wrong before a connection came about is over; whether one is of use is not known yet.
+        // Connection failures no longer apply. Other failures do, because the connection may still prove unusable.
         obstacles.values().removeIf(obstacle -> obstacle.kind().compareTo(Obstacle.Kind.HUNG_UP) < 0);
         awaitWord(now);
     }
 
-    /** A connection is in use, whoever dialled; a first word is to come. */
+    /** Starts waiting for the first message on an inbound or outbound connection. */
     public void awaitWord(long now) {
         if (!isQuiet) {
             isQuiet = true;
@@ -71,7 +68,7 @@ public final class Contact {
         }
     }
 
-    /** The other server spoke; {@code notification} is null on a quorum port. */
+    /** Records a message from the other server. {@code notification} is null on a quorum port. */
     public void heard(@Nullable Notification notification) {
         isDialling = false;
         isQuiet = false;
@@ -79,27 +76,27 @@ public final class Contact {
         word = notification;
     }
 
-    /** The other server says that these are its own addresses. */
+    /** Records the addresses that the other server advertises. */
     public void claims(List<HostPort> addresses) {
         claimed = addresses;
     }
 
-    /** What it said last of its own addresses; empty if it never did. */
+    /** Returns the addresses that the other server last advertised, or an empty list. */
     public List<HostPort> claimed() {
         return claimed;
     }
 
-    /** Its last notification; null if none was heard. */
+    /** Returns the last notification received, or null. */
     public @Nullable Notification word() {
         return word;
     }
 
-    /** The address at the other end of the last connection, as digits; null if there was none. */
+    /** Returns the remote IP address of the last connection, or null. */
     public @Nullable String reached() {
         return reached;
     }
 
-    /** What is in the way now; null if nothing is, as far as is known. */
+    /** Returns the current connectivity problem, or null if none is known. */
     public @Nullable Obstacle obstacle(long now) {
         if (isDialling && obstacles.size() < dialled.size() && now - dialledNanos > PATIENCE_NANOS) {
             return new Obstacle(Obstacle.Kind.NO_ANSWER, named(dialled) + " does not answer");

@@ -8,13 +8,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one port of this server knows of the ways to the same port of the others: so that a server that waits can say for what. For
- * the core thread only.
+ * Tracks connectivity from one port of this server to the same port of its peers, so that a server without a leader can explain why. Core
+ * thread only.
  */
 public final class Contacts {
-    /** Servers that are remembered; an ensemble has 255 at most. */
+    /** The number of servers to track. An ensemble has at most 255. */
     private static final int MAX_SERVERS = 300;
-    /** Hosts whose complaints are remembered. */
+    /** The number of hosts whose rejected connections are tracked. */
     private static final int MAX_HOSTS = 64;
 
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -24,7 +24,7 @@ public final class Contacts {
 
     private record Visit(String what, long nanos) {}
 
-    /** The contact with {@code server}, new if it has to be. */
+    /** Returns the record for {@code server}, creating it if necessary. */
     public Contact with(ServerId server) {
         if (servers.size() >= MAX_SERVERS && !servers.containsKey(server)) {
             servers.clear();
@@ -32,7 +32,7 @@ public final class Contacts {
         return servers.computeIfAbsent(server, added -> new Contact());
     }
 
-    /** Somebody at {@code host} dialled us, and could not be talked to: {@code what} says why, and what to do. */
+    /** Records that a connection from {@code host} was rejected. {@code what} gives the reason and the fix. */
     public void turnedAway(long now, String host, String what) {
         visits.remove(host);
         visits.put(host, new Visit(what, now));
@@ -41,7 +41,7 @@ public final class Contacts {
         }
     }
 
-    /** Why a caller from {@code host} could not be talked to a short while ago; null if there was none. */
+    /** Returns why a connection from {@code host} was recently rejected, or null if none was. */
     public @Nullable String turnedAwayFrom(long now, @Nullable String host) {
         Visit visit = host == null ? null : visits.get(host);
         return visit == null || now - visit.nanos() > FRESH_NANOS ? null : visit.what();

@@ -4,13 +4,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Whether this process may open another file descriptor for a client. Some below its limit are kept for the log, for snapshots
- * and for other servers: a server that cannot open its next log file stops. For the core thread only.
+ * Decides whether a client may use another file descriptor. Some descriptors are reserved for the log, snapshots and other servers, because
+ * a server that cannot open its next log file stops. Core thread only.
  */
 public final class Descriptors {
     private static final int MOST_KEPT = 64;
     private static final int LEAST_KEPT = 16;
-    /** Counting takes the longer the more there are, and whoever is refused comes again at once. */
+    /** The minimum interval between counts during a shortage. Counting takes linear time, and rejected clients reconnect immediately. */
     private static final long RECOUNT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final long limit;
@@ -20,7 +20,7 @@ public final class Descriptors {
     private boolean isShort;
     private long shortSinceNanos;
 
-    /** Those of this process; without a bound where the system does not tell. */
+    /** Returns the tracker for this process. It imposes no limit if the operating system reports none. */
     public static Descriptors ofThisProcess() {
         OpenFiles files = OpenFiles.ofThisProcess();
         return files == null
@@ -29,9 +29,11 @@ public final class Descriptors {
     }
 
     /**
-     * @param limit of the process
-     * @param open how many are open now
-     * @param clock in nanoseconds
+     * Creates a tracker.
+     *
+     * @param limit the descriptor limit of the process
+     * @param open counts the open descriptors
+     * @param clock monotonic, in nanoseconds
      */
     Descriptors(long limit, LongSupplier open, LongSupplier clock) {
         this.limit = limit;
@@ -39,11 +41,11 @@ public final class Descriptors {
         this.clock = clock;
     }
 
-    /** Whether the client that was just accepted may stay. */
+    /** Returns whether the connection that was just accepted may stay open. */
     public boolean hasRoom() {
         long now = clock.getAsLong();
         if (room <= 0 && (!isShort || now - shortSinceNanos >= RECOUNT_NANOS)) {
-            // Half of it: what else is opened meanwhile is not seen.
+            // Use only half of the free descriptors before recounting, because other code opens files too.
             room = (limit - kept() - open.getAsLong() + 1) / 2;
             isShort = room <= 0;
             shortSinceNanos = now;
@@ -51,12 +53,12 @@ public final class Descriptors {
         return room-- > 0;
     }
 
-    /** What {@code ulimit -n} says. */
+    /** Returns the limit, as {@code ulimit -n} shows it. */
     public long limit() {
         return limit;
     }
 
-    /** How many of them clients do not get. */
+    /** Returns the number of reserved descriptors. */
     public long kept() {
         return Math.max(LEAST_KEPT, Math.min(MOST_KEPT, limit / 8));
     }

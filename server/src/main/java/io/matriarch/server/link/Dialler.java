@@ -18,13 +18,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Dials a server that may have several addresses. The next address is tried as soon as one fails, and beside one that
- * does not answer at once; the first connection is taken, the others are closed before a byte was sent on them. Names
- * are looked up anew for each attempt. For the core thread only.
+ * Connects to a server that may have several addresses. The next address is tried as soon as one fails, or in parallel if one is slow. The
+ * first established connection wins, and the others are closed before any data is sent. Host names are resolved for each attempt. Core
+ * thread only.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a failed close ends the channel all the same
+@SuppressWarnings("FutureReturnValueIgnored") // the channel is closed even if close fails
 public final class Dialler {
-    /** Head start of each address before the next one: a connection inside one site takes far less. */
+    /** The delay before the next address is tried in parallel. A connection within one data center takes far less. */
     static final int HEAD_START_MILLIS = 50;
 
     private static final AttributeKey<InetSocketAddress> DIALLED = AttributeKey.valueOf(Dialler.class, "dialled");
@@ -33,33 +33,37 @@ public final class Dialler {
     private final NameLookup names;
     private final int timeoutMillis;
 
-    /** What comes of a dial; called once, unless the dial was given up. */
+    /** Receives the result of a connection attempt, once, unless the attempt is canceled. */
     public interface Outcome {
-        /** Connected to {@code address}. Nothing was read yet: a handler that is added now gets every byte. */
+        /** Connected to {@code address}. Nothing has been read yet, so a handler that is added now receives every byte. */
         void connected(Channel channel, HostPort address);
 
-        /** {@code address} could not be used; perhaps another one can. */
+        /** Connecting to {@code address} failed. Another address may still succeed. */
         default void tried(HostPort address, Obstacle obstacle) {}
 
-        /** No address answered; {@code isRefused} says that each host is there and nobody listens. */
+        /** All addresses failed. {@code isRefused} means that every host is up but has the port closed. */
         void failed(String why, boolean isRefused);
     }
 
-    /** @param timeoutMillis how long one address may take to answer */
+    /**
+     * Creates the dialer.
+     *
+     * @param timeoutMillis the connect timeout for each address
+     */
     public Dialler(Transport transport, NameLookup names, int timeoutMillis) {
         this.transport = transport;
         this.names = names;
         this.timeoutMillis = timeoutMillis;
     }
 
-    /** Begins to dial {@code addresses}, in this order. */
+    /** Starts connecting to {@code addresses}, in order. */
     public Attempt dial(List<HostPort> addresses, Outcome outcome) {
         Attempt attempt = new Attempt(List.copyOf(addresses), outcome);
         attempt.next();
         return attempt;
     }
 
-    /** One dial to one server, at all its addresses. */
+    /** One attempt to connect to a server at any of its addresses. */
     public final class Attempt {
         private final List<HostPort> addresses;
         private final Outcome outcome;
@@ -76,7 +80,7 @@ public final class Dialler {
             this.outcome = outcome;
         }
 
-        /** Gives up; nothing is reported any more. */
+        /** Cancels the attempt. No further callbacks are made. */
         public void cancel() {
             isOver = true;
             if (alarm != null) {
@@ -85,7 +89,7 @@ public final class Dialler {
             dialling.forEach(Channel::close);
         }
 
-        /** Whether the outcome was told already, or is not wanted any more. */
+        /** Returns whether the attempt has finished or was canceled. */
         public boolean isOver() {
             return isOver;
         }
@@ -163,14 +167,14 @@ public final class Dialler {
         return new Obstacle(Obstacle.Kind.NO_ANSWER, address + why);
     }
 
-    /** Where {@code channel} was dialled to, before any {@link Route}; null if it was not dialled here. */
+    /** Returns the target of {@code channel} before any {@link Route} was applied, or null if this class did not open it. */
     public static @Nullable InetSocketAddress addressOf(Channel channel) {
         return channel.attr(DIALLED).get();
     }
 
-    /** Whether a dial failed because the machine is there and no process listens on that port. */
+    /** Returns whether a connection failed because the host is up but the port is closed. */
     public static boolean isRefusal(Throwable failure) {
-        // Netty's timeout is a ConnectException too; only a refusal says that no process listens there.
+        // Netty's timeout is a ConnectException too, but only a refusal shows that the port is closed.
         return failure instanceof ConnectException
                 && String.valueOf(failure.getMessage()).contains("refused");
     }

@@ -8,9 +8,9 @@ import java.nio.channels.SocketChannel;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Listens for connections that go past Netty's channels. */
+/** A listening channel that accepts {@link DirectSocket}s instead of Netty channels. */
 final class DirectListening extends NioServerSocketChannel {
-    /** How many are accepted before the event loop looks after others. */
+    /** The maximum number of connections accepted before the event loop handles other work. */
     private static final int MOST_AT_ONCE = 16;
 
     private final IoEventLoop loop;
@@ -23,7 +23,7 @@ final class DirectListening extends NioServerSocketChannel {
         this.accepted = accepted;
     }
 
-    /** Leaves nothing for Netty; a failure to accept is its own, and it waits a second then. */
+    /** Accepts connections without passing any to Netty. If accept fails, Netty handles the error and pauses for a second. */
     @Override
     protected int doReadMessages(List<Object> none) throws IOException {
         for (int i = 0; i < MOST_AT_ONCE; i++) {
@@ -41,14 +41,14 @@ final class DirectListening extends NioServerSocketChannel {
         try {
             direct = new DirectSocket(socket, loop, scratch);
         } catch (IOException e) {
-            // The other side is gone already.
+            // The client has already disconnected.
             DirectSocket.closeQuietly(socket);
             return;
         }
         try {
             accepted.accept(direct);
         } catch (RuntimeException | Error e) {
-            // Nobody else would close it.
+            // No other code would close the socket.
             DirectSocket.closeQuietly(socket);
             throw e;
         }

@@ -17,39 +17,38 @@ import java.nio.channels.WritableByteChannel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's connection in clear text: Netty's event loop tells when there is something to read or room to write, and all
- * else is done here. A channel of Netty's takes a kilobyte for each idle client, and a fifth of the time of opening a session
- * just after a start. For the core thread only.
+ * A plaintext client connection without a Netty channel. Netty's event loop only signals readiness, and this class does the I/O. A channel
+ * would cost a kilobyte per idle client, and a fifth of the time to open a session on a freshly started server. Core thread only.
  */
 public final class DirectSocket implements Conduit, NioIoHandle {
     private final SocketChannel socket;
     private final SocketAddress remote;
     private final IoEventLoop loop;
-    /** The loop's, for all its sockets. */
+    /** The buffer that all sockets of the event loop share. */
     private final ByteBuffer scratch;
 
     private @Nullable Owner owner;
     private @Nullable IoRegistration registration;
-    /** Null while nothing waits. */
+    /** Null while no output is queued. */
     private @Nullable Backlog backlog;
 
     private boolean isReading = true;
     private boolean isInputEnded;
     private boolean isClosed;
 
-    /** The link that a connection is for. */
+    /** The link that uses the connection. */
     public interface Owner extends PlainSocket.Taker {
-        /** The other side will say no more, but may still listen. */
+        /** The client has shut down its output, but may still read. */
         void inputEnded();
 
-        /** Something went wrong on this connection, which is the owner's to close. */
+        /** An error occurred. The owner must close the connection. */
         void failed(Throwable cause);
 
-        /** The connection is no more, whoever closed it. */
+        /** The connection was closed by either side. */
         void closed();
     }
 
-    /** For a connection that was accepted; it may fail if the other side is gone already. */
+    /** Wraps an accepted connection. May fail if the client has already disconnected. */
     DirectSocket(SocketChannel socket, IoEventLoop loop, ByteBuffer scratch) throws IOException {
         this.socket = socket;
         this.remote = socket.getRemoteAddress();
@@ -59,7 +58,7 @@ public final class DirectSocket implements Conduit, NioIoHandle {
         socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
     }
 
-    /** From now on {@code link} is told what comes. */
+    /** Starts reading and delivering events to {@code link}. */
     public void begin(Owner link) {
         owner = link;
         loop.register(this).addListener(done -> {
@@ -90,7 +89,7 @@ public final class DirectSocket implements Conduit, NioIoHandle {
                 read();
             }
         } catch (RuntimeException | Error e) {
-            // It costs this connection; an error that went on would end the event loop.
+            // Fail only this connection. An uncaught error would stop the event loop.
             link().failed(e);
         }
     }
@@ -143,8 +142,8 @@ public final class DirectSocket implements Conduit, NioIoHandle {
     }
 
     /**
-     * Writes what {@code socket} takes at once, and answers how many bytes that were. They go through {@code scratch}, which is
-     * direct: the JDK would keep one as large as the largest array that was ever written.
+     * Writes as many bytes as {@code socket} accepts immediately, and returns their number. Copies through the direct buffer {@code
+     * scratch}, because the JDK would otherwise cache a direct buffer as large as the largest array ever written.
      */
     static int write(WritableByteChannel socket, ByteBuffer scratch, byte[] array, int offset, int length)
             throws IOException {
@@ -183,7 +182,7 @@ public final class DirectSocket implements Conduit, NioIoHandle {
             return;
         }
         try {
-            // Whoever is told that bytes were taken may send more, and those may wait anew.
+            // A callback may send more data, and so replace the backlog.
             if (draining.drainTo(socket, scratch) && backlog == draining) {
                 backlog = null;
                 adjust();
@@ -246,7 +245,7 @@ public final class DirectSocket implements Conduit, NioIoHandle {
         closeQuietly(socket);
         Backlog lost = backlog;
         backlog = null;
-        // Later, as whoever closes may not have done with its link yet.
+        // Deferred, because the caller may still be using the link.
         loop.execute(() -> {
             if (lost != null) {
                 lost.fail();
@@ -259,7 +258,7 @@ public final class DirectSocket implements Conduit, NioIoHandle {
         try {
             socket.close();
         } catch (IOException e) {
-            // The system has given it back all the same.
+            // The operating system releases the descriptor anyway.
             return;
         }
     }

@@ -4,19 +4,19 @@ import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.TraceEvent;
 
-/** Where the ports put what happened. For the core thread only. */
+/** The queue through which the ports deliver events to the core. Core thread only. */
 public interface EventQueue {
-    /** The core takes {@code event} before this iteration of the event loop ends. */
+    /** Queues {@code event}. The core processes it before the current iteration of the event loop ends. */
     void add(Event event);
 
-    /** A number for a connection that was accepted. */
+    /** Returns a new id for an accepted connection. */
     LinkId nextLinkId();
 
-    /** When the core took the event whose effects are performed now, on the monotonic clock. */
+    /** Returns the monotonic time of the step whose effects are being performed. */
     default long steppedNanos() {
         return System.nanoTime();
     }
 
-    /** Something that the host itself has to tell. */
+    /** Logs a trace event that originates in the host. */
     void trace(TraceEvent event);
 }

@@ -4,12 +4,12 @@ import io.matriarch.wire.election.HostPort;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 
-/** Notes whether anything comes on a connection that we dialled, then makes way. */
+/** Records whether any data arrives on an outbound connection, and then removes itself from the pipeline. */
 public final class FirstWord extends ChannelInboundHandlerAdapter {
     private final Contact contact;
     private final HostPort dialled;
 
-    /** Tells {@code contact} of a connection to {@code dialled}. */
+    /** Creates a handler that reports to {@code contact} about a connection to {@code dialled}. */
     public FirstWord(Contact contact, HostPort dialled) {
         this.contact = contact;
         this.dialled = dialled;

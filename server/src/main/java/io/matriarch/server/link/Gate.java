@@ -3,12 +3,9 @@ package io.matriarch.server.link;
 import io.matriarch.wire.election.HostPort;
 import io.netty.channel.Channel;
 
-/**
- * What a new connection between servers goes through before its protocol begins: nothing, or TLS. For the core thread
- * only.
- */
+/** A handshake, such as TLS or SASL, that a new connection completes before its protocol starts. Core thread only. */
 public interface Gate {
-    /** Everybody passes at once. */
+    /** Admits every connection immediately. */
     Gate OPEN = new Gate() {
         @Override
         public void accepted(Channel channel, Passage passage) {
@@ -21,26 +18,26 @@ public interface Gate {
         }
     };
 
-    /** What becomes of the connection; one of the two is called, once, unless the channel was closed meanwhile. */
+    /** Receives the result of the handshake. Exactly one method is called, once, unless the channel closes first. */
     interface Passage {
-        /** The protocol's handler is to be added now, as the last of the channel's. */
+        /** The handshake succeeded. Add the protocol's handler at the end of the pipeline now. */
         void ready();
 
-        /** The connection is of no use and will be closed. */
+        /** The handshake failed, and the connection will be closed. */
         void refused(String why);
     }
 
-    /** Somebody dialled us. */
+    /** Starts the handshake on an inbound connection. */
     void accepted(Channel channel, Passage passage);
 
     /**
-     * Somebody dialled us who stays until he is answered. So this may be done beside the event loop, which it could stop for
-     * as long as clients would notice.
+     * Starts the handshake on an inbound connection whose peer waits for a response. Such a handshake may run off the event loop, where it
+     * could otherwise cause a pause that clients notice.
      */
     default void acceptedToStay(Channel channel, Passage passage) {
         accepted(channel, passage);
     }
 
-    /** We dialled {@code address}. */
+    /** Starts the handshake on an outbound connection to {@code address}. */
     void dialled(Channel channel, HostPort address, Passage passage);
 }

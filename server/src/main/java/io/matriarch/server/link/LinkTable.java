@@ -5,26 +5,26 @@ import io.matriarch.core.table.LongTable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The connections that the core knows, by their ids. For the core thread only. */
+/** Maps link ids to the connections that the core knows. Core thread only. */
 public final class LinkTable {
     private final LongTable<Link> links = new LongTable<>();
 
-    /** From now on the core may name {@code link}. */
+    /** Registers {@code link}. */
     public void add(LinkId id, Link link) {
         links.keep(id.value(), link);
     }
 
-    /** The connection, or null if it has ended meanwhile, which the core may not have heard yet. */
+    /** Returns the connection, or null if it has closed. The core may not have processed the close yet. */
     public @Nullable Link get(LinkId id) {
         return links.get(id.value());
     }
 
-    /** Forgets the connection; answers whether it was known, so that its end is reported once. */
+    /** Removes the connection and returns whether it was registered, so that its close is reported only once. */
     public boolean remove(LinkId id) {
         return links.remove(id.value()) != null;
     }
 
-    /** All connections at this moment. */
+    /** Returns a copy of all connections. */
     public List<Link> all() {
         return List.copyOf(links.values());
     }

@@ -14,17 +14,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A listening socket that keeps trying: a port still held by somebody, or a name that does not resolve yet, is traced
- * and tried again. For the core thread only.
+ * A listening socket with retries. If the port is in use or the host name does not resolve yet, it logs a warning and retries. Core thread
+ * only.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the channel, which is noticed
+@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close closes the channel, which is handled
 public final class Listener {
-    /** Host that stands for every address of this machine, IPv6 included where the system has it. */
+    /** The host that means all interfaces, including IPv6 where available. */
     public static final String ANY = "";
 
     private static final int MAX_PAUSE_MILLIS = 1000;
 
-    /** Makes a socket and binds it. */
+    /** Creates and binds a socket. */
     private interface Binding {
         ChannelFuture bind(InetSocketAddress address);
     }
@@ -42,31 +42,31 @@ public final class Listener {
     private int unresolved;
 
     /**
-     * Where to listen, and how patiently.
+     * The address to listen on, and the retry policy.
      *
-     * @param what the port's name for the log, such as "client port"
-     * @param host a name or literal; resolved anew for each attempt; {@link #ANY} for all addresses
-     * @param port 0 takes any free one
-     * @param backlog length of the accept queue; -1 leaves it to the system
-     * @param tries attempts to bind before {@link Outcome#gaveUp}; 0 for ever. A name that does not resolve yet is no
-     *     attempt: it is tried for ever
-     * @param firstPauseMillis pause after the first failure; doubles up to a second
+     * @param what the port's name in log lines, such as "client port"
+     * @param host a host name or IP address, resolved for each attempt, or {@link #ANY} for all interfaces
+     * @param port the port number, or 0 for any free port
+     * @param backlog the length of the accept queue, or -1 for the system default
+     * @param tries the number of bind attempts before {@link Outcome#gaveUp}, or 0 for no limit. Failed name lookups do not count and are
+     *     retried forever
+     * @param firstPauseMillis the delay after the first failure, which doubles up to one second
      */
     public record Spec(String what, String host, int port, int backlog, int tries, int firstPauseMillis) {}
 
-    /** What becomes of an attempt to listen; called on the core thread. */
+    /** Receives the result of binding. Called on the core thread. */
     public interface Outcome {
-        /** Listening now. */
+        /** The socket is listening. */
         default void bound(InetSocketAddress address) {}
 
-        /** The tries are used up. */
+        /** All attempts have failed. */
         default void gaveUp(String why) {}
     }
 
     /**
-     * A socket that does not listen yet.
+     * Creates the listener without opening it.
      *
-     * @param accepted initialises each accepted channel; must be sharable
+     * @param accepted initializes each accepted channel; must be sharable
      */
     public Listener(
             Transport transport,
@@ -78,7 +78,7 @@ public final class Listener {
         this(transport, names, events, spec, address -> bindServer(transport.server(accepted), spec, address), outcome);
     }
 
-    /** As the constructor, for connections that are {@code accepted}'s to begin; only if {@link Transport#isDirect}. */
+    /** Creates a listener for direct sockets, which {@code accepted} must start. Requires {@link Transport#isDirect}. */
     public static Listener ofDirect(
             Transport transport,
             NameLookup names,
@@ -91,10 +91,10 @@ public final class Listener {
     }
 
     /**
-     * A socket for datagrams that is not open yet.
+     * Creates a UDP socket without opening it.
      *
-     * @param receiver takes them; must be sharable
-     * @param gaveUp told when the tries are used up
+     * @param receiver receives the datagrams; must be sharable
+     * @param gaveUp called when all attempts have failed
      */
     public static Listener ofDatagrams(
             Transport transport,
@@ -122,7 +122,7 @@ public final class Listener {
         this.outcome = outcome;
     }
 
-    /** Starts to listen, if it does not yet. */
+    /** Starts listening. Does nothing if the listener is already open. */
     public void open() {
         if (!isOpen) {
             isOpen = true;
@@ -132,7 +132,7 @@ public final class Listener {
         }
     }
 
-    /** Stops listening; accepted connections stay. */
+    /** Stops listening. Accepted connections stay open. */
     public void close() {
         isOpen = false;
         generation++;

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The listening sockets of one port of this server: one per address, or one per port number on all addresses of the
- * machine. Addresses may change while it listens. For the core thread only.
+ * The listening sockets of one server port: one per address, or one per port number when listening on all interfaces. The addresses may
+ * change while the port is open. Core thread only.
  */
 public final class Listeners {
     private final Transport transport;
@@ -26,20 +26,20 @@ public final class Listeners {
     private boolean isOpen;
 
     /**
-     * What the sockets have in common.
+     * The settings that the sockets share.
      *
-     * @param what the port's name for the log
-     * @param isOnAllAddresses whether the hosts are ignored and the ports bound on every address of the machine
-     * @param tries attempts to bind before it is given up; 0 for ever
-     * @param firstPauseMillis pause after the first failure; doubles up to a second
+     * @param what the port's name in log lines
+     * @param isOnAllAddresses whether to ignore the hosts and bind on all interfaces
+     * @param tries the number of bind attempts, or 0 for no limit
+     * @param firstPauseMillis the delay after the first failure, which doubles up to one second
      */
     public record Style(String what, boolean isOnAllAddresses, int tries, int firstPauseMillis) {}
 
     /**
-     * Sockets that do not listen yet.
+     * Creates the listeners without opening them.
      *
-     * @param accepted initialises each accepted channel; must be sharable
-     * @param gaveUp told when the tries of every socket are used up
+     * @param accepted initializes each accepted channel; must be sharable
+     * @param gaveUp called when all attempts on all sockets have failed
      */
     public Listeners(
             Transport transport,
@@ -56,7 +56,7 @@ public final class Listeners {
         this.gaveUp = gaveUp;
     }
 
-    /** Where to listen; sockets that are not named any more are closed, new ones opened if this listens. */
+    /** Sets the addresses. Closes the sockets of removed addresses, and opens new ones if the port is open. */
     public void at(List<HostPort> addresses) {
         Set<HostPort> wanted = new LinkedHashSet<>();
         for (HostPort address : addresses) {
@@ -81,7 +81,7 @@ public final class Listeners {
         }
     }
 
-    /** Starts to listen. */
+    /** Starts listening. */
     public void open() {
         if (!isOpen) {
             isOpen = true;
@@ -89,7 +89,7 @@ public final class Listeners {
         }
     }
 
-    /** Stops listening; accepted connections stay. */
+    /** Stops listening. Accepted connections stay open. */
     public void close() {
         isOpen = false;
         failing.clear();
@@ -112,7 +112,7 @@ public final class Listeners {
         });
     }
 
-    /** While another address listens, one that cannot be bound is only worth trying on. */
+    /** Gives up only if every address has failed. Otherwise keeps retrying this one. */
     private void failed(HostPort address, String why) {
         failing.add(address);
         if (failing.size() == listeners.size()) {

@@ -11,8 +11,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Looks host names up on threads of its own, anew for each attempt, so that a slow or dead name server holds up neither
- * the core thread nor other names for long. Address literals are answered at once.
+ * Resolves host names on a thread pool, without a cache of its own, so that a slow DNS server delays neither the core thread nor other
+ * lookups. IP addresses are returned immediately.
  */
 public final class NameLookup {
     private static final int THREADS = 8;
@@ -22,28 +22,28 @@ public final class NameLookup {
     private final Names names;
     private final ThreadPoolExecutor threads;
 
-    /** Knows names: the system, or a test in its place. May take long. */
+    /** The resolver: the system's, or a test double. May block. */
     @FunctionalInterface
     public interface Names {
-        /** The address that {@code host} means now. */
+        /** Returns the current address of {@code host}. */
         InetAddress addressOf(String host) throws UnknownHostException;
     }
 
-    /** What came of a lookup; called on the event loop. */
+    /** Receives the result of a lookup. Called on the event loop. */
     public interface Answer {
-        /** The name means this address. */
+        /** The name resolved to {@code address}. */
         void found(InetAddress address);
 
-        /** The name means nothing now; {@code why} is for the log. */
+        /** The lookup failed. {@code why} is a message for the log. */
         void failed(String why);
     }
 
-    /** Asks the system; answers are given on {@code loop}. */
+    /** Uses the system resolver, and runs callbacks on {@code loop}. */
     public NameLookup(EventLoop loop) {
         this(loop, InetAddress::getByName);
     }
 
-    /** Asks {@code names}; answers are given on {@code loop}. */
+    /** Uses {@code names}, and runs callbacks on {@code loop}. */
     public NameLookup(EventLoop loop, Names names) {
         this.loop = loop;
         this.names = names;
@@ -57,7 +57,7 @@ public final class NameLookup {
         threads.allowCoreThreadTimeOut(true);
     }
 
-    /** Looks {@code host} up: a name, or a literal without brackets. Call on the event loop. */
+    /** Resolves {@code host}, which is a name or an IP address without brackets. Call on the event loop. */
     public void resolve(String host, Answer answer) {
         byte[] literal = NetUtil.createByteArrayFromIpAddressString(host);
         if (literal != null) {
@@ -71,7 +71,7 @@ public final class NameLookup {
         }
     }
 
-    /** Gives up what is waiting. */
+    /** Cancels the pending lookups. */
     public void shutDown() {
         threads.shutdownNow();
     }
@@ -87,7 +87,7 @@ public final class NameLookup {
         try {
             loop.execute(outcome);
         } catch (RejectedExecutionException e) {
-            // The server stopped meanwhile; nobody waits for the answer.
+            // The server has stopped, so the result is not needed.
             return;
         }
     }

@@ -1,24 +1,24 @@
 package io.matriarch.server.link;
 
 /**
- * What keeps this server from talking to another one, in words that fit behind "server 2:".
+ * The reason why this server cannot reach another one, worded to follow "server 2:".
  *
- * @param text with the address, such as {@code "b.example:3888 refuses connections"}
+ * @param text the description, including the address, such as {@code "b.example:3888 refuses connections"}
  */
 public record Obstacle(Kind kind, String text) {
-    /** Sorts of obstacles, as far as an operator does something else about each. */
+    /** The categories of failure. Each needs a different action from the operator. */
     public enum Kind {
-        /** The machine is there, and nobody listens on that port. */
+        /** The host is up, but the port is closed. */
         REFUSED,
-        /** No answer at all: a machine that is down, or a firewall. */
+        /** There is no response: the host is down, or a firewall drops the packets. */
         NO_ANSWER,
-        /** The host's name means nothing. */
+        /** The host name does not resolve. */
         UNKNOWN_NAME,
-        /** The connection came about, and ended before a word. */
+        /** The connection was established, but closed before any message. */
         HUNG_UP,
-        /** The connection came about, and nobody speaks on it. */
+        /** The connection was established, but no message has arrived. */
         SILENT,
-        /** TLS or SASL came to nothing; the text says what to do. */
+        /** The TLS or SASL handshake failed. The text gives the fix. */
         NOT_ADMITTED
     }
 }

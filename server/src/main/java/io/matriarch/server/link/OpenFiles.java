@@ -10,18 +10,18 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files and connections of this process. Linux tells them in {@code /proc}; elsewhere the JVM is asked, whose beans take 25 ms
- * to begin with.
+ * The file descriptor usage of this process. On Linux it is read from {@code /proc}. Elsewhere it comes from the JVM's management beans,
+ * which take 25 ms to initialize.
  *
- * @param most how many it may have open, as {@code ulimit -n} says
- * @param open how many it has
+ * @param most the limit, as {@code ulimit -n} shows it
+ * @param open the number of open descriptors
  */
 public record OpenFiles(LongSupplier most, LongSupplier open) {
     private static final Path LIMITS = Path.of("/proc/self/limits");
     private static final File DESCRIPTORS = new File("/proc/self/fd");
     private static final String LIMIT = "Max open files";
 
-    /** Null where the system does not tell. */
+    /** Returns the usage of this process, or null if the operating system does not report it. */
     public static @Nullable OpenFiles ofThisProcess() {
         if (limit() > 0) {
             return new OpenFiles(OpenFiles::limit, OpenFiles::count);
@@ -31,23 +31,23 @@ public record OpenFiles(LongSupplier most, LongSupplier open) {
                 : null;
     }
 
-    /** 0 if it is not told there. */
+    /** Returns the limit from {@code /proc}, or 0 if it is unavailable. */
     private static long limit() {
         try {
             for (String line : Files.readAllLines(LIMITS)) {
                 if (line.startsWith(LIMIT)) {
-                    // The limit that counts, then how far the process may raise it.
+                    // The soft limit is followed by the hard limit.
                     String text = line.substring(LIMIT.length()).strip().split(" ", 2)[0];
                     return text.equals("unlimited") ? Long.MAX_VALUE : Long.parseLong(text);
                 }
             }
         } catch (IOException | NumberFormatException e) {
-            // Not Linux, or hidden from this process.
+            // This is not Linux, or /proc is not accessible.
         }
         return 0;
     }
 
-    /** Without the one that is open while they are listed. */
+    /** Excludes the descriptor that the listing itself uses. */
     private static long count() {
         String[] descriptors = DESCRIPTORS.list();
         return descriptors == null ? 0 : descriptors.length - 1;

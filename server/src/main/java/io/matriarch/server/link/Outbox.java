@@ -7,20 +7,17 @@ import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/**
- * Gathers what one connection is to send during a batch, so that it leaves with one system call at the batch's end. For
- * the core thread only.
- */
+/** Buffers the output of one connection during a batch, so that a single system call sends it at the end. Core thread only. */
 public final class Outbox {
     private static final int MIN_BYTES = 1024;
-    /** Beyond it, gathering would copy more than a further write costs. */
+    /** Above this size, copying costs more than an additional write. */
     private static final int MAX_GATHERED_BYTES = 256 * 1024;
 
     private static final byte[] NONE = new byte[0];
 
     private final Conduit conduit;
     private final Consumer<Outbox> touched;
-    /** What waits for the end of the batch, from its start to {@link #length}; kept for the next batch while there are some. */
+    /** The buffered output, from index 0 to {@link #length}. The array is reused while the connection is active. */
     private byte[] gathered = NONE;
 
     private int length;
@@ -32,18 +29,18 @@ public final class Outbox {
     private long lastTakenNanos;
     private int keptBytes = Integer.MAX_VALUE;
 
-    /** For a channel of Netty's; {@code touched} is told once per batch that there is something to {@link #flush}. */
+    /** Creates the outbox of a Netty channel. {@code touched} is called once per batch if there is output to {@link #flush}. */
     public Outbox(Channel channel, Consumer<Outbox> touched) {
         this(new ChannelConduit(channel), touched);
     }
 
-    /** @param touched told once per batch that there is something to {@link #flush} */
+    /** Creates an outbox. {@code touched} is called once per batch if there is output to {@link #flush}. */
     public Outbox(Conduit conduit, Consumer<Outbox> touched) {
         this.conduit = conduit;
         this.touched = touched;
     }
 
-    /** Appends a copy of what {@code writer} holds. */
+    /** Appends a copy of the contents of {@code writer}. */
     public void append(JuteWriter writer) {
         append(writer.array(), 0, writer.length());
     }
@@ -67,25 +64,22 @@ public final class Outbox {
         }
     }
 
-    /** The connection's is from now on what waits behind the first {@code sent} bytes. */
+    /** Passes the buffer to the connection, which queues everything after the first {@code sent} bytes. */
     private void handOver(int sent) {
         conduit.write(gathered, sent, length - sent);
         gathered = NONE;
         length = 0;
     }
 
-    /** Bytes that the other side has not taken yet, gathered ones included. */
+    /** Returns the number of unsent bytes, including those in the buffer. */
     public long backlogBytes() {
         return conduit.waitingBytes() + length;
     }
 
-    /**
-     * How long the other side has taken nothing of what waits for it, as far as calls of this method can tell; 0 if nothing
-     * waits.
-     */
+    /** Returns how long the queued output has made no progress, as observed by calls of this method. Returns 0 if nothing is queued. */
     public long stalledMillis(long nowNanos) {
         long backlog = backlogBytes();
-        // Netty adds some bytes to each write that waits, so this may fall, and only a rise is progress.
+        // Netty adds an overhead to each queued write, so this value can decrease. Only an increase is progress.
         long taken = appendedBytes - backlog;
         if (backlog == 0 || taken > mostTakenBytes || lastTakenNanos == 0) {
             mostTakenBytes = taken;
@@ -94,7 +88,7 @@ public final class Outbox {
         return TimeUnit.NANOSECONDS.toMillis(nowNanos - lastTakenNanos);
     }
 
-    /** Hands everything to the socket. A failure closes the connection. */
+    /** Passes all buffered output to the socket. A failure closes the connection. */
     public void flush() {
         isTouched = false;
         if (length > 0) {
@@ -110,22 +104,22 @@ public final class Outbox {
         conduit.flush();
     }
 
-    /** As {@link #flush}; tells when the system took all that was appended so far. */
+    /** Flushes, and calls {@code outcome} when the socket has accepted everything appended so far. */
     public void flushThen(Conduit.Outcome outcome) {
         flush();
         conduit.whenTaken(outcome);
     }
 
-    /** As {@link #flushThen}; where TLS is spoken, it tells the other side that nothing more comes. */
+    /** Like {@link #flushThen}, but also sends close_notify on a TLS connection. */
     public void endThen(Conduit.Outcome outcome) {
         flush();
         conduit.end(outcome);
     }
 
     /**
-     * As {@link #flushThen}, for a channel of Netty's.
+     * Like {@link #flushThen}, for a Netty channel only.
      *
-     * @deprecated take that, which works for every connection
+     * @deprecated use {@link #flushThen}, which works for every connection
      */
     @Deprecated
     public ChannelFuture flushAndTell() {
@@ -134,9 +128,9 @@ public final class Outbox {
     }
 
     /**
-     * As {@link #endThen}, for a channel of Netty's.
+     * Like {@link #endThen}, for a Netty channel only.
      *
-     * @deprecated take that, which works for every connection
+     * @deprecated use {@link #endThen}, which works for every connection
      */
     @Deprecated
     public ChannelFuture flushAndEnd() {
@@ -156,13 +150,13 @@ public final class Outbox {
         keptBytes = bytes;
     }
 
-    /** Lets go of what was gathered; for a channel that is gone. */
+    /** Discards the buffered output of a closed connection. */
     public void discard() {
         gathered = NONE;
         length = 0;
     }
 
-    /** Gives back memory that no batch needed since this was called last. */
+    /** Frees the buffer if it has not been used since the previous call. */
     public void trim() {
         if (!isInUse && length == 0) {
             gathered = NONE;

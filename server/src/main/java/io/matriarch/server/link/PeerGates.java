@@ -1,12 +1,12 @@
 package io.matriarch.server.link;
 
 /**
- * What connections between servers go through, in this order.
+ * The handshakes on a connection between servers, in order.
  *
- * @param tls before the first byte of a protocol
- * @param sasl before the first frame or packet; behind the opening on the election port
+ * @param tls runs before the first byte of the protocol
+ * @param sasl runs before the first frame or packet; on the election port, after the opening message
  */
 public record PeerGates(Gate tls, Gate sasl) {
-    /** Clear text, and nobody authenticates. */
+    /** Plaintext, without authentication. */
     public static final PeerGates OPEN = new PeerGates(Gate.OPEN, Gate.OPEN);
 }

@@ -16,30 +16,29 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A socket whose bytes can go straight between the system and the link that they are for. Netty's way, through a buffer of its
- * own, its pipeline and its queue, runs five times as much code for each small message, which counts while that is not compiled:
- * just after a start. Whatever is not plain goes Netty's way: the first bytes, the end, failures, TLS, and what the other side does
- * not take at once. For the core thread only.
+ * A Netty channel with a fast path that moves bytes directly between the socket and its link. Netty's buffers, pipeline and write queue
+ * execute five times as much code for a small message, which matters after startup, before the JIT has compiled that code. Everything else
+ * takes the normal path: the first bytes, closing, errors, TLS, and writes that the socket cannot accept immediately. Core thread only.
  */
 public final class PlainSocket extends NioSocketChannel {
-    /** What one read or write can take. */
+    /** The maximum size of one read or write. */
     private static final int SCRATCH_BYTES = 64 * 1024;
 
     private final ByteBuffer scratch;
     private @Nullable Taker taker;
 
-    /** Takes what arrives on a socket. */
+    /** Receives the bytes from a socket. */
     public interface Taker {
-        /** Has taken all of {@code bytes} when it returns; they are overwritten afterwards. */
+        /** Must consume all of {@code bytes} before it returns, because the buffer is reused. */
         void take(ByteBuffer bytes);
     }
 
-    /** A buffer for all sockets of one event loop. */
+    /** Allocates the buffer that all sockets of one event loop share. */
     static ByteBuffer newScratch() {
         return ByteBuffer.allocateDirect(SCRATCH_BYTES);
     }
 
-    /** For a dial. */
+    /** Creates an outbound socket. */
     PlainSocket(ByteBuffer scratch) {
         this.scratch = scratch;
     }
@@ -49,7 +48,7 @@ public final class PlainSocket extends NioSocketChannel {
         this.scratch = scratch;
     }
 
-    /** Listens for such sockets. */
+    /** A listening channel that accepts {@link PlainSocket}s. */
     static final class Listening extends NioServerSocketChannel {
         private final ByteBuffer scratch;
 
@@ -68,7 +67,7 @@ public final class PlainSocket extends NioSocketChannel {
         }
     }
 
-    /** From now on what arrives on {@code channel} goes to {@code next}, past the pipeline, if nothing in that would change it. */
+    /** Delivers later input on {@code channel} directly to {@code next}, bypassing the pipeline, unless the channel uses TLS. */
     public static void passTo(Taker next, Channel channel) {
         PlainSocket socket = of(channel);
         if (socket != null) {
@@ -76,14 +75,14 @@ public final class PlainSocket extends NioSocketChannel {
         }
     }
 
-    /** The channel, if its bytes are those of the link; null if they are another kind's, or TLS. */
+    /** Returns the channel as a plain socket, or null if it is of another type or uses TLS. */
     static @Nullable PlainSocket of(Channel channel) {
         return channel instanceof PlainSocket socket && channel.pipeline().get(SslHandler.class) == null
                 ? socket
                 : null;
     }
 
-    /** Writes what the system takes at once, in order with what Netty sends; answers how many bytes that were. */
+    /** Writes as many bytes as the socket accepts immediately, and returns their number. Writes nothing while Netty has queued output. */
     int writeNow(byte[] array, int length) {
         ChannelOutboundBuffer queued = unsafe().outboundBuffer();
         if (queued == null || queued.totalPendingWriteBytes() > 0) {
@@ -92,7 +91,7 @@ public final class PlainSocket extends NioSocketChannel {
         try {
             return DirectSocket.write(javaChannel(), scratch, array, 0, length);
         } catch (IOException e) {
-            // Netty's next write fails in the same way, and ends the channel as always.
+            // Netty's next write fails in the same way and closes the channel.
             return 0;
         }
     }
@@ -109,7 +108,7 @@ public final class PlainSocket extends NioSocketChannel {
         };
     }
 
-    /** Answers false if there is nothing to pass on but an end or a failure, which the next read tells again. */
+    /** Reads on the fast path. Returns false at the end of input or on an error, which Netty's own read then detects. */
     private boolean passOn(Taker to) {
         if (!config().isAutoRead()) {
             return false;
@@ -125,7 +124,7 @@ public final class PlainSocket extends NioSocketChannel {
         try {
             to.take(scratch.flip());
         } catch (RuntimeException | Error e) {
-            // As in the pipeline: it costs this connection, and an error that went on would end the event loop.
+            // As in the pipeline, fail only this connection. An uncaught error would stop the event loop.
             pipeline().fireExceptionCaught(e);
         }
         return true;

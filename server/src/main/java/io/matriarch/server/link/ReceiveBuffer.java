@@ -6,8 +6,8 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Bytes received from a socket and not yet decoded. Grows with what has really arrived, never with what a length field
- * claims; shrinks again when it is empty.
+ * Holds received bytes until they are decoded. It grows only with data that has arrived, never with a declared length, and shrinks when it
+ * is empty.
  */
 public final class ReceiveBuffer {
     private static final int KEPT_BYTES = 64 * 1024;
@@ -17,7 +17,7 @@ public final class ReceiveBuffer {
     private int start;
     private int end;
 
-    /** Takes all readable bytes of {@code source}, which stays the caller's to release. */
+    /** Appends all readable bytes of {@code source}. The caller must still release it. */
     public void append(ByteBuf source) {
         int count = source.readableBytes();
         reserve(count);
@@ -25,7 +25,7 @@ public final class ReceiveBuffer {
         end += count;
     }
 
-    /** Takes all that remains in {@code source}. */
+    /** Appends the remaining bytes of {@code source}. */
     public void append(ByteBuffer source) {
         int count = source.remaining();
         reserve(count);
@@ -33,24 +33,24 @@ public final class ReceiveBuffer {
         end += count;
     }
 
-    /** Takes a copy of {@code source}. */
+    /** Appends a copy of {@code source}. */
     public void append(Bytes source) {
         reserve(source.length());
         System.arraycopy(source.array(), source.offset(), array, end, source.length());
         end += source.length();
     }
 
-    /** Bytes not yet taken. */
+    /** Returns the number of unconsumed bytes. */
     public int length() {
         return end - start;
     }
 
-    /** A view of everything not yet taken; valid until the next append. */
+    /** Returns a view of the unconsumed bytes, which is valid until the next append. */
     public Bytes view() {
         return Bytes.wrap(array, start, end - start);
     }
 
-    /** Four bytes as a big-endian number; at least four must be there. */
+    /** Returns the next four bytes as a big-endian int without consuming them. At least four bytes must be available. */
     public int peekInt() {
         return (array[start] << 24)
                 | (array[start + 1] & 0xff) << 16
@@ -58,14 +58,14 @@ public final class ReceiveBuffer {
                 | (array[start + 3] & 0xff);
     }
 
-    /** A copy of the next {@code count} bytes, which are taken. */
+    /** Consumes the next {@code count} bytes and returns a copy. */
     public Bytes take(int count) {
         Bytes taken = Bytes.wrap(Arrays.copyOfRange(array, start, start + count));
         skip(count);
         return taken;
     }
 
-    /** Takes {@code count} bytes without looking at them. */
+    /** Discards the next {@code count} bytes. */
     public void skip(int count) {
         start += count;
         if (start == end) {
@@ -87,9 +87,9 @@ public final class ReceiveBuffer {
     }
 
     /**
-     * Gives back its memory if nothing waits to be taken.
+     * Frees the memory if the buffer is empty.
      *
-     * @deprecated let go of the whole buffer
+     * @deprecated drop the reference to the buffer instead
      */
     @Deprecated
     public void trim() {

@@ -7,17 +7,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Warnings that a peer can cause as often as it likes: a text is traced at once, and then, with the number of times, after pauses that
- * double from {@link #FIRST_PAUSE_SECONDS} to {@link #LAST_PAUSE_SECONDS}. For the core thread only.
+ * Rate-limits warnings that a peer can trigger repeatedly. A message is logged the first time. Repeats are logged with a count, at
+ * intervals that double from {@link #FIRST_PAUSE_SECONDS} to {@link #LAST_PAUSE_SECONDS}. Core thread only.
  */
 public final class RepeatedWarnings {
-    /** Texts that are remembered; beyond it the one that was new longest ago is forgotten. */
+    /** The number of distinct messages to track. The oldest is evicted first. */
     static final int MAX_TEXTS = 64;
 
     static final int FIRST_PAUSE_SECONDS = 10;
     static final int LAST_PAUSE_SECONDS = 640;
 
-    /** Of the many clients, also those that cause each a text of their own. */
+    /** The same limit for clients, which are more numerous and may each cause a distinct message. */
     static final int CLIENT_TEXTS = 1000;
 
     static final int CLIENT_LINES_PER_MINUTE = 30;
@@ -39,12 +39,12 @@ public final class RepeatedWarnings {
         long pauseSeconds = FIRST_PAUSE_SECONDS;
     }
 
-    /** Traces to {@code events}. */
+    /** Creates a limiter that logs to {@code events}. */
     public RepeatedWarnings(EventQueue events) {
         this(events, System::nanoTime);
     }
 
-    /** @param nanos the monotonic clock */
+    /** Creates a limiter with the monotonic clock {@code nanos}. */
     RepeatedWarnings(EventQueue events, LongSupplier nanos) {
         this(events, nanos, TraceEvent.Topic.ELECTION, MAX_TEXTS, Integer.MAX_VALUE);
     }
@@ -59,7 +59,10 @@ public final class RepeatedWarnings {
         this.minuteNanos = nanos.getAsLong();
     }
 
-    /** Of clients: there may be thousands, so that besides at most {@link #CLIENT_LINES_PER_MINUTE} lines are traced. */
+    /**
+     * Creates a limiter for client warnings. There may be thousands of clients, so it also logs at most {@link #CLIENT_LINES_PER_MINUTE}
+     * lines per minute.
+     */
     public static RepeatedWarnings ofClients(EventQueue events) {
         return ofClients(events, System::nanoTime);
     }
@@ -68,12 +71,12 @@ public final class RepeatedWarnings {
         return new RepeatedWarnings(events, nanos, TraceEvent.Topic.SESSION, CLIENT_TEXTS, CLIENT_LINES_PER_MINUTE);
     }
 
-    /** Warns of {@code text}, if it is its turn. */
+    /** Logs {@code text}, subject to the rate limit. */
     public void warn(String text) {
         warn(text, 1);
     }
 
-    /** Warns of {@code text} from the fourth time on: it may happen now and then without anything being wrong. */
+    /** Logs {@code text} from its fourth occurrence on, for conditions that are harmless when they are rare. */
     public void warnIfRepeated(String text) {
         warn(text, 4);
     }

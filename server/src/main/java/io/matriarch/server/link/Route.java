@@ -3,12 +3,13 @@ package io.matriarch.server.link;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletionStage;
 
-/** Where connections to other servers really go: for tests, which put a network of their own between servers. */
+/** Redirects connections to other servers. Tests use it to put a simulated network between servers. */
 @FunctionalInterface
 public interface Route {
     /**
-     * Where to connect instead of {@code wanted}. An exceptional end is that of the dial; a {@link java.net.ConnectException}
-     * whose message says "refused" tells that nobody listens there. Called on the event loop: return at once.
+     * Returns the address to connect to instead of {@code wanted}. If the stage fails, so does the connection attempt. A {@link
+     * java.net.ConnectException} whose message contains "refused" means that the port is closed. Called on the event loop, so it must not
+     * block.
      */
     CompletionStage<InetSocketAddress> to(InetSocketAddress wanted);
 }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 
-/** Asks a {@link Route} at the place where Netty looks names up: between the wish to connect and the connection. */
+/** Applies a {@link Route} as a Netty address resolver, which runs just before each connect. */
 final class RoutedAddresses extends AddressResolverGroup<InetSocketAddress> {
     private final Route route;
 
@@ -49,7 +49,7 @@ final class RoutedAddresses extends AddressResolverGroup<InetSocketAddress> {
         try {
             executor.execute(answer);
         } catch (RejectedExecutionException e) {
-            // The server stopped meanwhile; nobody waits for the answer.
+            // The server has stopped, so the result is not needed.
             return;
         }
     }

@@ -5,11 +5,11 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 
 /**
- * Marks an accepted connection on which nothing has come yet. One that ends like that was dialled beside others (ZAB-2.1), or to see
- * whether this machine is there (ZAB-R29): nothing that anybody should be warned of.
+ * Marks an accepted connection that has received no data yet. If it closes in that state, it was a redundant parallel attempt (ZAB-2.1) or
+ * a host liveness probe (ZAB-R29), and needs no warning.
  */
 public final class SilentSoFar extends ChannelInboundHandlerAdapter {
-    /** Whether {@code channel} is marked and nothing has come on it. */
+    /** Returns whether {@code channel} is marked and has received no data. */
     public static boolean is(Channel channel) {
         return channel.pipeline().get(SilentSoFar.class) != null;
     }

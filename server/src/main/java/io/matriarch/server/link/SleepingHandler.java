@@ -7,9 +7,9 @@ import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.IoRegistration;
 
 /**
- * Lets the event loop sleep until a timer is due; timers are up to a millisecond late. Netty's handler for NIO sleeps for whole
- * milliseconds, to the nearest, and asks the selector again and again for what is left: 2,300 times a second in an idle server, which keeps
- * a processor from whoever has work to do.
+ * Lets the event loop sleep until a timer is due, at the cost of timers that fire up to a millisecond late. Netty's NIO handler rounds
+ * sleeps to the nearest millisecond and polls the selector for the remainder. On an idle server it does so 2,300 times per second, which
+ * takes CPU time from other processes.
  */
 final class SleepingHandler implements IoHandler {
     private static final long ALMOST_HALF_A_MILLISECOND = 499_999;
@@ -59,7 +59,7 @@ final class SleepingHandler implements IoHandler {
         return nio.isCompatible(type);
     }
 
-    /** What the loop says, with delays that are rounded up where Netty's handler rounds them to the nearest millisecond. */
+    /** Wraps the loop's context so that Netty's rounding to the nearest millisecond always rounds delays up. */
     private record RoundedUp(IoHandlerContext loop) implements IoHandlerContext {
         @Override
         public boolean canBlock() {

@@ -32,22 +32,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The one event loop of a server: a single thread that owns all sockets and the core, so that nothing passes between
- * threads on the way of a request but the log.
- */
-@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the channel, which is noticed
+/** A server's event loop: a single thread that owns all sockets and the core. A request changes threads only for the log write. */
+@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close closes the channel, which is handled
 public final class Transport {
     /** System property: {@code nio} or {@code epoll}; epoll falls back to nio where it is not available. */
     public static final String KIND_PROPERTY = "matriarch.transport";
 
     private final EventLoopGroup group;
     private final EventLoop loop;
-    /** For the loop only. */
+    /** Event loop only. */
     private final Set<Channel> open = new LinkedHashSet<>();
-    /** For the loop only. */
+    /** Event loop only. */
     private final List<Runnable> atEnd = new ArrayList<>();
-    /** For the loop only. */
+    /** Event loop only. */
     private boolean isEnding;
 
     private final ChannelFactory<? extends ServerChannel> serverChannel;
@@ -57,12 +54,12 @@ public final class Transport {
     private final Class<? extends Channel> datagramChannel;
     private final @Nullable RoutedAddresses routed;
 
-    /** Starts the thread, a daemon called {@code threadName}; connections go where they are dialled. */
+    /** Starts the event loop on a daemon thread named {@code threadName}. */
     public Transport(String threadName) {
         this(threadName, null);
     }
 
-    /** As {@link #Transport(String)}; connections go where {@code route} says, if there is one. */
+    /** Like {@link #Transport(String)}, and redirects outbound connections through {@code route} unless it is null. */
     public Transport(String threadName, @Nullable Route route) {
         routed = route == null ? null : new RoutedAddresses(route);
         isEpoll = "epoll".equals(System.getProperty(KIND_PROPERTY, "nio")) && Epoll.isAvailable();
@@ -75,12 +72,12 @@ public final class Transport {
         datagramChannel = isEpoll ? EpollDatagramChannel.class : NioDatagramChannel.class;
     }
 
-    /** The loop, and so the core thread. */
+    /** Returns the event loop, whose thread is the core thread. */
     public EventLoop loop() {
         return loop;
     }
 
-    /** For a listening socket; {@code accepted} is added to each accepted one, and must be sharable. */
+    /** Returns a bootstrap for a listening socket. {@code accepted} is added to each accepted channel and must be sharable. */
     public ServerBootstrap server(ChannelHandler accepted) {
         return listening(serverChannel)
                 .childOption(ChannelOption.TCP_NODELAY, true)
@@ -88,12 +85,12 @@ public final class Transport {
     }
 
     /**
-     * For a listening socket whose connections are {@code accepted}'s to begin, and to close {@link #atEnd}; only if {@link
+     * Returns a bootstrap that accepts direct sockets. {@code accepted} must start them and close them {@link #atEnd}. Requires {@link
      * #isDirect}.
      */
     ServerBootstrap server(Consumer<DirectSocket> accepted) {
         return listening(() -> new DirectListening((IoEventLoop) loop, scratch, accepted))
-                // Netty wants one, for the channels that never come about.
+                // Netty requires a child handler, although no child channel is ever created.
                 .childHandler(new ChannelInboundHandlerAdapter());
     }
 
@@ -105,12 +102,12 @@ public final class Transport {
                 .handler(tracked(null));
     }
 
-    /** Whether connections can go past Netty's channels. */
+    /** Returns whether connections can bypass Netty's channels. */
     public boolean isDirect() {
         return !isEpoll;
     }
 
-    /** For one dial that may take {@code timeoutMillis}. */
+    /** Returns a bootstrap for one outbound connection with the given connect timeout. */
     public Bootstrap client(int timeoutMillis, ChannelHandler handler) {
         Bootstrap bootstrap = new Bootstrap()
                 .group(group)
@@ -121,7 +118,7 @@ public final class Transport {
         return routed == null ? bootstrap : bootstrap.resolver(routed);
     }
 
-    /** For a socket that takes and sends datagrams. */
+    /** Returns a bootstrap for a UDP socket. */
     public Bootstrap datagrams(ChannelHandler handler) {
         return new Bootstrap().group(group).channel(datagramChannel).handler(tracked(handler));
     }
@@ -131,7 +128,8 @@ public final class Transport {
             @Override
             protected void initChannel(Channel created) {
                 if (isEnding) {
-                    // Whoever lost a connection as it ended may have dialled anew; nobody would close that one.
+                    // A connection that the shutdown closed may have triggered a reconnect, which no other code would
+                    // close.
                     created.close();
                     return;
                 }
@@ -144,27 +142,27 @@ public final class Transport {
         };
     }
 
-    /** Has {@code closing} run on the thread before it ends. */
+    /** Runs {@code closing} on the event loop during shutdown. */
     public void atEnd(Runnable closing) {
         loop.execute(() -> atEnd.add(closing));
     }
 
-    /** Waits until the thread has ended; not to be called on it. */
+    /** Waits until the thread has stopped. Must not be called on that thread. */
     public void awaitEnd() {
         group.terminationFuture().awaitUninterruptibly();
     }
 
-    /** Closes all sockets and ends the thread; does not wait. */
+    /** Closes all sockets and stops the thread. Does not wait. */
     public void shutDown() {
         try {
             loop.execute(this::closeAllAndEnd);
         } catch (RejectedExecutionException e) {
-            // It has ended already.
+            // The loop has already stopped.
             return;
         }
     }
 
-    /** The loop by itself would end without closing its sockets. */
+    /** Closes the sockets explicitly, because the loop's own shutdown would leave them open. */
     private void closeAllAndEnd() {
         isEnding = true;
         List.copyOf(open).forEach(Channel::close);

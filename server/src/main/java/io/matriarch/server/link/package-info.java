@@ -1,5 +1,5 @@
 /**
- * What all ports share: the one event loop, buffers in and out of a socket, names looked up off the loop.
+ * Networking code that all ports share: the event loop, socket buffers and asynchronous name resolution.
  *
  * <p>Source: docs/architecture.md. May use: wire, core.port, server.config, Netty.
  */

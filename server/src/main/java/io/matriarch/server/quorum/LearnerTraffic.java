@@ -3,7 +3,7 @@ package io.matriarch.server.quorum;
 import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
 
-/** What went over the connection of a learner, for operators. For the event loop only. */
+/** The traffic counters of a learner's connection. Event loop only. */
 public final class LearnerTraffic {
     private final long establishedMillis = System.currentTimeMillis();
     private long received;
@@ -11,32 +11,32 @@ public final class LearnerTraffic {
     private long requests;
     private long lastZxid = -1;
 
-    /** When the connection came about, as {@link System#currentTimeMillis} tells. */
+    /** Returns when the connection was established, in milliseconds since the Unix epoch. */
     public long establishedMillis() {
         return establishedMillis;
     }
 
-    /** Packets from the learner. */
+    /** Returns the number of packets received from the learner. */
     public long received() {
         return received;
     }
 
-    /** Packets to the learner. */
+    /** Returns the number of packets sent to the learner. */
     public long sent() {
         return sent;
     }
 
-    /** Requests of the learner's clients that it passed on. */
+    /** Returns the number of client requests that the learner forwarded. */
     public long requests() {
         return requests;
     }
 
-    /** The last zxid that it was told; -1 if none was. */
+    /** Returns the last zxid sent to the learner, or -1. */
     public long lastZxid() {
         return lastZxid;
     }
 
-    /** Counts from now on. */
+    /** Resets the counters. */
     public void reset() {
         received = 0;
         sent = 0;

@@ -10,11 +10,11 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.net.InetSocketAddress;
 
 /**
- * Finds out whether a machine is there (ZAB-R29): its system accepts connections even while the server on it gets no processor. Each
- * question is a connection that is closed before a byte was sent on it. For the core thread only.
+ * Probes whether a host is up (ZAB-R29). The kernel accepts connections even while the server process gets no CPU time. A probe is a
+ * connection that is closed without sending data. Core thread only.
  */
 final class MachineQuestions {
-    /** An answer that takes longer comes too late for whoever asked. */
+    /** A later result would be too late to be useful. */
     private static final int TIMEOUT_MILLIS = 3_000;
 
     private final Transport transport;
@@ -25,8 +25,8 @@ final class MachineQuestions {
         this.events = events;
     }
 
-    /** Asks the machine at the other end of {@code link}. */
-    @SuppressWarnings("FutureReturnValueIgnored") // a failed close ends the channel all the same
+    /** Probes the host at the remote end of {@code link}. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the channel is closed even if close fails
     void ask(LinkId link, InetSocketAddress address) {
         transport
                 .client(TIMEOUT_MILLIS, new ChannelInboundHandlerAdapter())

@@ -16,12 +16,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tries now and then whether the quorum port could be listened on while it is not needed: a server that finds out when it is
- * elected costs everybody an election. A socket is bound and closed again; it never listens, so nobody can connect to it. For the
- * core thread only.
+ * Periodically checks that the quorum port can be bound while it is not in use. A server that discovered a conflict only after winning an
+ * election would force another one. The check binds and closes a socket without listening, so it never accepts a connection. Core thread
+ * only.
  */
 final class PortWatch {
-    /** Between two tries, as a rule. */
+    /** The default interval between checks. */
     static final int PAUSE_MILLIS = 2_000;
 
     private final EventLoop loop;
@@ -31,19 +31,19 @@ final class PortWatch {
 
     private List<HostPort> addresses = List.of();
     private boolean isWatching;
-    /** Whether a listening socket of our own may still be in the way. */
+    /** Whether this server's own listening socket may still hold the port. */
     private boolean isOurs;
 
-    /** What was begun before it rose is of no interest any more. */
+    /** Incremented to invalidate the checks that are scheduled or in progress. */
     private int generation;
 
     private @Nullable String problem;
 
     /**
-     * One that has not begun.
+     * Creates the checker without starting it.
      *
-     * @param pauseMillis between two tries
-     * @param told why none of the addresses can be listened on, each time that changes; null when one can
+     * @param pauseMillis the interval between checks
+     * @param told called when the result changes: with the reason if no address can be bound, or else with null
      */
     PortWatch(EventLoop loop, NameLookup names, int pauseMillis, Consumer<@Nullable String> told) {
         this.pauseMillis = pauseMillis;
@@ -52,12 +52,12 @@ final class PortWatch {
         this.told = told;
     }
 
-    /** Where the port is from now on; {@link Listener#ANY} stands for all addresses of the machine. */
+    /** Sets the port's addresses. {@link Listener#ANY} means all interfaces. */
     void at(List<HostPort> others) {
         addresses = List.copyOf(others);
     }
 
-    /** Tries at once and then now and then, unless it does already. With address literals the first answer is there on return. */
+    /** Checks now and then periodically, unless already started. For IP addresses, the first result is reported before this returns. */
     void begin() {
         if (!isWatching && !isOurs) {
             isWatching = true;
@@ -65,7 +65,7 @@ final class PortWatch {
         }
     }
 
-    /** The port is to be listened on now: tries for the last time. */
+    /** Runs a last check and then suspends checking, because the server is about to listen on the port. */
     void pause() {
         if (!isOurs) {
             tryAll();
@@ -75,7 +75,7 @@ final class PortWatch {
         generation++;
     }
 
-    /** It is not listened on any more: tries on when the listening sockets are gone for certain. */
+    /** Resumes checking after one interval, when the listening sockets are certain to be closed. */
     void resume() {
         if (!isWatching) {
             isWatching = true;
@@ -83,7 +83,7 @@ final class PortWatch {
         }
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // what is out of date when it runs does nothing
+    @SuppressWarnings("FutureReturnValueIgnored") // an outdated task does nothing
     private void later() {
         int current = ++generation;
         loop.schedule(
@@ -104,7 +104,7 @@ final class PortWatch {
         }
     }
 
-    /** One address that can be listened on is enough. */
+    /** Checks the addresses from {@code index} on, until one can be bound. */
     private void tryFrom(int index, List<HostPort> all, int current) {
         HostPort address = all.get(index);
         if (address.host().equals(Listener.ANY)) {
@@ -149,7 +149,7 @@ final class PortWatch {
         }
     }
 
-    /** Why it cannot be bound; null if it can. Connections that ended a moment ago are no hindrance, as for a listening socket. */
+    /** Returns why the address cannot be bound, or null if it can. Like a listening socket, it ignores connections in TIME_WAIT. */
     private static @Nullable String bind(InetSocketAddress address) {
         try (SocketChannel trial = SocketChannel.open()) {
             trial.setOption(StandardSocketOptions.SO_REUSEADDR, true);

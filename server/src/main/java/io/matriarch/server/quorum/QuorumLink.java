@@ -31,10 +31,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One stream between a leader and a learner. Packets follow each other without any prefix; on the learner's side the
- * bytes behind a SNAP packet are a snapshot up to its signature (ZAB-9), then packets again.
+ * A connection between a leader and a learner. Packets have no length prefix. On the learner's side, a SNAP packet is followed by a
+ * snapshot and its signature (ZAB-9), and then by more packets.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the channel, which is noticed
+@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close closes the channel, which is handled
 public final class QuorumLink extends ChannelInboundHandlerAdapter implements Link, PlainSocket.Taker {
     /** The budget is checked when a buffer is larger than this. */
     private static final int SMALL_BUFFER_BYTES = 64 << 10;
@@ -58,12 +58,12 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
     private boolean isHeld;
     private @Nullable Runnable giveUp;
 
-    /** How a connection came about. */
+    /** How the connection was opened. */
     enum Origin {
         DIALLED,
         /** Accepted on the quorum port. */
         LEARNER,
-        /** Accepted on the port for observers. */
+        /** Accepted on the observer master port. */
         OBSERVER
     }
 
@@ -86,19 +86,19 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
 
     // --- from the core -----------------------------------------------------------------------------------------------
 
-    /** Appends one packet to what leaves at the end of the batch; {@code scratch} is used meanwhile. */
+    /** Queues a packet for the end of the batch, using {@code scratch} as the encoding buffer. */
     public void send(QuorumPacket packet, JuteWriter scratch) {
         traffic.sent(packet);
         submit(packet, scratch);
     }
 
-    /** Sends a piece of a snapshot at once and reports when the socket took it. */
+    /** Sends a snapshot piece immediately, and reports LinkWritable when the socket has accepted it. */
     public void send(SnapshotPiece piece, JuteWriter scratch) {
         submit(piece, scratch);
         tellWhenTaken();
     }
 
-    /** Sends what was appended at once and reports when the socket took it. */
+    /** Flushes the queued output, and reports LinkWritable when the socket has accepted it. */
     public void tellWhenTaken() {
         if (queue != null && !isClosed) {
             queue.whenTaken(isTaken -> {
@@ -121,13 +121,13 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
         }
         Channel closing = channel;
         queue.whenTaken(isTaken -> closing.close());
-        // A peer that does not read must not keep the socket: nothing that it misses now could matter to it.
+        // Close after a second even if the peer does not read. The peer does not need the remaining output.
         channel.eventLoop().schedule(() -> closing.close(), 1, java.util.concurrent.TimeUnit.SECONDS);
     }
 
     /**
-     * Stops or resumes reading from a leader, while storage is behind. Learners are always read from: their clients' sessions
-     * live by what they report, and a leader that answers no write is sent few.
+     * Pauses or resumes reads from a leader while storage is behind. Reads from learners never pause: their reports keep client sessions
+     * alive, and they forward few writes to a leader that is not completing any.
      */
     public void hold(boolean isHolding) {
         if (origin != Origin.DIALLED) {
@@ -139,24 +139,24 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
         }
     }
 
-    /** The most that waited for the peer to take it since this was asked last. */
+    /** Returns the largest send backlog, in bytes, since the previous call. */
     public long takeMostWaitingBytes() {
         long most = mostWaitingBytes;
         mostWaitingBytes = 0;
         return most;
     }
 
-    /** What went over it. */
+    /** Returns the traffic counters. */
     public LearnerTraffic traffic() {
         return traffic;
     }
 
-    /** The other end, such as {@code 10.0.0.7:51234}; empty while there is no connection. */
+    /** Returns the remote address, such as {@code 10.0.0.7:51234}, or "" before the connection is established. */
     public String address() {
         return channel == null ? "" : RemoteAddress.of(channel);
     }
 
-    /** What waits for the other side to take it. */
+    /** Returns the number of bytes queued for the peer. */
     public long waitingBytes() {
         return queue == null ? 0 : queue.queuedBytes() + queue.encodedBytes();
     }
@@ -210,7 +210,7 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
         backlogs.remove(this);
     }
 
-    /** Where we dialled, before any detour; null while there is no connection, or if the other side dialled. */
+    /** Returns the target address before any routing, or null if the connection is inbound or not yet established. */
     @Nullable
     InetSocketAddress dialledAddress() {
         return channel == null ? null : Dialler.addressOf(channel);
@@ -218,12 +218,12 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
 
     // --- from the socket ---------------------------------------------------------------------------------------------
 
-    /** What to do if the link is closed before it can be used. */
+    /** Sets the action that cancels the connection attempt if the link is closed before it is ready. */
     void entering(Runnable onClose) {
         giveUp = onClose;
     }
 
-    /** The connection can be used from now on. */
+    /** Starts using the established connection. */
     void begin(Channel begun) {
         giveUp = null;
         if (isClosed) {
@@ -329,7 +329,7 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
         fail("closed by the other side");
     }
 
-    /** The link is no more, for a reason that is not the core's. */
+    /** Closes the link for a reason that did not come from the core, and notifies the core. */
     void fail(String reason) {
         if (isClosed) {
             return;

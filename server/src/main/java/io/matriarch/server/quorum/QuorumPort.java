@@ -29,12 +29,12 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Listens for learners while the core wants it, and dials leaders (ZAB-2.1). For the core thread only. */
+/** Accepts learners while the core requests it, and connects to leaders (ZAB-2.1). Core thread only. */
 public final class QuorumPort {
-    /** Connections to the quorum port at a time: more than any ensemble has members. */
+    /** The limit on concurrent inbound connections, which is more than any ensemble has members. */
     static final int MAX_ACCEPTED = 256;
 
-    /** Twice the largest jute.maxbuffer is more than an int. */
+    /** A cap, because twice the largest jute.maxbuffer would overflow an int. */
     private static final int MOST_LENGTH_LIMIT = Integer.MAX_VALUE - 1024;
 
     /** The budget holds this many of the largest packets, however small the heap is. */
@@ -58,11 +58,11 @@ public final class QuorumPort {
     private int accepted;
 
     /**
-     * A port that does not listen yet.
+     * Creates the port without listening.
      *
-     * @param book the members; our own quorum addresses are bound, or the same ports on all addresses of the machine
-     * @param gates what connections go through
-     * @param limits bounds of the port
+     * @param book the members; this server's quorum addresses are bound, or their ports on all interfaces
+     * @param gates the TLS and SASL handshakes
+     * @param limits the port's settings
      */
     public QuorumPort(
             Transport transport,
@@ -131,7 +131,7 @@ public final class QuorumPort {
         book.onChange(this::membersChanged);
     }
 
-    /** How the latest attempts to join the others went. */
+    /** Returns the results of the latest attempts to connect to the other servers. */
     public Contacts contacts() {
         return contacts;
     }
@@ -161,7 +161,7 @@ public final class QuorumPort {
         }
     }
 
-    /** The port for observers is the same everywhere, on whatever addresses the quorum port has. */
+    /** Returns the observer master addresses: the hosts of the quorum addresses, with the port that all servers share. */
     private List<HostPort> observerAddresses(List<HostPort> quorumAddresses) {
         return quorumAddresses.stream()
                 .map(address -> new HostPort(address.host(), observerMasterPort))
@@ -170,15 +170,15 @@ public final class QuorumPort {
     }
 
     /**
-     * Bounds of the quorum port.
+     * The settings of the quorum port.
      *
-     * @param juteMaxBuffer longest client request in bytes; twice that is the limit of a packet's parts, as in Apache
-     * @param observerMasterPort where followers serve observers, on every host; 0 if they do not
+     * @param juteMaxBuffer the maximum size of a client request in bytes; as in ZooKeeper, a packet field may be twice as long
+     * @param observerMasterPort the port on which every follower serves observers, or 0 if followers do not
      */
     public record Limits(
             int connectTimeoutMillis, int juteMaxBuffer, boolean listensOnAllAddresses, int observerMasterPort) {}
 
-    @SuppressWarnings("FutureReturnValueIgnored") // a refused connection is gone whatever closing it says
+    @SuppressWarnings("FutureReturnValueIgnored") // the channel is closed even if close fails
     private void accept(Channel channel, QuorumLink.Origin origin) {
         if (accepted >= MAX_ACCEPTED) {
             channel.close();
@@ -212,39 +212,39 @@ public final class QuorumPort {
         };
     }
 
-    /** This server may have to lead: from the first call on the core is told if it could not accept learners, and when it can again. */
+    /** Starts checking that the quorum port can be bound, in case this server is elected. Reports each change to the core. */
     public void watch() {
         watch.begin();
     }
 
-    /** Accept learners from now on; binds within this turn of the event loop, or keeps trying. */
+    /** Starts accepting learners. Binds in this iteration of the event loop, or keeps retrying. */
     public void listen() {
         watch.pause();
         listeners.open();
     }
 
-    /** Accept no more learners. */
+    /** Stops accepting learners. */
     public void stopListening() {
         listeners.close();
         watch.resume();
     }
 
-    /** Accept observers from now on, on the port for them. */
+    /** Starts accepting observers on the observer master port. */
     public void listenForObservers() {
         observerListeners.open();
     }
 
-    /** Accept no more observers there. */
+    /** Stops accepting observers on the observer master port. */
     public void stopListeningForObservers() {
         observerListeners.close();
     }
 
-    /** Dials {@code leader} at all its addresses; the answer is LeaderLinkUp or LinkDown for {@code id}. */
+    /** Connects to {@code leader} at any of its addresses. The result is LeaderLinkUp or LinkDown for {@code id}. */
     public void connect(LinkId id, ServerId leader) {
         connect(id, leader, book.quorumAddresses(leader));
     }
 
-    /** Dials the port for observers of {@code master}; answered like {@link #connect}. */
+    /** Connects to the observer master port of {@code master}. Reports the result like {@link #connect}. */
     public void connectToObserverMaster(LinkId id, ServerId master) {
         connect(id, master, observerAddresses(book.quorumAddresses(master)));
     }
@@ -260,7 +260,7 @@ public final class QuorumPort {
         contact.dialling(System.nanoTime(), addresses);
         Dialler.Attempt dialling = dialler.dial(addresses, new Dialler.Outcome() {
             @Override
-            @SuppressWarnings("FutureReturnValueIgnored") // a closed connection is gone whatever closing it says
+            @SuppressWarnings("FutureReturnValueIgnored") // the channel is closed even if close fails
             public void connected(Channel channel, HostPort address) {
                 contact.connected(System.nanoTime(), address, null);
                 link.entering(channel::close);
@@ -291,7 +291,7 @@ public final class QuorumPort {
         link.entering(dialling::cancel);
     }
 
-    /** Asks whether the machine that {@code link} leads to answers; if so, the answer is MachineAnswered. */
+    /** Probes the host at the remote end of {@code link}. Reports MachineAnswered if it responds. */
     public void askMachine(LinkId id, QuorumLink link) {
         InetSocketAddress address = link.dialledAddress();
         if (address != null) {

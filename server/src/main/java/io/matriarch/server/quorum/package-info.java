@@ -1,5 +1,5 @@
 /**
- * The quorum port: the streams between a leader and its learners, framed into packets and snapshot pieces.
+ * The quorum port: the connections between a leader and its learners, framed as packets and snapshot pieces.
  *
  * <p>Source: ZAB-2, ZAB-3 and ZAB-9. May use: wire, core.port, server.link, server.config, Netty.
  */

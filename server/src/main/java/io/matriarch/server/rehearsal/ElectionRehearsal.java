@@ -6,18 +6,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has three servers in memory elect a leader, hand over to another, lose that and elect a third. A server may run for months
- * before it has to lead for the first time, through code that the JVM would then load and link while everybody waits: some
- * forty per cent of the time that its event loop is busy in a failover. Once is enough; more often, for the compiler's sake,
- * gained nothing more.
+ * Warms up the election code. Three in-memory servers elect a leader, transfer leadership, lose the leader and elect another. A server may
+ * run for months before it first leads, and the JVM would then load and link that code during the outage. This takes about 40% of the event
+ * loop's busy time in a failover. One run is enough; more runs for the JIT gained nothing.
  *
- * <p>Nothing of it touches the real server, a file or a socket: the core is given events, as the simulator does it.
+ * <p>The warm-up does not touch the real server, files or sockets. It feeds events to separate cores, as the simulator does.
  */
 public final class ElectionRehearsal {
-    /** {@code -Dmatriarch.rehearsal=false} leaves it out. */
+    /** System property: {@code -Dmatriarch.rehearsal=false} disables the warm-up. */
     public static final String PROPERTY = "matriarch.rehearsal";
 
-    /** The start itself is over by then, and its processors are free. */
+    /** The delay lets startup finish first, so that the warm-up does not compete with it for CPU. */
     private static final long DELAY_MILLIS = 2_000;
 
     private static final long LIMIT_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
@@ -27,7 +26,7 @@ public final class ElectionRehearsal {
 
     private ElectionRehearsal() {}
 
-    /** Rehearses a little later, on a thread of its own; once in the life of a process. */
+    /** Starts the warm-up on a background thread after a short delay. Runs at most once per process. */
     public static void begin() {
         if (!"false".equals(System.getProperty(PROPERTY)) && HAS_BEGUN.compareAndSet(false, true)) {
             Thread thread = new Thread(ElectionRehearsal::runLater, "matriarch-rehearsal");
@@ -48,9 +47,9 @@ public final class ElectionRehearsal {
     }
 
     /**
-     * Rehearses until {@code leaders} have led, elected or named, or as many as {@code limitNanos} allow.
+     * Runs until {@code leaders} leaders have been established, by election or transfer, or until {@code limitNanos} have elapsed.
      *
-     * @return how many leaders were followed by a quorum and committed a write
+     * @return the number of leaders that reached a quorum and committed a write
      */
     static int run(int leaders, long limitNanos) {
         long beganNanos = System.nanoTime();

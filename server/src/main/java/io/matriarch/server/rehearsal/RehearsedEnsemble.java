@@ -28,7 +28,10 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 
-/** Three servers whose links are a queue, whose disks forget at once, and whose time passes when nothing else happens. */
+/**
+ * Three in-memory servers. A queue replaces the network, writes complete immediately and are discarded, and time advances when the queue is
+ * empty.
+ */
 final class RehearsedEnsemble {
     static final int MAX_STEPS = 5_000;
 
@@ -40,7 +43,7 @@ final class RehearsedEnsemble {
 
     private record Due(long sid, Event event) {}
 
-    /** The other end of a link between two servers. */
+    /** One end of a link between two servers. */
     private record End(long sid, LinkId link) implements Comparable<End> {
         @Override
         public int compareTo(End other) {
@@ -49,10 +52,10 @@ final class RehearsedEnsemble {
     }
 
     private final Map<Long, Peer> peers = new TreeMap<>();
-    /** The last client of each server. */
+    /** The most recent client of each server. */
     private final Map<Long, LinkId> clients = new TreeMap<>();
 
-    /** Not by hash: the JVM makes a record's hashCode and equals at their first use, in a third of the time of all else here. */
+    /** A TreeMap, because bootstrapping a record's hashCode and equals would add a third to the warm-up time. */
     private final Map<End, End> otherEnds = new TreeMap<>();
 
     private final ArrayDeque<Due> queue = new ArrayDeque<>();
@@ -87,7 +90,7 @@ final class RehearsedEnsemble {
         }
     }
 
-    /** Whether all that run come to serve under a leader, and a client of each has a write answered. */
+    /** Runs an election. Returns whether all running servers start serving and each completes a client's write. */
     boolean elects() {
         if (!runs(this::areAllServing)) {
             return false;
@@ -124,7 +127,7 @@ final class RehearsedEnsemble {
         return new Event.ClientFrame(client, bytes);
     }
 
-    /** Whether another server comes to lead by wish, and what clients of all servers write meanwhile is answered. */
+    /** Transfers leadership. Returns whether the target becomes the leader and the concurrent writes on all servers complete. */
     boolean handsOver() {
         long leader = leader();
         long next = leader % SERVERS + 1;
@@ -138,7 +141,7 @@ final class RehearsedEnsemble {
         if (!runs(() -> named.status().role() == PeerState.LEADING)) {
             return false;
         }
-        clients.forEach(this::writesAgain); // nobody proposes now: they wait, and are passed on again
+        clients.forEach(this::writesAgain); // these writes arrive during the transfer, so they wait and are forwarded again
         long asked = 2L * clients.size();
         return runs(() -> areAllServing() && writesAnswered >= before + asked);
     }
@@ -147,7 +150,7 @@ final class RehearsedEnsemble {
         add(sid, frame(client, asked(1, new Request.SetData("/", Bytes.EMPTY, -1))));
     }
 
-    /** The process of the leader dies: its links end, and its ports refuse. */
+    /** Simulates a crash of the leader: its connections close, and its ports refuse new ones. */
     void losesLeader() {
         long leader = leader();
         peers.remove(leader);
@@ -171,7 +174,7 @@ final class RehearsedEnsemble {
                 .orElseThrow();
     }
 
-    /** How many events the servers told. */
+    /** Returns the number of trace events that the servers emitted. */
     long traces() {
         return traces;
     }

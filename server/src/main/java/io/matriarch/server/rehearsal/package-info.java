@@ -1,4 +1,4 @@
-/** Elections in memory, run once so that the first real one meets code that is loaded and linked. */
+/** An in-memory warm-up of elections, so that the first real one runs code that is already loaded and linked. */
 @NullMarked
 package io.matriarch.server.rehearsal;
 
