@@ -90,7 +90,7 @@ final class Adoption {
         for (JsonNode step : steps) {
             String what = step.path("what").asText();
             String command = step.path("command").asText().replace("HOST:PORT,...", ensemble.connectString());
-            if (what.startsWith("When all have changed") && !isLast) {
+            if (what.startsWith("After the last server") && !isLast) {
                 continue;
             }
             if (command.contains(START)) {

@@ -55,7 +55,7 @@ class ShellOnApacheTest {
                 """);
         assertThat(run.output())
                 .endsWith("Output quota for /app count=5,bytes=-1", "Output stat for /app count=3,bytes=10");
-        assertThat(run.text()).doesNotContain("does not count usage");
+        assertThat(run.text()).doesNotContain("does not track usage");
     }
 
     private static CommandRun shell(EnsembleProcess server, String script) throws IOException, InterruptedException {

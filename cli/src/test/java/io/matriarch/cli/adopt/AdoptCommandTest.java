@@ -128,14 +128,14 @@ class AdoptCommandTest {
         assertThat(adopt("opt/zookeeper")).as(out + "" + err).isZero();
         assertThat(said())
                 .startsWith("ZooKeeper 3.8.4 in " + root.resolve("opt/zookeeper")
-                        + ", server 2 of an ensemble of 3, can move to Matriarch.")
+                        + ", server 2 of an ensemble of 3, can migrate to Matriarch.")
                 .contains(
                         "7 snapshots, 7 logs",
                         "last zxid " + LAST_ZXID,
-                        root.resolve("etc/cron.d/tidy") + ":2 tidies up",
+                        root.resolve("etc/cron.d/tidy") + ":2 is a cron job",
                         "nio.numWorkerThreads=8",
                         "-Dlogback.configurationFile=" + root.resolve("opt/zookeeper/conf/logback.xml"),
-                        "chosen for ZooKeeper's JVM: -XX:+UseConcMarkSweepGC;",
+                        "JVM options: -XX:+UseConcMarkSweepGC;",
                         "matriarch ensemble safe-to-stop 2 --config",
                         "bin/zkServer.sh --config " + root.resolve("opt/zookeeper/conf") + " stop",
                         "JVMFLAGS='-Xmx2g -Djute.maxbuffer=4194304' matriarch server ");
@@ -216,7 +216,7 @@ class AdoptCommandTest {
     void bitnamisAndAnsiblesLayouts() throws IOException {
         write("bitnami/env", "ALLOW_ANONYMOUS_LOGIN=yes", "ZOO_SERVERS=zk1:2888:3888::1,zk2:2888:3888::2");
         assertThat(adopt("bitnami")).isEqualTo(2);
-        assertThat(err.toString()).contains("copy that out of the container", "/opt/bitnami/zookeeper/conf");
+        assertThat(err.toString()).contains("docker cp", "/opt/bitnami/zookeeper/conf");
 
         write(
                 "opt/bitnami/zookeeper/conf/zoo.cfg",
@@ -230,7 +230,7 @@ class AdoptCommandTest {
         write("opt/bitnami/zookeeper/lib/zookeeper-3.9.3.jar", "");
         // Its history has no holes: it stands alone.
         assertThat(adopt("opt/bitnami/zookeeper")).as(out + "" + err).isZero();
-        assertThat(said()).contains("-Dzookeeper.electionPortBindRetry=0", "database none; if this server has one");
+        assertThat(said()).contains("-Dzookeeper.electionPortBindRetry=0", "database none; if this server has data");
 
         write(
                 "etc/systemd/system/kafka.service",
@@ -278,10 +278,10 @@ class AdoptCommandTest {
         assertThat(said())
                 .startsWith("ZooKeeper 3.9.5 in ")
                 .contains(
-                        "wait until process 4711 has ended",
+                        "wait until process 4711",
                         "kill 4711",
                         "JVMFLAGS='-Xmx300m -Dzookeeper.DigestAuthenticationProvider.superDigest=***'",
-                        "with what is hidden here as ***")
+                        "replacing ***")
                 .doesNotContain("c2VjcmV0", "-Xmx9g");
 
         Path command = root.resolve("proc/4711/cmdline");
@@ -289,8 +289,8 @@ class AdoptCommandTest {
         out.getBuffer().setLength(0);
         assertThat(adopt("srv/zk")).isZero();
         assertThat(said())
-                .startsWith("Matriarch serves " + root.resolve("srv/zk") + " already.")
-                .contains("Back, at any time:")
+                .startsWith("Matriarch is already running on " + root.resolve("srv/zk"))
+                .contains("To roll back")
                 .doesNotContain("Steps:", "Stop ZooKeeper");
     }
 
@@ -319,8 +319,8 @@ class AdoptCommandTest {
         assertThat(adopt("zk")).isEqualTo(1);
         assertThat(said())
                 .contains(
-                        "cannot move to Matriarch yet",
-                        "Stops the move:",
+                        "cannot migrate",
+                        "block the migration",
                         ":4: electionAlg: must be from 0 to 3",
                         "zookeeper.sessionRequireClientSASLAuth",
                         "there is no line server.4")
@@ -352,19 +352,19 @@ class AdoptCommandTest {
     @Test
     void halfInstallations_areToldWhatIsMissing() throws IOException {
         assertThat(adopt("nowhere")).isEqualTo(2);
-        assertThat(err.toString()).contains("there is no " + root.resolve("nowhere"));
+        assertThat(err.toString()).contains(root.resolve("nowhere") + " does not exist");
         write("tar/conf/zoo_sample.cfg", "dataDir=/tmp/zookeeper");
         assertThat(adopt("tar")).isEqualTo(2);
-        assertThat(err.toString()).contains("was never set up");
+        assertThat(err.toString()).contains("is not configured");
         ApacheDirectory.copy("plain", root.resolve("data"));
         assertThat(adopt("data")).isEqualTo(2);
         assertThat(err.toString()).contains("is a data directory");
         write("other/prod.cfg", "dataDir=/data");
         assertThat(adopt("other")).isEqualTo(2);
-        assertThat(err.toString()).contains("name it: " + root.resolve("other/prod.cfg"));
+        assertThat(err.toString()).contains("pass it: " + root.resolve("other/prod.cfg"));
         Files.createDirectories(root.resolve("empty"));
         assertThat(adopt("empty")).isEqualTo(2);
-        assertThat(err.toString()).contains("name the directory that has");
+        assertThat(err.toString()).contains("pass the configuration file");
         assertThat(List.of(out.toString())).containsExactly("");
     }
 }

@@ -35,12 +35,12 @@ class CredentialsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "digest:ann:hidden, a password does not belong on the command line",
-        "digest:/no/file,   there is no environment variable and no file /no/file",
-        "digest:NOTHING,    must read USER:PASSWORD",
+        "digest:ann:hidden, do not put a password on the command line",
+        "digest:/no/file,   no environment variable or file named /no/file",
+        "digest:NOTHING,    must contain USER:PASSWORD",
         "digest:/,          it is a directory",
-        "digest,            must read SCHEME:FILE or SCHEME:VARIABLE",
-        "sasl:ZK_AUTH,      --client-configuration names the JAAS file",
+        "digest,            expected SCHEME:FILE or SCHEME:VARIABLE",
+        "sasl:ZK_AUTH,      --client-configuration",
     })
     void whatIsNoSource_isRefusedWithoutTheSecret(String text, String reason) {
         assertThatThrownBy(() -> Credentials.parse(text, ENVIRONMENT))

@@ -138,7 +138,7 @@ class LogCommandTest {
         assertThat(outcome.wrong())
                 .singleElement()
                 .asString()
-                .contains("log.82", "zxid 0x84", "ends inside a record", "cuts the file");
+                .contains("log.82", "zxid 0x84", "ends inside a record", "truncates the file");
     }
 
     @Test
@@ -147,7 +147,7 @@ class LogCommandTest {
         Files.write(files.file("log.86"), new byte[0]);
         Outcome outcome = log("--summary", dir);
         assertThat(outcome.exit()).isEqualTo(1);
-        assertThat(outcome.wrong()).singleElement().asString().contains("log.86", "removes it at its next start");
+        assertThat(outcome.wrong()).singleElement().asString().contains("log.86", "removes the file");
     }
 
     @Test
@@ -174,7 +174,7 @@ class LogCommandTest {
         assertThat(outcome.wrong())
                 .singleElement()
                 .asString()
-                .contains("log.1", "offset 1406", "zxid 0xe", "gives the tree's digest as 0x641b07a23", "snapshot.0");
+                .contains("log.1", "offset 1406", "zxid 0xe", "has digest 0x641b07a23", "snapshot.0");
     }
 
     @Test
@@ -198,9 +198,9 @@ class LogCommandTest {
     @Test
     void wrongArguments_areNamed() {
         assertThat(log().exit()).isEqualTo(2);
-        assertThat(log(dir.resolve("nowhere")).err()).contains("there is no " + dir.resolve("nowhere"));
-        assertThat(log(dir).err()).contains("has no transaction log");
-        assertThat(log("--from", "0xyz", dir).err()).contains("'0xyz' is no zxid");
+        assertThat(log(dir.resolve("nowhere")).err()).contains(dir.resolve("nowhere") + " does not exist");
+        assertThat(log(dir).err()).contains("no transaction logs");
+        assertThat(log("--from", "0xyz", dir).err()).contains("'0xyz' is not a zxid");
     }
 
     /** Behind the last byte that is not zero: an end mark. */

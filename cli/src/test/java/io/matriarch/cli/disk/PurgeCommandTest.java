@@ -65,7 +65,7 @@ class PurgeCommandTest {
         Files.writeString(version2.resolve("snapshot.fff"), "broken");
         Outcome outcome = purge(dir);
         assertThat(outcome.exit()).isEqualTo(1);
-        assertThat(outcome.out()).contains("broken, and not counted: " + version2.resolve("snapshot.fff"));
+        assertThat(outcome.out()).contains("corrupt, not counted: " + version2.resolve("snapshot.fff"));
         assertThat(snapshots()).hasSize(4);
     }
 

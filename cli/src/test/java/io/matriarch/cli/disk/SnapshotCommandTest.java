@@ -90,7 +90,7 @@ class SnapshotCommandTest {
             assertThat(outcome.wrong())
                     .singleElement()
                     .asString()
-                    .contains("snapshot.1c", "offset ", "zxid 0x1c", "next older snapshot");
+                    .contains("snapshot.1c", "offset ", "zxid 0x1c", "previous snapshot");
         }
     }
 
@@ -135,8 +135,8 @@ class SnapshotCommandTest {
     @Test
     void wrongArguments_areNamed() {
         assertThat(snapshot().exit()).isEqualTo(2);
-        assertThat(snapshot(dir.resolve("nowhere")).err()).contains("there is no " + dir.resolve("nowhere"));
-        assertThat(snapshot(dir).err()).contains("has no snapshot");
+        assertThat(snapshot(dir.resolve("nowhere")).err()).contains(dir.resolve("nowhere") + " does not exist");
+        assertThat(snapshot(dir).err()).contains("no snapshots");
     }
 
     private static int find(byte[] bytes, String text) {

@@ -36,7 +36,7 @@ class RequestSizeTest {
             assertThat(out)
                     .asString()
                     .endsWith("/big: the request has 1048576 bytes, and jute.maxbuffer allows 1048575; write less, or"
-                            + " raise -Djute.maxbuffer on every server and client (here in JVMFLAGS)\n");
+                            + " raise -Djute.maxbuffer on every server and client (for this shell, in JVMFLAGS)\n");
             assertThat(shell.execute("create /other " + tooMuch)).isEqualTo(1);
             assertThat(session.zooKeeper().getSessionId()).isEqualTo(id);
             assertThat(session.state()).isEqualTo("CONNECTED");

@@ -88,7 +88,7 @@ class ShellCommandTest {
         assertThat(err.toString()).isEqualTo("Node does not exist: /none\n");
         assertThat(run(server.connectString(), "get")).isEqualTo(2);
         assertThat(run(NOBODY, "creat", "/x")).isEqualTo(2);
-        assertThat(err.toString()).endsWith("there is no command 'creat'; did you mean create?; help lists all\n");
+        assertThat(err.toString()).contains("unknown command 'creat'", "did you mean create?");
         assertThat(run("no:port:here", "get", "/x")).isEqualTo(2);
     }
 
@@ -96,7 +96,7 @@ class ShellCommandTest {
     void helpAndVersionNeedNoServer() {
         assertThat(run(NOBODY, "help")).isZero();
         assertThat(run(NOBODY, "version")).isZero();
-        assertThat(out.toString()).contains("removewatches", "Matriarch under test, with the client of ZooKeeper 3.");
+        assertThat(out.toString()).contains("removewatches", "Matriarch under test, with ZooKeeper client 3.");
         assertThat(out.toString().lines()).allMatch(line -> line.length() <= 100);
     }
 
@@ -104,10 +104,10 @@ class ShellCommandTest {
     void nobodyListens_saysWhereAndWhatToDo() {
         assertThat(run(NOBODY + ",nobody.invalid:2181", "ls", "/")).isEqualTo(1);
         assertThat(err.toString()).isEqualTo("""
-                        No session could be opened with 127.0.0.1:1,nobody.invalid:2181:
-                          127.0.0.1:1 refuses: nobody listens there
-                          nobody.invalid:2181 is unknown: there is no such host
-                        Name the servers with --servers host:port[,…]; is one of them running, and its quorum?
+                        Cannot open a session with 127.0.0.1:1,nobody.invalid:2181:
+                          127.0.0.1:1 refused the connection
+                          nobody.invalid:2181 cannot be resolved: unknown host
+                        Check --servers host:port[,…], and that the servers are running and have a quorum.
                         """);
     }
 
@@ -115,7 +115,7 @@ class ShellCommandTest {
     void serverThatOpensNoSession_isToldApartFromNobody(TestServer server) {
         server.pause();
         assertThat(run(server.connectString(), "--wait", "1500", "ls", "/")).isEqualTo(1);
-        assertThat(err.toString()).contains("listens, but opened no session");
+        assertThat(err.toString()).contains("is listening but did not open a session");
     }
 
     @Test
@@ -191,7 +191,7 @@ class ShellCommandTest {
         Files.writeString(file, "ssl.trustStore.location=/trust.p12\n");
         assertThat(run(NOBODY, "--client-configuration", file.toString(), "help"))
                 .isEqualTo(2);
-        assertThat(err.toString()).endsWith("for a client write zookeeper.ssl.trustStore.location\n");
+        assertThat(err.toString()).contains("has no effect", "zookeeper.ssl.trustStore.location");
         Files.writeString(file, "zookeeper.client.secure=true\nzookeeper.ssl.keyStore.location=/no/store.p12\n");
         assertThat(run(NOBODY, "--client-configuration", file.toString(), "ls", "/"))
                 .isEqualTo(2);

@@ -109,7 +109,7 @@ class ShellPartsTest {
         BlockingQueue<String> above = new LinkedBlockingQueue<>();
         screen.printAbove(above::add);
         server.clientLink().cut();
-        assertThat(above.poll(20, TimeUnit.SECONDS)).isEqualTo("Connection lost; looking for another server");
+        assertThat(above.poll(20, TimeUnit.SECONDS)).startsWith("Connection lost");
         server.clientLink().heal();
     }
 
