@@ -1,10 +1,10 @@
-// What the server of this page is asked. Credentials stay in this variable, and go with the tab.
+// Client for the console's HTTP API. Credentials are kept only in memory and are lost when the tab closes.
 
 let credentials = null;
 export const signIn = (user, password) => { credentials = user ? `digest:${user}:${password}` : null; };
 const headers = () => (credentials ? { 'X-ZooKeeper-Auth': credentials } : {});
 
-/** An answer that is no success: `code` for programs, `message` for people, and `status` 0 if there was none at all. */
+/** A failed request, with the API's error `code` and `message`. `status` is 0 if there was no response. */
 export class Refusal extends Error {
   constructor(status, { error, message }) {
     super(message);
@@ -12,7 +12,7 @@ export class Refusal extends Error {
   }
 }
 
-/** The text as well as what it means: who gets the same text again has nothing to draw. */
+/** Sends a request and returns the parsed response. Throws a Refusal on failure. */
 export async function ask(what, parameters = {}, options = {}) {
   const query = new URLSearchParams(Object.entries(parameters).filter(([, value]) => value != null && value !== ''));
   let response;
@@ -20,7 +20,7 @@ export async function ask(what, parameters = {}, options = {}) {
     response = await fetch(`api/v1/${what}${query.size ? `?${query}` : ''}`,
       { ...options, headers: { ...headers(), ...options.headers } });
   } catch {
-    throw new Refusal(0, { error: 'SILENT', message: 'The console does not answer. Does its process still run?' });
+    throw new Refusal(0, { error: 'SILENT', message: 'The console is not responding. Check that it is still running' });
   }
   const text = await response.text();
   let data;

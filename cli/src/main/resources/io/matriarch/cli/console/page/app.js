@@ -1,4 +1,4 @@
-// The page: which view is shown, how it stays true, and the keys.
+// Entry point: routing, polling, search and keyboard shortcuts.
 import { ask, signIn } from './api.js';
 import candidates from './candidates.js';
 import { question, setWritable } from './dialog.js';
@@ -11,9 +11,9 @@ import sessions from './sessions.js';
 import tree from './tree.js';
 import { answer, capital, copyable } from './words.js';
 
-// A view is made of the rest of its address: load() asks, draw() shows what came, `every` so many milliseconds.
+// Each view is created from the rest of the URL. load() fetches data, draw() renders it, and `every` is the poll interval in ms.
 const VIEWS = { overview, elections, candidates, tree, sessions, members, playground };
-const PATIENCE = 400; // until one says that something is loading
+const LOADING_DELAY_MILLIS = 400; // before the loading message appears
 
 let view = null;
 let shown = null;
@@ -22,7 +22,7 @@ const parts = () => location.hash.slice(2).split('/').map((one) => {
   try { return decodeURIComponent(one); } catch { return one; }
 });
 
-/** Draws what the view has. The same element again means that nothing has changed. */
+/** Renders the view's data. A view returns its previous element if nothing has changed. */
 function draw(its) {
   if (its !== view || !its.data) return;
   const element = its.draw(its.data, () => draw(its), () => load(its));
@@ -32,16 +32,16 @@ function draw(its) {
 
 function complain(its, refusal) {
   shown = null;
-  const title = { 0: 'The console does not answer.', 401: 'The servers do not know you.', 403: 'You may not see this.',
-    404: 'There is nothing here.', 503: 'The servers do not serve.' }[refusal.status] ?? 'That did not work.';
-  render($('#view'), h('div.state.error', answer(title, refusal.status === 0 ? 'The next try follows soon.'
+  const title = { 0: 'The console is not responding.', 401: 'Authentication failed.', 403: 'Permission denied.',
+    404: 'Not found.', 503: 'The servers are unavailable.' }[refusal.status] ?? 'The request failed.';
+  render($('#view'), h('div.state.error', answer(title, refusal.status === 0 ? 'Retrying.'
     : `${capital(refusal.message)}.`, refusal.status === 404 ? null : 'bad'),
   refusal.status === 0 && copyable('matriarch console --servers HOST:2181')));
 }
 
 async function load(its) {
   clearTimeout(its.timer);
-  const turn = its.turn = (its.turn ?? 0) + 1; // an answer that was overtaken is not shown
+  const turn = its.turn = (its.turn ?? 0) + 1; // identifies responses that a newer request has superseded
   try {
     const data = await its.load();
     if (its !== view || turn !== its.turn) return;
@@ -66,16 +66,16 @@ function show() {
     (tab.hash === `#/${known === 'playground' ? 'elections' : known}` ? tab.setAttribute('aria-current', 'page') : tab.removeAttribute('aria-current')));
   document.title = `${$('#name').textContent} · ${known}`;
   setTimeout(() => {
-    if (its === view && !its.data) render($('#view'), h('div.state.loading', { key: its }, answer('Asking the servers.', '')));
-  }, PATIENCE);
+    if (its === view && !its.data) render($('#view'), h('div.state.loading', { key: its }, answer('Loading…', '')));
+  }, LOADING_DELAY_MILLIS);
   load(its);
   watch();
 }
 
-// --- What stands above every view ------------------------------------------------------------------------------------
+// --- Header and alert banner ----- ------------------------------------------------------------------------------------
 
 let watching = 0;
-/** The name of the ensemble, and the alarm: on the overview it is the answer itself. */
+/** Polls the ensemble's name and health. The banner is hidden on views whose headline already reports the problem. */
 async function watch() {
   clearTimeout(watching);
   const isOverview = ['overview', 'elections', 'playground', ''].includes(parts()[0]);
@@ -94,7 +94,7 @@ async function watch() {
 $('#user').addEventListener('click', () => {
   const [user, password] = [h('input.filter', { placeholder: 'User', 'aria-label': 'User', autocomplete: 'off' }),
     h('input.filter', { type: 'password', placeholder: 'Password', 'aria-label': 'Password', autocomplete: 'off' })];
-  question('Who are you to the servers?', [h('p.hint', 'As with addauth digest. Kept in this tab only, until it is closed.'),
+  question('Sign in to the ensemble', [h('p.hint', 'Same as addauth digest. The password is kept only in this tab.'),
     user, password], 'Sign in', () => {
     signIn(user.value, password.value);
     $('#user').textContent = user.value || 'Sign in';
@@ -102,14 +102,14 @@ $('#user').addEventListener('click', () => {
   });
 });
 
-// --- Finding, and keys -----------------------------------------------------------------------------------------------
+// --- Search and keyboard shortcuts------------------------------------------------------------------------------------
 
 let known = [];
-/** Finds servers, elections, paths and clients by any part of what stands on their line. */
+/** Searches servers, elections, paths and clients by substring. */
 async function find() {
   const wanted = $('#find input').value.trim();
   const list = () => {
-    const all = [...(wanted.startsWith('/') ? [['Znode', wanted, `tree${wanted}`], ['Who', `holds ${wanted}`, `sessions/${wanted}`]] : []),
+    const all = [...(wanted.startsWith('/') ? [['Znode', wanted, `tree${wanted}`], ['Sessions', `owning ${wanted}`, `sessions/${wanted}`]] : []),
       ...known.filter((one) => one.join(' ').toLowerCase().includes(wanted.toLowerCase()))];
     $('#find ul').replaceChildren(...all.slice(0, 9).map(([kind, words, to]) =>
       h('li', item(to, false, h('small', kind), h('span', words)))));

@@ -1,10 +1,10 @@
-// Who leads among the services, and who comes next?
+// The Candidates view: leader elections among client applications.
 import { ask } from './api.js';
 import { h, item, link, path, picture, table } from './dom.js';
 import { leadLine } from './lead.js';
 import { answer, copyable, day, figure, moment, plural, since } from './words.js';
 
-/** What a candidate published, if that is a line to read; or else the end of its name. */
+/** Labels a candidate with its data if that is short, printable text, and otherwise with the end of its znode name. */
 export const nameOf = ({ data, encoding, name }) =>
   (data && encoding === 'utf-8' && data.length < 60 && !/[\0-\x1f]/.test(data) ? data : name.slice(-24));
 
@@ -26,7 +26,7 @@ export default (parts) => {
     },
     draw({ elections, chosen, complete }) {
       if (!chosen) {
-        return h('div.state', answer('Nobody stands for election.', 'Let a service run only where it leads:'),
+        return h('div.state', answer('No candidates found.', 'To run a service only on the elected leader:'),
           copyable('matriarch elect --servers HOST:2181 --path /services/billing -- ./billing'));
       }
       const now = Date.now();
@@ -41,18 +41,18 @@ export default (parts) => {
       const runs = everybody.map((one) => [[Math.max(from, one.sinceMillis ?? one.fromMillis), one.sinceMillis ? now : one.toMillis]]);
       return h('div.candidates',
         answer(elections.length === 1 ? 'One election has a leader.' : `${figure(elections.length)} elections have a leader.`,
-          complete ? '' : 'The tree is large: only its upper part was searched.'),
-        table('picks', ['Election', 'Leads', 'Stands for', `Since ${day(from)}`, '#Changes|As long as this console runs',
+          complete ? '' : 'The tree is large: only its top levels were searched.'),
+        table('picks', ['Election', 'Leader', 'Candidate for', `Since ${day(from)}`, '#Changes|Leader changes since the console started',
           '#Waiting'], elections.map((one) => [{ 'aria-selected': String(one.path === chosen.path) },
           item(`candidates${one.path}`, false, one.path), nameOf(one.leader), since(one.leader.sinceMillis),
           strip(one.reigns, from, now), one.reigns.length - 1, one.candidates - 1])),
         h('div.chosen',
-          h('div', h('h2', leader ? `${nameOf(leader)} leads ${chosen.path}.` : `Nobody leads ${chosen.path}.`),
-            leader && h('p', 'Fencing token ', h('b', leader.token), '. Work that comes with a lower one is to be refused.')),
-          h('p', `${plural(Math.max(0, line.length - 1), 'candidate')} in line. `, link(`tree${chosen.path}`, 'The znodes'))),
-        table('servers', ['Candidate', 'Now', `Who led since ${day(from)}`, '#Token', 'In line since', 'Session'],
-          everybody.map((one, i) => [{ class: i === 0 && leader ? 'is-leads' : '' }, nameOf(one),
-            !one.sinceMillis ? 'left' : i === 0 ? 'leads' : `waits for ${nameOf(line[i - 1])}`,
+          h('div', h('h2', leader ? `${nameOf(leader)} is the leader of ${chosen.path}.` : `${chosen.path} has no leader.`),
+            leader && h('p', 'Fencing token ', h('b', leader.token), '. Reject requests that carry a lower token.')),
+          h('p', `${plural(Math.max(0, line.length - 1), 'candidate')} waiting. `, link(`tree${chosen.path}`, 'Show znodes'))),
+        table('servers', ['Candidate', 'State', `Leader history since ${day(from)}`, '#Token', 'Joined', 'Session'],
+          everybody.map((one, i) => [{ class: i === 0 && leader ? 'is-leader' : '' }, nameOf(one),
+            !one.sinceMillis ? 'left' : i === 0 ? 'leader' : `waiting for ${nameOf(line[i - 1])}`,
             i === 0 ? leadLine(runs, lead, from, now, line[1] ? 1 : null) : '', one.token, moment(one.sinceMillis),
             one.sinceMillis && link(`sessions/${one.session}`, h('code', one.session))])));
     },

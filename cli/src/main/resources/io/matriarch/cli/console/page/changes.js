@@ -1,8 +1,8 @@
-// Changes of a znode. Each carries the version that was read: what somebody else wrote meanwhile is shown, not lost.
+// Dialogs that modify a znode. Each write passes the expected version, so it cannot overwrite a concurrent change.
 import { ask } from './api.js';
 import { change, question } from './dialog.js';
 import { address, h } from './dom.js';
-import { capital, plural } from './words.js';
+import { capital, permissions, plural } from './words.js';
 
 const field = (label, text = '') => {
   const area = h('textarea', { 'aria-label': label, spellcheck: 'false' });
@@ -11,7 +11,7 @@ const field = (label, text = '') => {
 };
 const tell = ({ message }) => question('Nothing was changed.', h('p', `${capital(message)}.`), 'Close', () => {});
 
-/** Writes, and shows both versions if somebody else was faster. */
+/** Writes the data. On a version conflict, shows both versions. */
 async function write(path, text, version, done) {
   try {
     await ask('znode', { path, version }, { method: 'PUT', body: text });
@@ -19,44 +19,44 @@ async function write(path, text, version, done) {
   } catch (refusal) {
     if (refusal.code !== 'BADVERSION') return tell(refusal);
     const now = await ask('znode', { path });
-    const mine = field('Yours', text);
-    question(`${path} was changed meanwhile.`, [h('p.hint', `There is now version ${now.version}:`), h('pre', now.data),
-      h('p.hint', 'Yours:'), mine], `Write mine over version ${now.version}`, () => write(path, mine.value, now.version, done));
+    const mine = field('Your data', text);
+    question(`${path} was modified by another client.`, [h('p.hint', `Current data (version ${now.version}):`), h('pre', now.data),
+      h('p.hint', 'Your data:'), mine], `Overwrite version ${now.version}`, () => write(path, mine.value, now.version, done));
   }
   return null;
 }
 
 function edit(path, node, done) {
   const area = field('Data', node.data);
-  question(`Write ${path}`, [area, h('p.hint', `Refused if somebody else has written since version ${node.version}.`)],
-    `Write version ${node.version + 1}`, () => write(path, area.value, node.version, done));
+  question(`Edit ${path}`, [area, h('p.hint', `The write fails if the znode is no longer at version ${node.version}.`)],
+    `Save as version ${node.version + 1}`, () => write(path, area.value, node.version, done));
 }
 
 function create(path) {
   const name = h('input.filter', { 'aria-label': 'Name', placeholder: 'name', required: true, pattern: '[^\\/]+' });
   const area = field('Data');
-  question(`Create a znode below ${path}`, [name, area], 'Create', () => {
+  question(`Create a child of ${path}`, [name, area], 'Create', () => {
     const made = `${path === '/' ? '' : path}/${name.value}`;
     ask('znode', { path: made }, { method: 'POST', body: area.value }).then(() => { location.hash = address(`tree${made}`); }, tell);
   });
 }
 
-/** Asks before a znode goes, and names what goes with it. */
+/** Asks for confirmation, lists the consequences, and deletes the znode. */
 function remove(path, node) {
   question(`Delete ${path}?`, [
-    node.session && h('p', h('b', `Session ${node.session} will lose it, and what it leads or holds by it.`)),
-    node.children > 0 && h('p', `${plural(node.children, 'znode')} and all below will go, too.`),
-    h('p', node.size ? `${plural(node.size, 'byte')} of data will be lost.` : 'It has no data of its own.')],
-  node.children ? 'Delete all of it' : `Delete version ${node.version}`, () => {
+    node.session && h('p', h('b', `Session ${node.session} owns this znode and will lose any lock or leadership based on it.`)),
+    node.children > 0 && h('p', `This also deletes ${plural(node.children, 'child znode')} and all other descendants.`),
+    h('p', node.size ? `${plural(node.size, 'byte')} of data will be lost.` : 'The znode has no data.')],
+  node.children ? 'Delete recursively' : `Delete version ${node.version}`, () => {
     ask('znode', { path, version: node.version, recursive: node.children > 0 }, { method: 'DELETE' })
       .then(() => { location.hash = address(`tree${path.slice(0, path.lastIndexOf('/'))}`); }, tell);
   });
 }
 
 function permit(path, node, done) {
-  const area = field('Access list', node.acl.map((one) => `${one.scheme}:${one.id}:${one.perms}`).join('\n'));
-  question(`Who may use ${path}?`, [area, h('p.hint', 'One a line: SCHEME:ID:RIGHTS, these of the letters r w c d a.')],
-    'Write the access list', () => {
+  const area = field('ACL', node.acl.map((one) => `${one.scheme}:${one.id}:${permissions(one.perms)}`).join('\n'));
+  question(`Edit the ACL of ${path}`, [area, h('p.hint', 'One scheme:id:perms entry per line, such as world:anyone:cdrwa.')],
+    'Save ACL', () => {
       const acl = area.value.split('\n').filter((line) => line.trim()).map((line) => {
         const [, scheme, id, perms] = line.trim().match(/^([^:]*):(.*):([^:]*)$/) ?? ['', '', '', '?'];
         return { scheme, id, perms };
@@ -65,9 +65,9 @@ function permit(path, node, done) {
     });
 }
 
-/** The buttons for one znode; none if the console only reads. */
+/** Returns the edit buttons for a znode. A read-only console has none. */
 export const changes = (path, node, done) => [
   node.encoding === 'utf-8' && change('Edit', () => edit(path, node, done)),
-  node.kind !== 'ephemeral' && change('Create below', () => create(path)),
-  change('Access', () => permit(path, node, done)),
+  node.kind !== 'ephemeral' && change('Create child', () => create(path)),
+  change('Edit ACL', () => permit(path, node, done)),
   path !== '/' && change('Delete', () => remove(path, node))];

@@ -1,10 +1,10 @@
-// Questions, and the permission to change something: for ten minutes in one tab.
+// Confirmation dialogs and the read-only lock, which the user can lift for ten minutes in one tab.
 import { $, h } from './dom.js';
 
 const MINUTES = 10;
 let timer = 0;
 
-/** Asks a question in a dialog; `run` follows a yes. */
+/** Shows a dialog and calls `run` if the user confirms. */
 export function question(title, body, yes, run) {
   const dialog = $('#ask');
   const no = h('button', { type: 'button', click: () => dialog.close() }, 'Cancel');
@@ -16,15 +16,15 @@ export function question(title, body, yes, run) {
 export function lock(isLocked) {
   clearTimeout(timer);
   document.body.toggleAttribute('data-allowed', !isLocked);
-  $('#lock').textContent = isLocked ? 'Read only' : 'Changes allowed';
+  $('#lock').textContent = isLocked ? 'Read-only' : 'Changes allowed';
   if (!isLocked) timer = setTimeout(() => lock(true), MINUTES * 60000);
 }
 
 const allow = (run) => question('Allow changes?',
-  `This page is read only, so that looking breaks nothing. Changes would be allowed here for ${MINUTES} minutes.`,
+  `This page is read-only to prevent accidents. You can allow changes in this tab for ${MINUTES} minutes.`,
   'Allow changes', () => { lock(false); setTimeout(run); });
 
-/** Whether the console lets anybody change anything. */
+/** Enables the lock button if the console allows writes. */
 export function setWritable(isWritable) {
   const button = $('#lock');
   button.disabled = !isWritable;
@@ -32,6 +32,6 @@ export function setWritable(isWritable) {
   button.onclick = () => (document.body.matches('[data-allowed]') ? lock(true) : allow(() => {}));
 }
 
-/** A button that changes something. While the page is read only it first asks whether changes may be made. */
+/** A button for a write. If the page is locked, it first asks the user to allow changes. */
 export const change = (text, run) => !$('#lock').disabled
   && h('button.change', { click: () => (document.body.matches('[data-allowed]') ? run() : allow(run)) }, text);

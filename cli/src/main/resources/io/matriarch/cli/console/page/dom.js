@@ -1,8 +1,8 @@
-// Elements, and how a page that changes every second is drawn without losing focus, selection or place.
+// DOM helpers. Updates patch existing elements, which preserves focus, selection and scroll position.
 
 export const $ = (selector, root = document) => root.querySelector(selector);
 
-/** Sets attributes and listeners and adds children. Text becomes a text node: what users store is never markup. */
+/** Sets attributes and listeners and adds children. Strings become text nodes, so user data is never parsed as HTML. */
 function fill(element, props, children) {
   element.handlers = {};
   for (const [name, value] of Object.entries(props)) {
@@ -23,16 +23,16 @@ export function h(name, ...rest) {
   return fill(element, rest[0]?.constructor === Object ? rest.shift() : {}, rest);
 }
 
-/** An SVG element, and the one that is used most: a line of a certain kind. */
+/** An SVG element. `path` is a shortcut for a path with a CSS class. */
 export const s = (tag, props, ...rest) =>
   fill(document.createElementNS('http://www.w3.org/2000/svg', tag), props, rest);
 export const path = (kind, d, more) => s('path', { class: kind, d, ...more });
 export const cross = (kind, x, y) => path(kind, `M${x - 5} ${y - 5}l10 10m0-10l-10 10`);
 
-/** The address of a view. Each part of a path is encoded, so that any name can stand in it. */
+/** Returns the URL of a view. Each path segment is encoded, so any znode name is safe. */
 export const address = (to) => `#/${to.split('/').map(encodeURIComponent).join('/')}`;
 export const link = (to, ...children) => h('a', { href: address(to) }, children);
-/** A link in a list, where arrows move and one may be the chosen one. */
+/** A link in a list that the arrow keys navigate. It can be marked as selected. */
 export const item = (to, isChosen, ...children) =>
   h('a', { href: address(to), 'data-item': '', 'aria-current': isChosen && 'true' }, children);
 
@@ -46,7 +46,7 @@ function paint(box) {
   }
 }
 
-/** A box whose picture is drawn for the width it has, and anew when that changes. */
+/** A container for an SVG drawing that is redrawn whenever its width changes. */
 export function picture(height, label, draw) {
   const box = h('div.picture', { ...(label ? { role: 'img', 'aria-label': label } : { 'aria-hidden': 'true' }),
     style: { height: `${height}px` } });
@@ -54,7 +54,7 @@ export function picture(height, label, draw) {
   return box;
 }
 
-/** A table. A head is 'text|what it means', with # before it over figures. A row is its attributes and its cells. */
+/** A table. A header is 'text|tooltip', prefixed with # for a numeric column. A row is [attributes, ...cells]. */
 export function table(kind, heads, rows) {
   const figures = heads.map((head) => head[0] === '#');
   const texts = heads.map((head) => head.replace('#', '').split('|'));
@@ -64,7 +64,7 @@ export function table(kind, heads, rows) {
       h('tr', props, cells.map((cell, i) => h(i === 0 ? 'th' : figures[i] ? 'td.number' : 'td', cell ?? '–'))))));
 }
 
-/** Makes `old` what `wanted` is, and leaves alone what is so already. Elements with different keys are different ones. */
+/** Patches `old` to match `wanted`. A child with a different key is replaced instead of patched. */
 function morph(old, wanted, isOnlyContent = false) {
   if (!isOnlyContent) {
     for (const { name } of [...old.attributes]) if (!wanted.hasAttribute(name)) old.removeAttribute(name);
@@ -82,7 +82,7 @@ function morph(old, wanted, isOnlyContent = false) {
       return;
     }
   }
-  const children = [...wanted.childNodes]; // those that are taken over leave it
+  const children = [...wanted.childNodes]; // copied because moving a child removes it from the live list
   children.forEach((child, i) => {
     const there = old.childNodes[i];
     if (!there) old.append(child);
@@ -94,7 +94,7 @@ function morph(old, wanted, isOnlyContent = false) {
   while (old.childNodes.length > children.length) old.lastChild.remove();
 }
 
-/** Shows these elements in `box`, and draws the pictures among them. */
+/** Renders the elements in `box` and starts observing the size of new drawings. */
 export function render(box, ...elements) {
   morph(box, h('div', elements), true);
   box.querySelectorAll('.picture').forEach((one) => {

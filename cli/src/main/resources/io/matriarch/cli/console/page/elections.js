@@ -1,24 +1,25 @@
-// Why does this server lead? An election as it passed, to be stepped through.
+// The Elections view: a timeline of each election that the user can step through.
 import { ask } from './api.js';
 import { address, cross, h, item, link, path, picture, s, table } from './dom.js';
 import { answer, clock, date, figure, millis, moment } from './words.js';
 
-// What a phase is called when it is over, how much room its drawing gets, and what happens in it.
+// Each phase's label, relative width in the drawing, and tooltip.
 const PHASES = {
-  starting: { done: 'started', room: 0.7, means: 'The first server starts' },
-  gathering: { done: 'gathered', room: 0.8, means: 'As many look for a leader as a majority has' },
-  noticing: { done: 'noticed', room: 0.8, means: 'From the last sign of the leader until somebody misses it' },
-  voting: { done: 'voted', room: 3.2, means: 'Votes are told and changed until a majority agrees' },
-  discovery: { done: 'decided', room: 1.1, means: 'A majority promises to follow nobody older' },
-  synchronization: { done: 'synchronized', room: 1.3, means: 'A majority has the same history on disk: it leads' },
-  'first write': { done: 'first write', room: 0.9, means: 'The first write of a client is done' },
+  starting: { label: 'startup', room: 0.7, means: 'The first server starts' },
+  gathering: { label: 'gathering', room: 0.9, means: 'Until a quorum of servers is looking for a leader' },
+  noticing: { label: 'detection', room: 0.9, means: 'From the last contact with the leader until a server detects the failure' },
+  voting: { label: 'voting', room: 3.2, means: 'The servers exchange votes until a quorum agrees' },
+  discovery: { label: 'discovery', room: 1.1, means: 'A quorum accepts the new epoch' },
+  synchronization: { label: 'synchronization', room: 1.5, means: 'A quorum writes the leader’s history to disk' },
+  'first write': { label: 'first write', room: 0.9, means: 'Until the first client write is committed' },
 };
 const DOING = { looking: 'looks', discovery: 'syncs', synchronization: 'syncs', leading: 'leads', following: 'follows',
   observing: 'observes', down: 'down', unknown: 'untold' };
-const WORDS = { down: 'not running', untold: 'tells nothing', syncs: 'synchronizes' };
-const [TOP, LEFT, LANE] = [90, 132, 54]; // the phases stand above the lanes, the servers left of them
+const WORDS = { down: 'not running', untold: 'unknown', syncs: 'syncing', looks: 'looking', leads: 'leading',
+  follows: 'following', observes: 'observing' };
+const [TOP, LEFT, LANE] = [90, 132, 54]; // top margin for phase labels, left margin for server labels, lane height
 
-/** Finds `value` between the points and goes on to the same place in the other of their two dimensions. */
+/** Interpolates linearly between `points`, mapping `value` from dimension `given` to dimension `wanted`. */
 function along(points, value, given = 0, wanted = 1) {
   const next = points.findIndex((point) => point[given] >= value);
   const i = next < 0 ? points.length - 1 : Math.max(1, next);
@@ -27,7 +28,7 @@ function along(points, value, given = 0, wanted = 1) {
   return +(a[wanted] + part * (b[wanted] - a[wanted])).toFixed(1);
 }
 
-/** Times in milliseconds since the last sign of the leader before. */
+/** Converts all times to milliseconds since the last contact with the previous leader. */
 function prepare(e) {
   const since = (micros) => (micros - e.zeroMicros) / 1000;
   const last = since(e.shownMicros);
@@ -43,7 +44,7 @@ function prepare(e) {
     story: e.story.map((one) => [since(one.atMicros), one.server, one.text]) };
 }
 
-/** Pairs of time and place: true to scale within a phase, but not from phase to phase. */
+/** Returns [time, x] pairs. The scale is linear within a phase but differs between phases. */
 function timeScale({ phases }, width) {
   const end = phases.at(-1)[1];
   const sum = phases.reduce((total, [name]) => total + PHASES[name].room, 0);
@@ -56,7 +57,7 @@ function timeScale({ phases }, width) {
   return [[-end * 0.08, LEFT], [0, start], ...points, [end * 1.2, width]];
 }
 
-/** Lanes for the servers, votes as arrows between them, and the lead as the thick line. */
+/** Draws a lane for each server, votes as arrows between lanes, and the leader as a thick line. */
 function drawElection(e, scale, width) {
   const bottom = TOP + e.ids.length * LANE;
   const lane = (id) => TOP + (e.ids.indexOf(id) + 0.5) * LANE;
@@ -66,7 +67,7 @@ function drawElection(e, scale, width) {
   const bounds = [0, ...e.phases.map(([, to]) => to)];
   const led = even(e.leads ?? Infinity);
 
-  const spots = new Map(e.ids.map((id) => [id, []])); // of ballots, by voter: each at its time, but none on another
+  const spots = new Map(e.ids.map((id) => [id, []])); // x positions of each voter's ballots, shifted to avoid overlaps
   for (const [time, id] of e.ballots) {
     const own = spots.get(id);
     own.push([time, Math.max(x(time), (own.at(-1)?.[1] ?? 0) + 22)]);
@@ -78,7 +79,7 @@ function drawElection(e, scale, width) {
     return path(changed ? 'vote changed' : 'vote',
       `M${Math.min(spot(from, cast), to)} ${lane(from) + start}L${to} ${lane(server) - end}`);
   };
-  const told = new Set(); // what servers do is said in words once
+  const told = new Set(); // each state is labeled only once
   const states = (all, row) => all.map(([time, does], i) => {
     const y = lane(e.ids[row]);
     const [from, to] = [i ? x(time) : LEFT, all[i + 1] ? x(all[i + 1][0]) : width];
@@ -91,13 +92,13 @@ function drawElection(e, scale, width) {
   });
   const gap = e.leads == null ? `${millis(bounds.at(-1))} without a leader so far` : `${millis(e.leads)} without a leader`;
   return [
-    // The line at the top is true to scale. The guides below it show how the phases are stretched.
+    // The top line is drawn to scale. The guides below it show how the phases are stretched.
     line('down', even(0), led, 12), e.before != null && line('leads', LEFT, even(0), 12),
     e.leads != null && line('leads', led, width, 12),
     s('text', { class: 'gap', x: (even(0) + led) / 2, y: 16 }, gap),
     bounds.map((time) => path('guide', `M${even(time)} 20v4L${x(time)} 44V${bottom}`)),
     e.phases.map(([name, to], i) => s('text', { class: 'phase', x: x(bounds[i]) + 7, y: 59 },
-      s('title', {}, PHASES[name].means), e.goesOn && i === e.phases.length - 1 ? 'goes on' : PHASES[name].done,
+      s('title', {}, PHASES[name].means), e.goesOn && i === e.phases.length - 1 ? 'in progress' : PHASES[name].label,
       s('tspan', { x: x(bounds[i]) + 7, dy: 15 }, millis(to - bounds[i])))),
     e.lanes.map(states),
     e.heard.filter((one) => e.ids.includes(one.from)).map(arrow),
@@ -106,9 +107,9 @@ function drawElection(e, scale, width) {
   ];
 }
 
-let seconds = 12; // in which the whole of an election is played
+let seconds = 12; // playback duration of a whole election
 
-/** The picture with what moves through it. `start` is the time to show, or null for all. */
+/** Builds the timeline and its playback controls. `start` is the initial position, or null for the end. */
 function board(e, start, base) {
   let [now, width, scale, playing] = [start ?? e.end, 0, [], 0];
   const bottom = TOP + e.ids.length * LANE;
@@ -120,11 +121,11 @@ function board(e, start, base) {
   const slider = h('input', { type: 'range', max: 1000, 'aria-label': 'Time in the election' });
   const button = h('button', { click: () => play() });
   const speed = h('select', { 'aria-label': 'Speed', change: () => { seconds = Number(speed.value); if (playing) play(false); } },
-    [[4, 'Full speed'], [12, 'Usual speed'], [60, 'Slow']].map(([value, text]) => h('option', { value, selected: value === seconds }, text)));
+    [[4, 'Fast'], [12, 'Normal speed'], [60, 'Slow']].map(([value, text]) => h('option', { value, selected: value === seconds }, text)));
   const story = h('ol.story', e.story.map(([time, id, text]) => h('li', h('button', { click: () => seek(time) },
     h('span', time < 1e4 ? figure(time, time < 1e3 ? 1 : 0) : millis(time)), h('b', id), text))));
 
-  /** Shows the election as it was at `time`. What comes later is veiled, so that votes are seen under way. */
+  /** Shows the election as it was at `time`. Later events are masked, so votes appear in flight. */
   function seek(time) {
     now = Math.min(Math.max(time, 0), e.end);
     if (!width) return;
@@ -169,7 +170,7 @@ function board(e, start, base) {
     history.replaceState(null, '', address(`${base}/${e.id}/${Math.round(now * 10) / 10}`)));
   play(true);
 
-  const drawing = picture(bottom, `${e.say} The same in words stands under What happened.`, (wide) => {
+  const drawing = picture(bottom, `${e.say} The Events section describes this timeline as text.`, (wide) => {
     width = wide;
     scale = timeScale(e, width);
     seek(now);
@@ -187,12 +188,12 @@ const past = (list, chosen, base) => h('ul.past', list.slice(0, 200).map((one) =
   item(`${base}/${one.id}`, one.id === chosen.id, h('span', base !== 'elections' ? `+${figure(one.atMicros / 1e6, 1)} s` : Date.now() - one.atMicros / 1000 > 864e5
     ? date(one.atMicros / 1000) : clock(one.atMicros / 1000)),
   h('b', `${one.before ?? '–'} → ${one.leader ?? '?'}`), h('span', one.how),
-  one.tookMicros == null ? 'goes on' : millis(one.tookMicros / 1000)))));
+  one.tookMicros == null ? 'in progress' : millis(one.tookMicros / 1000)))));
 
-const why = (e) => table('why', ['Server', 'Epoch', 'Last write', 'Outcome'],
+const why = (e) => table('why', ['Server', 'Epoch', 'Last zxid', 'Outcome'],
   e.compared.map((one) => [{}, one.server, one.epoch, one.zxid, one.outcome]));
 
-/** One election with all that is told of it; also of one that a simulation had. */
+/** Renders one election in full, either a real one or one from the playground. */
 export function show(data, list, start, base = 'elections') {
   const e = prepare(data);
   const { board: drawing, story, speed, keys, position } = board(e, start, base);
@@ -206,9 +207,9 @@ export function show(data, list, start, base = 'elections') {
     h('div.columns',
       h('section', h('h2', 'Elections'), past(list, e, base),
         base === 'elections' && h('p.waited', link('playground', 'Try elections in the playground'))),
-      h('section', h('h2', e.leader == null ? 'Who is there' : `Why server ${e.leader}`), why(e),
+      h('section', h('h2', e.leader == null ? 'Participants' : `Why server ${e.leader} won`), why(e),
         h('p.waited', `Waited: ${e.waited}`)),
-      h('section', h('h2', 'What happened'), story)));
+      h('section', h('h2', 'Events'), story)));
   return Object.assign(view, { position,
     keys: { ...keys, '[': () => earlier?.click(), ']': () => later?.click() } });
 }
@@ -224,11 +225,11 @@ export default ([id, start]) => {
     },
     draw({ elections, election }) {
       if (!election) {
-        return h('div.state', answer('No election is known.',
-          'Servers of an ensemble keep a journal of theirs; one that stands alone has none, nor have Apache’s.'));
+        return h('div.state', answer('No elections recorded.',
+          'Only Matriarch servers in an ensemble keep an election journal. Standalone and ZooKeeper servers do not.'));
       }
       const text = JSON.stringify([elections.length, election]);
-      if (text !== last) { // nothing moves under the hands of whoever steps through it
+      if (text !== last) { // redraw only on a change, so that playback is not disturbed
         shown = show(election, elections, shown ? shown.position() : start && Number(start));
         last = text;
       }

@@ -1,12 +1,12 @@
-// The lead as a line: it runs through the lanes of the servers, and is never two.
+// The leader timeline: one thick line that moves between the servers' lanes.
 import { cross, path, picture, s } from './dom.js';
 
 export const ROW = 48;
 
 /**
- * Who leads when, as one line from lane to lane: thick where somebody leads, thin where one is only there.
- * runs: for each lane, from when to when it is there. next: the lane that would follow.
- * lead: lane, from, to, whether it broke off, the address of the change that began it, and what that was.
+ * Draws one lane for each server or candidate: thick while it is the leader, thin while it is only running.
+ * runs: the [from, to] periods in which each lane was running. next: the lane of the next leader.
+ * lead: for each term [lane, from, to, whether it ended in a failure, link to its election, title of that link].
  */
 export function leadLine(runs, lead, from, to, next) {
   return picture(runs.length * ROW, null, (width) => {

@@ -1,18 +1,18 @@
-// How many may fail, and what would a change do?
+// The Members view: fault tolerance, and previews of membership changes.
 import { ask } from './api.js';
 import { h, item, table } from './dom.js';
 import { leadLine } from './lead.js';
 import { nameOf } from './overview.js';
-import { ROLES, answer, capital, copyable, roleOf } from './words.js';
+import { ROLES, answer, capital, copyable, plural, roleOf } from './words.js';
 
-/** The voters as seats: a write needs the full ones, the hollow ones may fail, and dots are away. */
+/** Draws a symbol for each voter: filled for the quorum, hollow for spare voters, a dot for voters that are down. */
 function seats({ voters, needed, mayFail }) {
   const seat = (_, i) => h(i < needed ? 'i.full' : i < needed + mayFail ? 'i' : 'i.away');
   return h('dd.seats', Array.from({ length: voters }, seat),
-    mayFail < 0 ? `${needed} needed` : `${needed} needed, ${mayFail} may fail`);
+    mayFail < 0 ? `quorum of ${needed}` : `quorum of ${needed}, tolerates ${plural(mayFail, 'failure')}`);
 }
 
-/** What a change means, told before it is made. away, leads: who is away or leads, in hundredths of the whole. */
+/** Returns a preview of each possible change. `away` and `leads` are [row, from, to], in percent of the timeline. */
 function plans({ members, seats: now }, overview) {
   const leader = members.findIndex((one) => one.leads);
   const next = members.findIndex((one) => one.sid === overview.ifLeaderDied?.leader);
@@ -21,45 +21,46 @@ function plans({ members, seats: now }, overview) {
   const step = 94 / Math.max(1, order.length);
   const handOver = 3 + step * (order.length - 1);
   const all = { restart: {
-    title: 'Restart all, one after the other', then: now,
+    title: 'Rolling restart', then: now,
     away: order.map((row, i) => [row, 3 + i * step + step * 0.15, 3 + (i + 1) * step - step * 0.15]),
     leads: next < 0 ? [[leader, 0, 100]] : [[leader, 0, handOver], [next, handOver, 100]],
-    means: ['One server at a time is away; the next one waits until it is back and has what the leader has.',
-      'The leader comes last. It hands over first, so nobody votes.'],
+    means: ['Servers restart one at a time. Each must catch up with the leader before the next one restarts.',
+      'The leader restarts last and transfers leadership first, so no election is needed.'],
     command: `matriarch ensemble rolling-restart \\\n  --servers ${addresses} \\\n  --restart-command './restart {host}'`,
   }, add: {
     title: 'If another server joins', then: now, leads: [[leader, 0, 100]], away: [],
-    means: ['Start it with the server lines of two others in its configuration. It copies the data, and nobody waits for it.',
-      'It has no vote until it is given one.'],
+    means: ['Start it with the server lines of two existing members in zoo.cfg. It copies the data without blocking writes.',
+      'It does not vote until you add it as a participant.'],
     command: 'matriarch server zoo.cfg',
   } };
   members.forEach((one, row) => {
     if (one.voter && !one.leads && one.answers && leader >= 0) {
-      all[`lead/${one.sid}`] = { title: `If server ${one.sid} leads`, verb: 'it leads', row, then: now, away: [],
+      all[`lead/${one.sid}`] = { title: `If server ${one.sid} becomes the leader`, verb: 'make leader', row, then: now, away: [],
         leads: [[leader, 0, 50], [row, 50, 100]],
-        means: [`Server ${members[leader].sid} finishes its writes and names server ${one.sid}. Nobody votes.`,
-          'Clients keep their connections and wait some milliseconds.'],
+        means: [`Server ${members[leader].sid} finishes its writes and hands over to server ${one.sid} without an election.`,
+          'Clients keep their connections and wait a few milliseconds.'],
         command: `matriarch ensemble transfer-leader --servers ${addresses} --to ${one.sid}` };
     }
     if (one.ifRemoved && !one.leads) {
-      all[`remove/${one.sid}`] = { title: `If server ${one.sid} goes`, verb: 'it goes', row, then: one.ifRemoved,
+      all[`remove/${one.sid}`] = { title: `If server ${one.sid} is removed`, verb: 'remove', row, then: one.ifRemoved,
         away: [[row, 50, 100]], leads: [[leader, 0, 100]],
-        means: [one.voter ? `A write then needs ${one.ifRemoved.needed} of ${one.ifRemoved.voters}.` : 'It has no vote: nothing changes for the others.',
-          'Its clients move to the others by themselves.'],
+        means: [one.voter ? `The quorum becomes ${one.ifRemoved.needed} of ${one.ifRemoved.voters}.` : 'It is an observer, so the quorum does not change.',
+          'Its clients reconnect to other servers automatically.'],
         command: `matriarch shell --servers ${addresses} reconfig -remove ${one.sid}` };
     }
     if (one.ifVoting) {
-      all[`vote/${one.sid}`] = { title: `If server ${one.sid} votes`, verb: 'it votes', row, then: one.ifVoting, away: [],
+      all[`vote/${one.sid}`] = { title: `If server ${one.sid} becomes a voter`, verb: 'promote', row, then: one.ifVoting, away: [],
         leads: [[leader, 0, 100]],
-        means: [`A write then needs ${one.ifVoting.needed} of ${one.ifVoting.voters}.`,
-          one.ifVoting.mayFail > now.voters - now.needed ? 'One more may fail.' : 'That costs time, and no more may fail than before.'],
+        means: [`The quorum becomes ${one.ifVoting.needed} of ${one.ifVoting.voters}.`,
+          one.ifVoting.mayFail > now.voters - now.needed ? 'The ensemble tolerates one more failure.'
+            : 'This adds write latency without improving fault tolerance.'],
         command: `matriarch shell --servers ${addresses} reconfig -add "${one.line.replace(':observer', ':participant')}"` };
     }
     if (one.answers) {
-      all[`stop/${one.sid}`] = { title: `If server ${one.sid} stops`, verb: 'it stops', row,
+      all[`stop/${one.sid}`] = { title: `If server ${one.sid} stops`, verb: 'stop', row,
         then: { ...now, mayFail: one.mayStop && one.voter ? now.mayFail - 1 : one.mayStop ? now.mayFail : -1 }, away: [[row, 50, 100]],
         leads: one.leads && next >= 0 ? [[leader, 0, 50], [next, 50, 100]] : [[leader, 0, 100]],
-        means: [one.mayStop ? 'It may be stopped now.' : 'Do not stop it now.', `${capital(one.why)}.`],
+        means: [one.mayStop ? 'It is safe to stop now.' : 'Do not stop it now.', `${capital(one.why)}.`],
         command: `matriarch ensemble safe-to-stop --servers ${addresses} ${one.sid}` };
     }
   });
@@ -88,16 +89,16 @@ export default (parts) => ({
       .map(([key, { verb }]) => item(`members/${key}`, key === chosen, verb));
     return h('div.members', answer(data.say, data.means, data.level),
       h('div.whatif',
-        h('section', table('servers', ['Server', 'Now', plan.title, 'What if'], data.members.map((one, row) => {
+        h('section', table('servers', ['Server', 'Role', plan.title, 'Preview'], data.members.map((one, row) => {
           const server = overview.servers.find((other) => other.address === one.address) ?? one;
           const role = roleOf(server);
-          return [{ class: `is-${role}` }, nameOf(one), role === 'down' ? 'does not answer' : ROLES[server.role],
+          return [{ class: `is-${role}` }, nameOf(one), role === 'down' ? 'unreachable' : ROLES[server.role],
             row === 0 ? leadLine(runs, lead, 0, 100) : '', offers(row)];
         })),
-        h('p', item('members/restart', chosen === 'restart', 'Restart all, one after the other'),
+        h('p', item('members/restart', chosen === 'restart', 'Rolling restart'),
           item('members/add', chosen === 'add', 'Add a server'))),
-        h('section.plan', h('h2', plan.title), h('dl', h('dt', 'Now'), seats(data.seats), h('dt', 'Then'), seats(plan.then)),
+        h('section.plan', h('h2', plan.title), h('dl', h('dt', 'Now'), seats(data.seats), h('dt', 'After'), seats(plan.then)),
           plan.means.map((text) => h('p', text)), copyable(plan.command),
-          data.rule === 'groups' && h('p.waited', 'Groups and weights decide; the worst case is shown.'))));
+          data.rule === 'groups' && h('p.waited', 'This ensemble uses hierarchical quorums. The worst case is shown.'))));
   },
 });

@@ -1,22 +1,22 @@
-// Is all well? And what should be done?
+// The Overview view: ensemble health, warnings, leader history and load.
 import { ask } from './api.js';
 import { h, link, path, picture, s, table } from './dom.js';
 import { leadLine } from './lead.js';
 import { ROLES, answer, capital, day, figure, millis, roleOf, since } from './words.js';
 
-const SHOWN = 12; // elections in the line of the lead
-const seen = new Map(); // when a server answered last, as far as this page knows
+const SHOWN = 12; // elections in the leader timeline
+const seen = new Map(); // when this page last saw each server respond
 
-const ends = { killed: 'was killed', lost: 'was lost', stopped: 'was stopped', silent: 'fell silent' };
+const ends = { killed: 'was killed', lost: 'was lost', stopped: 'was stopped', silent: 'stopped responding' };
 
-/** The lead and the presence of each server, for the line. */
+/** Returns the periods in which each server was the leader or was running, for the timeline. */
 function history({ reigns, runs, servers, leader, atMicros }) {
   const lane = (sid) => servers.findIndex((one) => one.sid === sid);
   const past = reigns.slice(-SHOWN).filter((one) => lane(one.leader) >= 0);
   const from = past[0]?.fromMicros ?? atMicros - 36e8;
   const lead = past.map((one) => [lane(one.leader), one.fromMicros, one.toMicros ?? atMicros, one.broke,
     `#/elections/${one.election}`, `Epoch ${one.election}`]);
-  // Apache's servers tell only who leads now.
+  // ZooKeeper servers report only the current leader.
   if (!lead.length && lane(leader) >= 0) lead.push([lane(leader), atMicros - (atMicros - from) / 50, atMicros]);
   const presence = servers.map((server) => {
     const own = runs.filter((run) => run.server === server.sid);
@@ -28,12 +28,16 @@ function history({ reigns, runs, servers, leader, atMicros }) {
 }
 
 function now(server, next) {
-  if (server.failure) return ['does not answer', h('small', server.failure)];
-  const role = roleOf(server) === 'looks' ? 'looks for a leader' : ROLES[server.role];
-  return [role, server.sid === next && h('small', 'would lead next')];
+  if (server.failure) return ['unreachable', h('small', server.failure)];
+  const role = roleOf(server) === 'looks' ? 'looking' : ROLES[server.role];
+  return [role, server.sid === next && h('small', 'next leader')];
 }
 
-const version = (text = '–') => text.replace('matriarch-', '').replace('-SNAPSHOT', '').split('-')[0];
+/** Names the product and its release. Matriarch reports 3.9.5-matriarch-0.1.0, with the compatible ZooKeeper release first. */
+function version(text) {
+  const [release, own] = text.split('-matriarch-');
+  return h('span.version', { title: text }, own ? 'Matriarch ' : 'ZooKeeper ', (own ?? release).split(/[-,]/)[0]);
+}
 
 export const nameOf = (server) => [h('b', server.sid ?? '?'), h('span.at', server.address)];
 
@@ -47,24 +51,24 @@ function rows(data) {
     server.forceMedianMicros == null ? '–'
       : h(server.forceMedianMicros > 5e4 ? 'b.warn' : 'span', millis(server.forceMedianMicros / 1000)),
     server.failure ? '–' : figure(server.clients),
-    server.startedMicros ? since(server.startedMicros / 1000) : '–', version(server.version)]) };
+    server.startedMicros ? since(server.startedMicros / 1000) : '–', server.version ? version(server.version) : '–']) };
 }
 
 function facts({ lastElection: last, ifLeaderDied: next, leader }) {
-  const after = next?.medianMicros ? `, after about ${millis(next.medianMicros / 1000)}` : '';
+  const after = next?.medianMicros ? ` in about ${millis(next.medianMicros / 1000)}` : '';
   return h('dl.facts',
     last && [h('dt', 'Last election'), h('dd', `${since(last.atMicros / 1000)} ago. `,
       last.before != null && `Server ${last.before} ${ends[last.how] ?? last.how}, and `,
-      link(`elections/${last.id}`, (last.before == null ? capital : String)(last.leader == null ? 'servers look for a leader'
-        : `server ${last.leader} led ${last.tookMicros == null ? '' : `${millis(last.tookMicros / 1000)} later`}`)), '.')],
-    next && [h('dt', 'Next'), h('dd', next.canLead
-      ? `If server ${leader} died now, server ${next.leader} would lead${after}.`
-      : `If server ${leader} died now, nobody could lead.`)]);
+      link(`elections/${last.id}`, (last.before == null ? capital : String)(last.leader == null ? 'an election is in progress'
+        : `server ${last.leader} became the leader${last.tookMicros == null ? '' : ` ${millis(last.tookMicros / 1000)} later`}`)), '.')],
+    next && [h('dt', 'Next leader'), h('dd', next.canLead
+      ? `If server ${leader} failed now, server ${next.leader} would take over${after}.`
+      : `If server ${leader} failed now, no leader could be elected.`)]);
 }
 
-let minute = 60; // under the cursor, in all charts
+let minute = 60; // the minute under the cursor, shared by all charts
 
-/** The last hour in small charts that begin at zero, with one cursor for all of them. */
+/** Draws small charts of the last hour. Each y-axis starts at zero. */
 function charts(hour, redraw) {
   const point = ({ target, clientX }) => {
     const box = target.closest('.picture')?.getBoundingClientRect();
@@ -84,25 +88,25 @@ function charts(hour, redraw) {
         path('', values.map((value, i) => (value == null ? ''
           : `${values[i - 1] == null ? 'M' : 'L'}${at(i, width).join(' ')}`)).join('')),
         values[minute] != null && s('circle', { r: 3, transform: `translate(${at(minute, width).join(' ')})` })]),
-      h('small', known.length > 1 ? range : 'seen since a moment ago'));
+      h('small', known.length > 1 ? range : 'collecting data'));
   };
   return h('section.hour', { 'aria-label': 'The last hour', pointermove: point, pointerleave: point },
     chart('Writes', '/s', 0, hour.writes), chart('Requests', '/s', 0, hour.requests),
-    chart('Time to force the log', ' ms', 1, hour.forceMicros.map((one) => (one == null ? null : one / 1000))),
+    chart('Fsync latency', ' ms', 1, hour.forceMicros.map((one) => (one == null ? null : one / 1000))),
     chart('Sessions', '', 0, hour.sessions));
 }
 
 export default () => ({
-  every: 2000, // so that an idle server stays idle
+  every: 2000, // keeps the load on the servers negligible
   load: () => ask('overview'),
   draw(data, redraw) {
     data.servers.filter((one) => !one.failure).forEach((one) => seen.set(one.sid, data.atMicros));
     const { from, rows: servers } = rows(data);
     return h('div.overview', answer(data.say, data.means, data.level),
       data.warnings.length > 0 && h('ol.advice', data.warnings.map((one) => h('li', h('p', `${capital(one)}.`)))),
-      table('servers', ['Server', 'Now', `Who led since ${day(from / 1000)}`,
-        '#Behind|Transactions behind the leader',
-        '#Log write|Time to force the log to disk, median of the last 256', '#Clients', '#Up for', 'Version'], servers),
+      table('servers', ['Server', 'Role', `Leader history since ${day(from / 1000)}`,
+        '#Lag|Transactions behind the leader',
+        '#Fsync|Median latency of the last 256 fsyncs of the transaction log', '#Clients', '#Uptime', 'Version'], servers),
       facts(data), charts(data.hour, redraw));
   },
 });

@@ -1,11 +1,11 @@
-// What would happen if? The real core in a simulated network; the address replays it.
+// The playground: runs the real server core in a simulated network. The URL reproduces a run.
 import { ask } from './api.js';
 import { address, h, path, picture } from './dom.js';
 import { show } from './elections.js';
 import { answer, figure, millis, plural } from './words.js';
 
-const PAUSE = 4000; // between two happenings that are asked for one after the other
-const WORDS = { kill: 'is killed', start: 'starts', pause: 'stands still for 3 s', cut: 'is cut off' };
+const PAUSE = 4000; // simulated milliseconds between consecutive actions
+const WORDS = { kill: 'is killed', start: 'starts', pause: 'pauses for 3 s', cut: 'is isolated' };
 let chosen = '1';
 
 const say = (one) => {
@@ -13,11 +13,11 @@ const say = (one) => {
   return `${figure(time / 1000, 1)} s: ${what === 'heal' ? 'the network heals' : `server ${server} ${WORDS[what]}`}`;
 };
 
-/** What clients notice: a line that falls to the ground where nothing is acknowledged, and guides where something happens. */
+/** Charts acknowledged writes over time, with a vertical guide at each action. */
 function writing({ acknowledged, gapMillis, gapFromMillis, per100Millis }, clients, reached, all) {
   const high = Math.max(1, ...per100Millis);
   const text = `${plural(Number(clients), 'client')}: ${plural(acknowledged, 'write')} acknowledged. `
-    + `Longest time without any: ${millis(gapMillis)}, from ${figure(gapFromMillis / 1000, 1)} s on.`;
+    + `Longest gap: ${millis(gapMillis)}, starting at ${figure(gapFromMillis / 1000, 1)} s.`;
   return h('div.writing', h('p', text), picture(40, text, (width) => {
     const x = (time) => ((time / reached) * width).toFixed(1);
     return [all.map((one) => path('guide', `M${x(one.split('-')[2])} 0V40`)),
@@ -33,7 +33,7 @@ export default ([ensemble = '5', seed = '1', happenings = '-', election, start])
   const option = (value, text, isChosen) => h('option', { value, selected: isChosen }, text);
   let shown = null;
   return {
-    every: 3600e3, // the same question has the same answer
+    every: 3600e3, // the simulation is deterministic, so there is no need to poll
     load: () => ask('playground', { servers, clients, seed, happenings: all.join(','), election }),
     draw({ elections, election: one, complete, writes, reachedMillis }) {
       const base = `playground/${ensemble}/${seed}/${happenings}`;
@@ -41,18 +41,18 @@ export default ([ensemble = '5', seed = '1', happenings = '-', election, start])
       const tools = h('div.tools.play',
         h('select', { 'aria-label': 'Servers', change: ({ target }) => go(`${target.value}-${clients}`, seed, []) },
           [3, 5, 7, 9].map((count) => option(count, `${count} servers`, String(count) === servers))),
-        h('select', { 'aria-label': 'Clients that write', change: ({ target }) => go(`${servers}-${target.value}`, seed, all) },
+        h('select', { 'aria-label': 'Writing clients', change: ({ target }) => go(`${servers}-${target.value}`, seed, all) },
           [0, 1, 2, 3, 4, 5].map((count) => option(count, count ? plural(count, 'client') : 'No clients', String(count) === clients))),
-        h('button', { click: () => go(ensemble, Number(seed) + 1, all) }, 'Other delays'),
+        h('button', { click: () => go(ensemble, Number(seed) + 1, all) }, 'Next seed'),
         h('select', { 'aria-label': 'Server', change: ({ target }) => { chosen = target.value; } },
-          Array.from({ length: Number(servers) }, (_, i) => option(i + 1, `Server ${i + 1}${i + 1 === leader ? ', leads' : ''}`, String(i + 1) === chosen))),
+          Array.from({ length: Number(servers) }, (_, i) => option(i + 1, `Server ${i + 1}${i + 1 === leader ? ' (leader)' : ''}`, String(i + 1) === chosen))),
         ['kill', 'start', 'pause', 'cut'].map((what) =>
-          h('button', { click: () => add(what) }, { kill: 'Kill', start: 'Start', pause: 'Pause', cut: 'Cut off' }[what])),
+          h('button', { click: () => add(what) }, { kill: 'Kill', start: 'Start', pause: 'Pause', cut: 'Isolate' }[what])),
         h('button', { click: () => add('heal') }, 'Heal the network'),
-        all.length > 0 && h('button', { click: () => go(ensemble, seed, all.slice(0, -1)) }, 'Take back'));
-      const course = h('p.when', h('span', all.length ? all.map(say).join(', ') : 'Nothing happens but the start.'),
-        h('span', complete ? '' : 'It took too long, and was ended.'));
-      shown = one ? show(one, elections, start && Number(start), base) : answer('Nobody was elected.', '');
+        all.length > 0 && h('button', { click: () => go(ensemble, seed, all.slice(0, -1)) }, 'Undo'));
+      const course = h('p.when', h('span', all.length ? all.map(say).join(', ') : 'No faults injected.'),
+        h('span', complete ? '' : 'The simulation reached its limit and was stopped.'));
+      shown = one ? show(one, elections, start && Number(start), base) : answer('No leader was elected.', '');
       return Object.assign(h('div', { key: {} }, tools, course,
         writes && writing(writes, clients, reachedMillis, all), shown), { keys: shown.keys });
     },

@@ -1,12 +1,12 @@
-// Who is connected, and who holds a place?
+// The Sessions view: connected clients and the ephemeral znodes they own.
 import { ask } from './api.js';
 import { change, question } from './dialog.js';
 import { address, h, item, link, table } from './dom.js';
 import { answer, capital, copyable, figure, plural, since } from './words.js';
 
-const MOST = 4; // znodes of a session that are named
+const MOST = 4; // ephemeral znodes listed per session
 
-/** Who owns the znodes with numbers under a path stands in a line: by path, how many are before it. */
+/** Maps the path of each sequential ephemeral znode to its position among its siblings, starting at 0. */
 function places(sessions) {
   const lines = new Map();
   for (const path of sessions.flatMap((one) => one.ephemerals)) {
@@ -20,24 +20,24 @@ function places(sessions) {
 const paths = (all, none) => (all.length
   ? h('ul.paths', all.map((path) => h('li', link(`tree${path}`, path)))) : h('p.hint', none));
 
-/** Ends a session after a question that names what goes with it. */
+/** Asks for confirmation, lists the session's ephemeral znodes, and closes the session. */
 function end(one, done) {
-  question(`End the session of ${one.client}?`, [
-    h('p.hint', `Its client has to begin anew. ${one.ephemeralCount
-      ? `With it ${one.ephemeralCount === 1 ? 'goes' : 'go'} ${plural(one.ephemeralCount, 'znode')}:` : 'No znode goes with it.'}`),
-    one.ephemeralCount > 0 && paths(one.ephemerals)], 'End the session',
+  question(`Close the session of ${one.client}?`, [
+    h('p.hint', `The client must open a new session. ${one.ephemeralCount
+      ? `This deletes ${plural(one.ephemeralCount, 'ephemeral znode')}:` : 'The session owns no ephemeral znodes.'}`),
+    one.ephemeralCount > 0 && paths(one.ephemerals)], 'Close the session',
   () => ask('sessions', { session: one.session }, { method: 'DELETE' }).then(done, ({ message }) =>
-    question('The session goes on.', h('p', `${capital(message)}.`), 'Close', () => {})));
+    question('The session was not closed.', h('p', `${capital(message)}.`), 'Close', () => {})));
 }
 
-/** One session: what goes with it, and what it waits for. */
+/** Renders one session's ephemeral znodes and watches. */
 const details = (one, mayEnd, reload) => h('div.all',
-  h('h2', 'Znodes that go with it'), paths(one.ephemerals, 'None.'),
-  h('h2', 'Watches'), one.watches ? paths(one.watches, 'None on data or existence.')
-    : [h('p.hint', 'Its server does not tell. It would with wchc in this line of zoo.cfg:'),
+  h('h2', 'Ephemeral znodes'), paths(one.ephemerals, 'None.'),
+  h('h2', 'Watches'), one.watches ? paths(one.watches, 'No data or exists watches.')
+    : [h('p.hint', 'To see watches, allow wchc in the server’s zoo.cfg:'),
       copyable('4lw.commands.whitelist=srvr,jrnl,peer,cons,dump,wchc')],
-  mayEnd ? change('End the session', () => end(one, reload))
-    : h('p.hint', 'Sessions can be ended in the console on a server’s admin port, if that allows changes.'));
+  mayEnd ? change('Close the session', () => end(one, reload))
+    : h('p.hint', 'To close sessions, use the console on a server’s admin port with console.allowWrites=true.'));
 
 export default (parts) => {
   let text = parts.join('/');
@@ -46,7 +46,7 @@ export default (parts) => {
     load: () => ask('sessions', { find: text, watches: text.startsWith('0x') || null }),
     draw({ sessions, total, matching, notTold, mayEnd }, redraw, reload) {
       if (!total && notTold.length) {
-        return h('div.state', answer('The servers do not tell who is connected.', 'They would with this line in zoo.cfg:'),
+        return h('div.state', answer('The servers do not list their clients.', 'Add this line to zoo.cfg:'),
           copyable('4lw.commands.whitelist=srvr,jrnl,peer,cons,dump'));
       }
       const place = places(sessions);
@@ -58,11 +58,11 @@ export default (parts) => {
       const holder = isPath && sessions.find((one) => one.ephemerals.some((path) => path.startsWith(text) && !place.get(path)));
       const busiest = sessions[0];
       const title = holder ? answer(`${holder.client} holds ${text}.`, matching > 1
-        ? `${plural(matching - 1, 'client')} behind it.` : 'Nobody waits.')
-        : text ? answer(matching ? `${plural(matching, 'client')} of ${figure(total)}.` : `Nobody ${isPath ? 'holds' : 'is called'} ${text}.`, '')
+        ? `${plural(matching - 1, 'client')} waiting.` : 'No clients are waiting.')
+        : text ? answer(matching ? `${plural(matching, 'client')} of ${figure(total)}.` : `No client ${isPath ? 'holds' : 'matches'} ${text}.`, '')
           : answer(`${plural(total, 'client')} ${total === 1 ? 'is' : 'are'} connected.`,
             total > 1 && busiest?.requestsPerSecond >= 1.5
-              ? `${busiest.client} asks most, ${figure(busiest.requestsPerSecond)} times a second.` : '');
+              ? `The busiest is ${busiest.client}, with ${figure(busiest.requestsPerSecond)} requests/s.` : '');
       const input = ({ target }) => {
         text = target.value;
         history.replaceState(null, '', address(`sessions/${text}`));
@@ -70,10 +70,10 @@ export default (parts) => {
       };
       return h('div.all', title,
         h('input.filter', { type: 'search', 'data-find': '', value: text, input, 'aria-label': 'Find clients',
-          placeholder: 'Client, session, or a path: who holds it?' }),
-        notTold.length > 0 && h('p.waited', `Not told by ${notTold.join(', ')}.`),
-        h('div.board', table('sessions', ['Client', 'Session', 'Server', 'Znodes that go with it', '#Requests/s',
-          '#Latency, ms|On average', '#Time-out, s', '#Connected for'], sessions.map((one) => [
+          placeholder: 'Client address, session id or path' }),
+        notTold.length > 0 && h('p.waited', `No client list from ${notTold.join(', ')}.`),
+        h('div.board', table('sessions', ['Client', 'Session', 'Server', 'Ephemeral znodes', '#Requests/s',
+          '#Latency (ms)|Average', '#Timeout (s)', '#Connected for'], sessions.map((one) => [
           { 'aria-selected': String(one.session === text) }, item(`sessions/${one.session}`, false, one.client),
           h('code', one.session), one.server,
           [one.ephemerals.slice(0, MOST).map((path, i) => [i > 0 && ', ', owns(path)]),
@@ -81,7 +81,7 @@ export default (parts) => {
           figure(one.requestsPerSecond), figure(one.latencyMillis), figure(one.timeoutMillis / 1000),
           one.establishedMillis > 0 ? since(one.establishedMillis) : '–']))),
         sessions.length === 1 && sessions[0].session === text && details(sessions[0], mayEnd, reload),
-        matching > sessions.length && h('p.waited', `The first ${figure(sessions.length)} of ${figure(matching)}.`));
+        matching > sessions.length && h('p.waited', `Showing the first ${figure(sessions.length)} of ${figure(matching)}.`));
     },
   };
 };

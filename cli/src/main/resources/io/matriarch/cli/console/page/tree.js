@@ -1,21 +1,21 @@
-// What is stored, and who may see it?
+// The Tree view: znodes with their data, stat and ACL.
 import { ask } from './api.js';
 import { changes } from './changes.js';
 import { h, item, link } from './dom.js';
-import { answer, capital, figure, moment, plural, since } from './words.js';
+import { answer, capital, figure, moment, permissions, plural, since } from './words.js';
 
 const PAGE = 100;
-const MOST = 1000; // names in one answer; the filter finds the others
+const MOST = 1000; // children per response; the user must filter to see others
 
-/** What one would not like to lose by going elsewhere and back. */
+/** View state that survives navigation. */
 const kept = { open: new Set(['/']), limits: new Map(), find: '', format: null };
 
-/** Bytes of a znode, whatever form they came in. */
+/** Decodes a znode's data from either encoding. */
 const bytes = ({ data, encoding }) =>
   (encoding === 'utf-8' ? new TextEncoder().encode(data) : Uint8Array.from(atob(data), (one) => one.charCodeAt(0)));
 const hex = (value, width) => value.toString(16).padStart(width, '0');
 
-/** The ways to look at data, the most telling first. One that does not fit throws or gives null. */
+/** Data formats in order of preference. A format that does not apply throws or returns null. */
 const FORMATS = {
   JSON: ({ data }) => (/^\s*[[{]/.test(data) ? JSON.stringify(JSON.parse(data), null, 2) : null),
   Text: ({ data, encoding }) => (encoding !== 'utf-8' || /[\0-\x08\x0e-\x1f\x7f-\x9f]/.test(data) ? null : data),
@@ -33,7 +33,7 @@ const formatted = (name, node) => { try { return FORMATS[name](node); } catch { 
 const parent = (path) => path.slice(0, path.lastIndexOf('/')) || '/';
 const ancestors = (path) => (path === '/' ? ['/'] : [...ancestors(parent(path)), path]);
 
-/** The znodes on the left: children of all that is open, or what the filter found below the chosen one. */
+/** Builds the left pane: the children of all expanded znodes, or the selected znode's children that match the filter. */
 function branches(pages, path, depth, chosen, redraw, reload) {
   const page = pages.get(path);
   if (!page) return [];
@@ -54,20 +54,19 @@ function branches(pages, path, depth, chosen, redraw, reload) {
     pages.has(one.path) && branches(pages, one.path, depth + 1, chosen, redraw, reload)];
   }), page.next && h('li.more', { style: { '--depth': depth } }, page.znodes.length < MOST
     ? h('button.quiet', { click: more }, `Show more of ${figure(page.total)}`)
-    : h('small', `${figure(page.total)} in all: filter them`))];
+    : h('small', `${figure(page.total)} in total: use the filter`))];
 }
 
-const RIGHTS = { r: 'read', w: 'write', c: 'create', d: 'delete', a: 'administer' };
-const rights = (perms) => (perms.length === 5 ? 'everything' : [...perms].map((one) => RIGHTS[one]).join(', '));
+/** Formats each ACL entry as scheme:id:perms. A digest's password hash is masked. */
 const access = (acl) => acl.map(({ scheme, id, perms }) =>
-  h('p', `${scheme === 'world' ? 'everybody' : `${scheme} ${id.replace(/(^[^:]+):.*/, '$1')}`}: ${rights(perms)}`));
+  h('p', h('code', `${scheme}:${scheme === 'digest' ? id.replace(/:.*/, ':***') : id}:${permissions(perms)}`)));
 
-const facts = (node) => ({ Version: node.version, Changed: moment(node.changedMillis),
+const facts = (node) => ({ Version: node.version, Modified: moment(node.changedMillis),
   Created: moment(node.createdMillis), Size: plural(node.size, 'byte'), Children: figure(node.children),
-  Kind: node.kind, 'Goes with': node.session ? link(`sessions/${node.session}`, h('code', node.session)) : 'nobody',
-  Access: access(node.acl), 'Last write': h('code', node.mzxid) });
+  Type: node.kind, 'Ephemeral owner': node.session ? link(`sessions/${node.session}`, h('code', node.session)) : 'none',
+  ACL: access(node.acl), 'Last modified zxid': h('code', node.mzxid) });
 
-/** One znode: its path, its data in the form that fits, and the buttons that change it. */
+/** Renders one znode: its path, its formatted data and the edit buttons. */
 function content(path, node, redraw, reload) {
   const names = path.split('/').slice(1);
   const title = path === '/' ? '/' : names.map((name, i) => ['/', link(`tree/${names.slice(0, i + 1).join('/')}`, name)]);
@@ -75,7 +74,7 @@ function content(path, node, redraw, reload) {
   const fits = Object.keys(FORMATS).filter((name) => formatted(name, node) != null);
   const format = fits.includes(kept.format) ? kept.format : fits[0];
   const parts = formatted(format, node).split(format === 'JSON' ? /("(?:[^"\\]|\\.)*":)/ : null);
-  return h('section.node', answer(title, node.changedMillis > 0 ? `Changed ${since(node.changedMillis)} ago.` : ''),
+  return h('section.node', answer(title, node.changedMillis > 0 ? `Modified ${since(node.changedMillis)} ago.` : ''),
     h('div.tools', Object.keys(FORMATS).map((name) => h('button.tab', { 'aria-pressed': String(name === format),
       disabled: !fits.includes(name), click: () => { kept.format = name; redraw(); } }, name)), h('span'), changes(path, node, reload)),
     h('pre', { tabindex: 0 }, parts.map((part, i) => (i % 2 ? h('i', part) : part || (node.size ? '' : 'No data')))));
@@ -108,10 +107,10 @@ export default (parts) => {
       const from = kept.find ? path : '/';
       this.keys = { ArrowLeft: () => fold(false), ArrowRight: () => fold(true) };
       return h('div.split',
-        h('section', h('input.filter', { type: 'search', 'data-find': '', placeholder: `Find below ${path}`,
-          'aria-label': `Find below ${path}`, value: kept.find, input: find }),
+        h('section', h('input.filter', { type: 'search', 'data-find': '', placeholder: `Filter children of ${path}`,
+          'aria-label': `Filter children of ${path}`, value: kept.find, input: find }),
         h('ul.tree', branches(pages, from, 0, path, redraw, reload),
-          !pages.get(from)?.znodes.length && h('li', h('small', kept.find ? 'Nothing has this in its name.' : 'The tree is empty.')))),
+          !pages.get(from)?.znodes.length && h('li', h('small', kept.find ? 'No matching znodes.' : 'The tree is empty.')))),
         content(path, node, redraw, reload),
         !(node instanceof Error) && h('dl.stat', Object.entries(facts(node)).map(([name, value]) => [h('dt', name), h('dd', value)])));
     },

@@ -1,4 +1,4 @@
-// Words and figures as people read them. Times come in milliseconds since 1970, and are shown in UTC as in the logs.
+// Formatting of numbers and text. Times are milliseconds since the Unix epoch and are shown in UTC, as in the logs.
 import { h } from './dom.js';
 
 export const figure = (value, digits = 0) => (value == null ? '–'
@@ -8,12 +8,12 @@ export const date = (time) =>
   new Date(time).toLocaleDateString('en-GB', { day: 'numeric', month: 'short', timeZone: 'UTC' });
 export const clock = (time) => new Date(time).toISOString().slice(11, 19);
 export const moment = (time) => (time > 0 ? `${date(time)}, ${clock(time)}` : '–');
-/** Since when, in the unit that tells something. */
+/** Formats a start time: the time of day within the last 24 hours, otherwise the date. */
 export const day = (time) => (Date.now() - time > 864e5 ? date(time) : `${clock(time).slice(0, 5)} UTC`);
 export const millis = (ms) => (ms == null ? '–'
   : ms < 1000 ? `${figure(ms, ms < 100 ? 1 : 0)} ms` : `${figure(ms / 1000, ms < 1e4 ? 1 : 0)} s`);
 
-/** How long since `time`, in the largest unit of which there are two. */
+/** Formats the time elapsed since `time`, in the largest unit that gives at least 2. */
 export function since(time) {
   const seconds = Math.max(0, (Date.now() - time) / 1000);
   const units = [[86400, 'day'], [3600, 'hour'], [60, 'minute'], [1, 'second']];
@@ -21,17 +21,20 @@ export function since(time) {
   return plural(Math.floor(seconds / size), unit);
 }
 
+/** Sorts permission letters as zkCli does. */
+export const permissions = (perms) => [...'cdrwa'].filter((letter) => perms.includes(letter)).join('');
+
 export const capital = (text) => text.slice(0, 1).toUpperCase() + text.slice(1);
 
-/** The sentence that every view begins with: the answer, then what it means. */
+/** Builds a view's headline: a summary followed by details. */
 export const answer = (say, more, level) =>
   h('h1', { class: level }, level && h('i', { 'aria-hidden': 'true' }, '!'), say, ' ', h('span', more));
 
 export const copyable = (command) =>
   h('button.command', { title: 'Copy', click: () => navigator.clipboard?.writeText(command) }, h('code', command));
 
-/** What a server does, in the words of the page. */
-export const ROLES = { leading: 'leads', following: 'follows', observing: 'observes', looking: 'looks for a leader',
-  standalone: 'serves alone' };
+/** The label for each server role. */
+export const ROLES = { leading: 'leader', following: 'follower', observing: 'observer', looking: 'looking',
+  standalone: 'standalone' };
 export const roleOf = (server) =>
   (server.failure ? 'down' : server.role === 'looking' || !server.serving ? 'looks' : ROLES[server.role]);
