@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code matriarch adopt}: what a move from an installation of Apache ZooKeeper comes to. */
+/** {@code matriarch adopt}: reports how to migrate an Apache ZooKeeper installation to Matriarch. */
 @Command(
         name = "adopt",
         mixinStandardHelpOptions = true,
@@ -45,18 +45,18 @@ public final class AdoptCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print one JSON object.")
     private boolean isJson;
 
-    /** On this machine. */
+    /** Creates a command that inspects this machine. */
     public AdoptCommand() {
         this(Path.of("/"), ownScript());
     }
 
-    /** On a system whose own files begin at {@code root}, with our zkServer.sh there, if there is one. */
+    /** Creates a command that looks up system files under {@code root}. {@code script} is Matriarch's zkServer.sh, if installed. */
     AdoptCommand(Path root, @Nullable Path script) {
         this.root = root;
         this.script = script;
     }
 
-    /** In an installation the jar is in lib, and the scripts in bin beside it; a clone of the repository has none. */
+    /** Finds Matriarch's zkServer.sh. An installation has it in {@code ../bin} relative to the jar; a source checkout does not. */
     private static @Nullable Path ownScript() {
         try {
             Path jar = Path.of(AdoptCommand.class

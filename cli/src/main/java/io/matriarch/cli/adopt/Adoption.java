@@ -17,13 +17,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that is known of an installation, and what follows from it for a move.
+ * The result of inspecting a ZooKeeper installation for migration.
  *
- * @param running its process; null if none is to be seen
- * @param release null if no jar tells it
- * @param check what our server makes of the same files and options
- * @param script our own zkServer.sh, which takes the place of ZooKeeper's; null where this program has none beside it
- * @param files null if the configuration stops a start, so that it is not certain where they are
+ * @param running the server's process; null if none was found
+ * @param release null if no ZooKeeper jar was found
+ * @param check the result of {@code server --check} with the same files and options
+ * @param script Matriarch's zkServer.sh, which replaces ZooKeeper's; null if it is not installed
+ * @param files null if the configuration is invalid, so that the data directories are unknown
  */
 record Adoption(
         Installation installation,
@@ -35,10 +35,10 @@ record Adoption(
         @Nullable StoredFiles files) {
 
     /**
-     * Reads all of it.
+     * Inspects the installation in {@code directory}.
      *
-     * @param root where the system's own files begin
-     * @param script as of the record
+     * @param root the directory under which system files such as /etc and /proc are looked up
+     * @param script Matriarch's zkServer.sh; null if it is not installed
      */
     static Adoption of(Path directory, Path root, @Nullable Path script) throws NoInstallationException {
         Installation installation = Installation.in(directory);
@@ -55,7 +55,7 @@ record Adoption(
         return running == null ? around.options() : running.options();
     }
 
-    /** Options of the JVM: of the process if there is one, else those that the next start would have. */
+    /** Returns the JVM options of the running process, or else the options that the next start would use. */
     JvmOptions options() {
         return optionsOf(running, around);
     }
@@ -73,12 +73,12 @@ record Adoption(
         return Release.among(jars);
     }
 
-    /** Whether the process that runs is ours already. */
+    /** Returns whether the running process is already Matriarch. */
     boolean isMoved() {
         return running != null && running.isOurs();
     }
 
-    /** What stops the move, and what to do; empty if nothing does. */
+    /** Returns the problems that block the migration, each with its fix. */
     List<String> obstacles() {
         List<String> obstacles = new ArrayList<>();
         ServerConfig config = check.config().config().orElse(null);
@@ -90,7 +90,7 @@ record Adoption(
         return obstacles;
     }
 
-    /** What works otherwise than before, a sentence each; settings without effect are told by the check. */
+    /** Returns one sentence for each difference in behavior. {@link #check} reports the settings that have no effect. */
     List<String> differences() {
         List<String> differences = new ArrayList<>();
         for (String job : around.cronJobs()) {
@@ -121,7 +121,7 @@ record Adoption(
         return differences;
     }
 
-    /** Options of the JVM that our server needs to be the same, ready for JVMFLAGS; secrets are hidden. */
+    /** Returns the JVM options that Matriarch needs in JVMFLAGS to behave the same. Secrets are masked. */
     List<String> flags() {
         List<String> flags = new ArrayList<>(options().heap());
         for (ConfigLine option : check.config().options()) {
@@ -137,7 +137,7 @@ record Adoption(
         return flags;
     }
 
-    /** Who must run the server: whose process it is, or whose data; empty if that is not known. */
+    /** Returns the owner of the running process, or else of the data directory; empty if unknown. */
     String user() {
         if (running != null && !running.user().isEmpty()) {
             return running.user();
@@ -158,7 +158,7 @@ record Adoption(
         }
     }
 
-    /** The database in figures; null if it was not read. */
+    /** Returns the database statistics; null if the database was not loaded. */
     DryStart.@Nullable Database database() {
         return check.start() == null ? null : check.start().database();
     }

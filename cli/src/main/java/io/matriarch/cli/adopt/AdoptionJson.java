@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The same as {@link AdoptionText}, as one JSON object; {@code check} is what {@code server --check --json} prints. */
+/** Formats an {@link Adoption} as one JSON object. Its {@code check} field is the output of {@code server --check --json}. */
 final class AdoptionJson {
     private AdoptionJson() {}
 

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** An {@link Adoption} for people: whether the installation can move, what it is, what differs, and the steps. */
+/** Prints an {@link Adoption} as text: the verdict, the installation, differences in behavior, and the migration steps. */
 final class AdoptionText {
     private static final String COMMAND_INDENT = "       ";
     private static final int COMMAND_COLUMNS = 80 - COMMAND_INDENT.length();

@@ -6,10 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The variables from which ZooKeeper's official image writes its zoo.cfg, as a file for {@code --env-file} holds them. */
+/** The environment variables from which the official ZooKeeper image generates zoo.cfg, read from an {@code --env-file} file. */
 final class ImageVariables {
     private static final String PREFIX = "ZOO_";
-    /** What the image has where a variable is not set, by the key that it writes. */
+    /** Each row has a zoo.cfg key, its environment variable, and the image's default. */
     private static final String[][] KEYS = {
         {"tickTime", "ZOO_TICK_TIME", "2000"},
         {"initLimit", "ZOO_INIT_LIMIT", "5"},
@@ -27,7 +27,7 @@ final class ImageVariables {
         this.variables = variables;
     }
 
-    /** Null if {@code file} sets none of them. */
+    /** Parses {@code file}; returns null if it sets no {@code ZOO_} variable. */
     static @Nullable ImageVariables in(Path file) {
         Map<String, String> variables = new LinkedHashMap<>();
         for (String line : TextFile.settings(file)) {
@@ -43,7 +43,7 @@ final class ImageVariables {
         return isAny ? new ImageVariables(variables) : null;
     }
 
-    /** Bitnami's image has other names for what matters most, and keeps the file that it writes. */
+    /** Detects the Bitnami image, which uses different variable names and keeps the zoo.cfg that it generates. */
     boolean isBitnami() {
         return variables.containsKey("ZOO_SERVER_ID")
                 || variables.containsKey("ZOO_PORT_NUMBER")
@@ -51,18 +51,18 @@ final class ImageVariables {
     }
 
     private String valueOf(String name, String otherwise) {
-        // Compat: an empty variable replaces what the image has.
+        // Compat: an empty variable overrides the image's default.
         return variables.getOrDefault(name, otherwise);
     }
 
-    /** Where the volume for /data or /datalog is: beside the file, or where the container has it. */
+    /** Returns the volume for /data or /datalog: a directory next to the environment file, or else the path inside the container. */
     private Path volume(Path directory, String variable, String otherwise) {
         Path inside = Path.of(valueOf(variable, otherwise));
         Path beside = directory.resolve(inside.getFileName().toString());
         return Files.isDirectory(beside) ? beside : inside;
     }
 
-    /** The files that the container finds or writes when it starts. */
+    /** Returns the paths and contents of the files that the container generates at startup. */
     Map<Path, String> files(Path zooCfg) {
         Path directory = zooCfg.toAbsolutePath().getParent();
         Path dataDir = volume(directory, "ZOO_DATA_DIR", "/data");

@@ -8,19 +8,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where an installation has its configuration.
+ * The location of an installation's configuration.
  *
- * @param named what the user named
- * @param zooCfg the file that its server reads; one that a container is still to write is in {@code unwritten}
- * @param unwritten texts of files that come about at the start of a container
- * @param environment the file with the container's variables; null if it is none
+ * @param named the path that the user passed
+ * @param zooCfg the server's configuration file, which may exist only in {@code unwritten}
+ * @param unwritten the contents of the files that a container generates at startup
+ * @param environment the container's environment file; null if the server does not run in a container
  */
 record Installation(
         Path named,
         Path zooCfg,
         Map<Path, String> unwritten,
         @Nullable Path environment) {
-    /** Below what people name: the tarball, Debian's and Bitnami's directories, those of Ansible's roles, Kafka's. */
+    /** Relative paths of the configuration in tarballs, Debian, Bitnami, Ansible roles and Kafka. */
     private static final List<String> PLACES = List.of(
             "zoo.cfg",
             "conf/zoo.cfg",
@@ -31,7 +31,7 @@ record Installation(
 
     private static final int MOST_NAMED = 3;
 
-    /** Looks for it in and below {@code directory}, which may be the configuration file itself. */
+    /** Finds the configuration in {@code directory}, which may also be the configuration file itself. */
     static Installation in(Path directory) throws NoInstallationException {
         if (!Files.exists(directory)) {
             throw new NoInstallationException(directory + " does not exist");
@@ -57,7 +57,7 @@ record Installation(
         throw new NoInstallationException(whyNone(directory));
     }
 
-    /** Null if {@code file} has no variables of a container. */
+    /** Returns null if {@code file} is not a container's environment file. */
     private static @Nullable Installation ofEnvironment(Path named, Path file) throws NoInstallationException {
         ImageVariables variables = file.getFileName().toString().endsWith(".cfg") ? null : ImageVariables.in(file);
         if (variables == null) {
@@ -95,7 +95,6 @@ record Installation(
                         : "if one of these is the server's configuration, pass it: " + String.join(", ", others));
     }
 
-    /** Whether its server runs in a container, which is started from the outside. */
     boolean isContainer() {
         return environment != null;
     }

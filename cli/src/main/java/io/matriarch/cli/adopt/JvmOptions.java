@@ -7,19 +7,19 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Options that the JVM of a server has, or will have by the files that its scripts read. The last of a name counts. */
+/** A server's JVM options, collected from its process or its startup files. The last value of an option wins. */
 final class JvmOptions {
-    /** In a command line or a line of shell, where quotes may stand around the value or around all. */
+    /** Matches an option in a command line or shell script. The value or the whole option may be quoted. */
     private static final Pattern OPTION = Pattern.compile(
             "(?<![\\w./-])-(?:D([\\w.-]+)(?:=(\"[^\"]*\"|'[^']*'|[^\\s\"']*))?|(X[^\\s\"']+|javaagent:[^\\s\"']+))");
 
-    /** Apache's scripts make an option of it. */
+    /** ZooKeeper's scripts turn this variable into {@code -Xmx}. */
     private static final Pattern HEAP = Pattern.compile("\\bZK_SERVER_HEAP=[\"']?(\\d+)");
 
     private final Map<String, String> properties = new LinkedHashMap<>();
     private final List<String> others = new ArrayList<>();
 
-    /** Takes what one argument of a running process says. */
+    /** Adds one command-line argument of a running process. */
     void addArgument(String argument) {
         if (argument.startsWith("-D")) {
             int end = argument.indexOf('=');
@@ -31,7 +31,7 @@ final class JvmOptions {
         }
     }
 
-    /** Takes what a line of a shell script or a unit says. */
+    /** Adds the options in one line of a shell script or systemd unit. */
     void addLine(String line) {
         Matcher option = OPTION.matcher(line);
         while (option.find()) {
@@ -48,19 +48,19 @@ final class JvmOptions {
         }
     }
 
-    /** Values of {@code -D} options by their names. */
+    /** Returns the values of the {@code -D} options by name. */
     Map<String, String> properties() {
         return properties;
     }
 
-    /** Heap sizes, which fit any server: the last one of each kind. */
+    /** Returns the last {@code -Xms} and {@code -Xmx} options, which also suit Matriarch. */
     List<String> heap() {
         Map<String, String> sizes = new LinkedHashMap<>();
         others.stream().filter(JvmOptions::isHeap).forEach(option -> sizes.put(option.substring(0, 4), option));
         return List.copyOf(sizes.values());
     }
 
-    /** All others that begin with {@code -X}, and agents: made for Apache's server and its Java. */
+    /** Returns the other {@code -X} options and Java agents. These are specific to ZooKeeper and its Java version. */
     List<String> tuning() {
         return others.stream().filter(option -> !isHeap(option)).distinct().toList();
     }

@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The order in which one server after the other changes, and changes back, with the commands of this very installation. */
+/** Generates the migration and rollback steps for one server, with commands for its specific installation. */
 final class MoveSteps {
     private final Adoption adoption;
     private final ServerConfig config;
     private final String zooCfg;
     private final boolean isAlone;
 
-    /** Of an installation whose configuration can be used. */
+    /** Requires a valid configuration. */
     MoveSteps(Adoption adoption, ServerConfig config) {
         this.adoption = adoption;
         this.config = config;
@@ -27,14 +27,14 @@ final class MoveSteps {
     }
 
     /**
-     * One of them.
+     * One step.
      *
-     * @param what to do, a sentence
-     * @param command for a shell; null if there is none that does it
+     * @param what the instruction, as a sentence
+     * @param command a shell command; null if the step is manual
      */
     record Step(String what, @Nullable String command) {}
 
-    /** From ZooKeeper to Matriarch. */
+    /** Returns the steps to migrate from ZooKeeper to Matriarch. */
     List<Step> there() {
         List<Step> steps = new ArrayList<>();
         if (!isAlone) {
@@ -57,7 +57,7 @@ final class MoveSteps {
         return steps;
     }
 
-    /** And back, at any time. */
+    /** Returns the steps to roll back to ZooKeeper. */
     List<Step> back() {
         List<Step> steps = new ArrayList<>();
         steps.add(stopMatriarch());
@@ -73,7 +73,7 @@ final class MoveSteps {
         return askAll("matriarch ensemble status");
     }
 
-    /** Where zoo.cfg does not say at which addresses clients find all servers, the reader has to. */
+    /** Adds the server addresses to {@code command}, or a placeholder if zoo.cfg does not give all client addresses. */
     private String askAll(String command) {
         HostPort client = config.clientAddress().orElse(null);
         if (isAlone && client != null) {
@@ -84,7 +84,7 @@ final class MoveSteps {
         return command + (isKnown ? " --config " + zooCfg : " --servers HOST:PORT,...");
     }
 
-    /** A line without a client part is taken to have this server's port, which servers on one host cannot share. */
+    /** Assumes that a server line without a client port uses this server's port. That fails if several servers share a host. */
     private boolean namesAllClientPorts() {
         int ownPort = config.clientAddress().map(HostPort::port).orElse(0);
         Set<HostPort> addresses = new HashSet<>();
@@ -109,7 +109,7 @@ final class MoveSteps {
         if (adoption.installation().isContainer()) {
             return "docker stop CONTAINER";
         } else if (service != null) {
-            // Disabled, it does not come back with the machine; a unit that starts ours from now on has to.
+            // Disable the service so that a reboot does not start ZooKeeper, unless the same unit will start Matriarch.
             return "systemctl " + (changesUnit() ? "stop " : "disable --now ") + service;
         } else if (script != null) {
             return quoted(script.toString()) + " --config " + configDirectory() + " stop";
@@ -134,7 +134,7 @@ final class MoveSteps {
         return new Step("Start ZooKeeper on the same files, as before.", command);
     }
 
-    /** Whether the service can go on as it is, with our script in the place of ZooKeeper's. */
+    /** Returns whether the existing unit can be kept by replacing ZooKeeper's script with Matriarch's. */
     private boolean changesUnit() {
         return adoption.script() != null && adoption.around().scriptInUnit() != null;
     }
@@ -162,7 +162,7 @@ final class MoveSteps {
                 variables + (script == null ? "matriarch server " + zooCfg : ours(script, "start")));
     }
 
-    /** A call of our script; it reads java.env and zookeeper-env.sh as ZooKeeper's does. */
+    /** Returns a command that runs Matriarch's zkServer.sh, which reads java.env and zookeeper-env.sh like ZooKeeper's script. */
     private String ours(Path script, String verb) {
         String name = adoption.installation().zooCfg().getFileName().toString();
         String directory = adoption.options().properties().getOrDefault("zookeeper.log.dir", "");
@@ -189,7 +189,7 @@ final class MoveSteps {
                 command);
     }
 
-    /** Of a tarball; null if the configuration lies elsewhere. */
+    /** Returns ZooKeeper's zkServer.sh; null if the configuration is not inside a tarball installation. */
     private @Nullable Path theirScript() {
         Path conf = adoption.installation().zooCfg().toAbsolutePath().getParent();
         Path script = conf.resolveSibling("bin").resolve("zkServer.sh");
@@ -201,7 +201,7 @@ final class MoveSteps {
                 String.valueOf(adoption.installation().zooCfg().toAbsolutePath().getParent()));
     }
 
-    /** As one word of a shell. */
+    /** Quotes {@code word} for the shell if necessary. */
     private static String quoted(String word) {
         return word.matches("[\\w./:=,+@%-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }

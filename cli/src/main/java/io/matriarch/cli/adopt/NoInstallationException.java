@@ -1,6 +1,6 @@
 package io.matriarch.cli.adopt;
 
-/** A directory holds no installation that could be read; the message says what was found, and what to name in its place. */
+/** Thrown when no installation is found. The message says what was found and which path to pass instead. */
 final class NoInstallationException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -7,11 +7,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** A release of Apache ZooKeeper, and whether its servers can be in one ensemble with ours (docs/compatibility.md). */
+/** An Apache ZooKeeper release. See docs/compatibility.md for the releases that can share an ensemble with Matriarch. */
 record Release(int major, int minor, int patch) {
     private static final Pattern JAR = Pattern.compile("zookeeper-(\\d+)\\.(\\d+)\\.(\\d+)[^/]*\\.jar");
 
-    /** By the name of its jar; null if none of {@code places} is one, or a link to one. */
+    /** Reads the release from the name of the first ZooKeeper jar, or link to one, in {@code places}; null if there is none. */
     static @Nullable Release among(Collection<Path> places) {
         for (Path place : places) {
             Release named = of(place);
@@ -28,10 +28,10 @@ record Release(int major, int minor, int patch) {
             return null;
         }
         try {
-            // Packages have a link without a number beside it.
+            // Packages install an unversioned symlink to the versioned jar.
             name = String.valueOf(jar.toRealPath().getFileName());
         } catch (IOException gone) {
-            // Its own name may do.
+            // Fall back to the link's own name.
         }
         Matcher matcher = JAR.matcher(name);
         return matcher.matches()
@@ -42,7 +42,7 @@ record Release(int major, int minor, int patch) {
                 : null;
     }
 
-    /** Why its servers must not be in one ensemble with ours, and what to do; null if they may. */
+    /** Returns why this release cannot share an ensemble with Matriarch, with the fix; null if it can. */
     @Nullable
     String obstacle() {
         boolean isLastOf34 = major == 3 && minor == 4 && patch >= 14;

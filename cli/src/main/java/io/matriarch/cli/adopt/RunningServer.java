@@ -10,13 +10,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The process of a ZooKeeper server, as /proc shows it to those who may see it.
+ * A running ZooKeeper server process, read from /proc.
  *
- * @param pid its id
- * @param user whose process it is
- * @param options of its JVM
- * @param classPath its jars
- * @param isOurs whether it is a Matriarch server by ZooKeeper's name
+ * @param pid the process id
+ * @param user the process owner
+ * @param options the JVM options
+ * @param classPath the jars on the class path
+ * @param isOurs whether this is Matriarch, started under ZooKeeper's main class name
  */
 record RunningServer(long pid, String user, JvmOptions options, List<Path> classPath, boolean isOurs) {
     private static final List<String> MAINS = List.of(
@@ -24,7 +24,7 @@ record RunningServer(long pid, String user, JvmOptions options, List<Path> class
             "org.apache.zookeeper.server.ZooKeeperServerMain",
             "org.apache.zookeeper.server.quorum.QuorumPeer");
 
-    /** The one that was started with {@code zooCfg}; null if none is to be seen. */
+    /** Finds the process that was started with {@code zooCfg}; null if none is visible to this user. */
     static @Nullable RunningServer of(Path proc, Path zooCfg) {
         for (Path process : TextFile.entries(proc)) {
             String name = process.getFileName().toString();
@@ -60,7 +60,7 @@ record RunningServer(long pid, String user, JvmOptions options, List<Path> class
             options.addArgument(words.get(i));
             if (words.get(i - 1).matches("-cp|-classpath|--class-path")) {
                 for (String entry : words.get(i).split(":")) {
-                    // The JVM takes all jars of a directory for "*".
+                    // The JVM expands "*" to all jars in the directory.
                     classPath.addAll(
                             entry.endsWith("/*")
                                     ? TextFile.entries(resolve(process, entry.substring(0, entry.length() - 2)))
@@ -81,7 +81,7 @@ record RunningServer(long pid, String user, JvmOptions options, List<Path> class
         }
     }
 
-    /** Against the directory that the process was started in. */
+    /** Resolves {@code named} against the working directory of the process. */
     private static Path resolve(Path process, String named) {
         Path path = Path.of(named);
         if (path.isAbsolute()) {

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A command for a shell in several lines, so that it can be read and still be pasted as it is. */
+/** Wraps a shell command into several lines that can still be pasted into a shell. */
 final class ShellLines {
-    /** What stands between blanks; a quoted part may hold some. */
+    /** Matches one shell word. Single-quoted parts may contain spaces. */
     private static final Pattern WORD = Pattern.compile("(?:'[^']*'|[^\\s'])+");
 
     private static final String GOES_ON = " \\";
@@ -15,7 +15,7 @@ final class ShellLines {
 
     private ShellLines() {}
 
-    /** Lines of {@code width} characters at most, unless a word is longer; all but the last end in a backslash. */
+    /** Returns lines of at most {@code width} characters, unless a word is longer. All but the last end in a backslash. */
     static List<String> of(String command, int width) {
         List<String> lines = new ArrayList<>();
         StringBuilder line = new StringBuilder();

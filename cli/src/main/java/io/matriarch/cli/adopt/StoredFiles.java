@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Snapshots and logs as files.
+ * The number and total size of a server's data files.
  *
- * @param snapshots how many there are
- * @param logs the same
- * @param sizeBytes of all of them, as their names say; a log is longer than what it holds
+ * @param snapshots the number of snapshots
+ * @param logs the number of transaction logs
+ * @param sizeBytes the sum of the file sizes, including space preallocated in logs
  */
 record StoredFiles(int snapshots, int logs, long sizeBytes) {
     private static final int KILO = 1024;
@@ -28,7 +28,7 @@ record StoredFiles(int snapshots, int logs, long sizeBytes) {
             List<StoredFile> logs = StoredFile.logsIn(files, config.dataLogDir().toString());
             return new StoredFiles(snapshots.size(), logs.size(), sizeOf(snapshots) + sizeOf(logs));
         } catch (IOException unreadable) {
-            // What that means is told where the database is read.
+            // Loading the database reports this error.
             return new StoredFiles(0, 0, 0);
         }
     }
@@ -41,7 +41,7 @@ record StoredFiles(int snapshots, int logs, long sizeBytes) {
         long bytes = 0;
         for (StoredFile file : files) {
             Path path = Path.of(file.path());
-            // A server that runs may have removed it meanwhile.
+            // A running server may have purged the file since it was listed.
             bytes += Files.exists(path) ? Files.size(path) : 0;
         }
         return bytes;

@@ -9,14 +9,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the system has around an installation: who starts it, with which options, and who tidies up behind it.
+ * The system configuration related to an installation: its service, JVM options, cleanup jobs and logging.
  *
- * @param service name of the systemd unit or start script; null if there is none
- * @param unit the file of that unit; null if there is none
- * @param options of the JVM, from the files that scripts and service read
- * @param optionFiles those of these files that set any
- * @param cronJobs lines of cron tables, and scripts, that call ZooKeeper's programs, with their places
- * @param logFiles configurations of ZooKeeper's log
+ * @param service the name of the systemd unit or init script; null if there is none
+ * @param unit the unit file; null if there is none
+ * @param options the JVM options in the files that the scripts and the service read
+ * @param optionFiles the files that set at least one of these options
+ * @param cronJobs the file and line of each cron job that purges ZooKeeper's files
+ * @param logFiles ZooKeeper's logging configuration files
  */
 record Surroundings(
         @Nullable String service,
@@ -45,7 +45,7 @@ record Surroundings(
             "var/spool/cron/crontabs");
     private static final Pattern LOG_FILE = Pattern.compile("(log4j2?|logback).*\\.(properties|xml)");
 
-    /** Of the configuration {@code zooCfg} on the system whose files begin at {@code root}. */
+    /** Inspects the directory of {@code zooCfg} and the system files under {@code root}. */
     static Surroundings of(Path root, Path zooCfg) {
         Path conf = zooCfg.toAbsolutePath().getParent();
         List<Path> readByScripts = new ArrayList<>(List.of(
@@ -76,7 +76,7 @@ record Surroundings(
         return new Surroundings(service(root, unit), unit, options, optionFiles, cronJobs(root), logFiles(conf));
     }
 
-    /** ZooKeeper's script in the command line of the unit; null if it starts the server in another way. */
+    /** Returns the path of zkServer.sh in the unit's ExecStart line; null if the unit does not use the script. */
     @Nullable
     String scriptInUnit() {
         if (unit == null) {

@@ -9,14 +9,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Files of the system around a server: each may be missing, unreadable or anything, and then says nothing. */
+/** Reads system files leniently: a missing or unreadable file is treated as empty. */
 final class TextFile {
-    /** Longer ones are none of those that are looked for. */
+    /** The files of interest are all smaller than this. */
     private static final int MAX_BYTES = 1 << 20;
 
     private TextFile() {}
 
-    /** The lines of {@code file}; none if it cannot be read. */
+    /** Returns the lines of {@code file}; empty if it cannot be read. */
     static List<String> lines(Path file) {
         if (!Files.isRegularFile(file)) {
             return List.of();
@@ -30,7 +30,7 @@ final class TextFile {
         }
     }
 
-    /** The same without comments. */
+    /** Returns the lines of {@code file} without comments and blank lines. */
     static List<String> settings(Path file) {
         return lines(file).stream()
                 .map(String::strip)
@@ -38,7 +38,7 @@ final class TextFile {
                 .toList();
     }
 
-    /** What is in {@code directory}, by name; nothing if it cannot be listed. */
+    /** Returns the entries of {@code directory} sorted by name; empty if it cannot be listed. */
     static List<Path> entries(Path directory) {
         if (!Files.isDirectory(directory)) {
             return List.of();

@@ -24,11 +24,11 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.common.PathUtils;
 import org.jspecify.annotations.Nullable;
 
-/** What is answered at which path below {@code /api/v1/}, on threads that may wait for servers. */
+/** Routes requests under {@code /api/v1/}. Handlers run on worker threads and may block on the servers. */
 final class Api {
     static final String PREFIX = "/api/v1/";
 
-    /** Who the caller is to the servers, as in {@code digest:ann:password}. */
+    /** The header with the caller's ZooKeeper credentials, such as {@code digest:ann:password}. */
     static final String CREDENTIALS = "X-ZooKeeper-Auth";
 
     private static final String ELECTION = "elections/";
@@ -52,10 +52,10 @@ final class Api {
     private final JsonMapper mapper = new JsonMapper();
 
     /**
-     * Answers from now on.
+     * Creates the API.
      *
-     * @param mayWrite whether znodes may be changed, with the caller's own credentials
-     * @param playground null where there is none
+     * @param mayWrite whether callers may modify znodes, with their own credentials
+     * @param playground null if the playground is not available
      */
     Api(
             Observation observation,
@@ -95,9 +95,9 @@ final class Api {
     }
 
     /**
-     * Finds an answer, or says why there is none.
+     * Handles a request and returns its result or an error response.
      *
-     * @param what the path below {@link #PREFIX}
+     * @param what the path after {@link #PREFIX}
      * @param body the result of {@link #body}
      */
     HttpAnswer answer(String what, HttpRequest request, Bytes body) throws InterruptedException {
@@ -146,14 +146,14 @@ final class Api {
         } else if (request.parameter("path") == null) {
             return streams.elections();
         }
-        // A browser that comes back repeats the first question, and adds the id.
+        // A browser reconnects with the original URL and adds this header, so the header takes precedence over "from".
         String lastId = request.header("Last-Event-ID");
         return lastId == null
                 ? streams.changes(reader(request), path, request.parameter("from"), true)
                 : streams.changes(reader(request), path, lastId, false);
     }
 
-    /** What needs no session; null if {@code what} does. */
+    /** Handles the endpoints that need no ZooKeeper session; returns null for all others. */
     private @Nullable JsonNode ofServers(String what, HttpRequest request) throws ApiException {
         return switch (what) {
             case "openapi.json" -> description();
@@ -238,7 +238,7 @@ final class Api {
         return json(request, node);
     }
 
-    // --- who asks, and for what --------------------------------------------------------------------------------------
+    // --- credentials and parameters ---
 
     private List<Credentials> reader(HttpRequest request) throws ApiException {
         List<Credentials> own = credentials(request);
@@ -280,7 +280,7 @@ final class Api {
         }
     }
 
-    // --- answers -----------------------------------------------------------------------------------------------------
+    // --- responses ---
 
     HttpAnswer refusal(BodyTooLargeException why) {
         return refusal(limit.tooLarge("The request is too large: " + why.getMessage()));
@@ -329,7 +329,7 @@ final class Api {
         }
     }
 
-    /** As it is stored; a browser saves it and shows nothing, since it may be anything. */
+    /** Returns data unchanged, as an attachment so that a browser never renders untrusted content. */
     private static HttpAnswer raw(byte @Nullable [] data) {
         return new HttpAnswer(
                 200,

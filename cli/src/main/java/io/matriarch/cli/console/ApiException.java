@@ -3,7 +3,7 @@ package io.matriarch.cli.console;
 import java.io.Serial;
 import org.apache.zookeeper.KeeperException;
 
-/** A request gets no answer but this: a status, a code for programs and a sentence for people. */
+/** An API error with an HTTP status, a machine-readable code and a human-readable message. */
 final class ApiException extends Exception {
     @Serial
     private static final long serialVersionUID = 1L;
@@ -21,7 +21,7 @@ final class ApiException extends Exception {
         return new ApiException(400, "BAD_REQUEST", message);
     }
 
-    /** @param path what was asked for, or below it */
+    /** Converts a ZooKeeper error. {@code path} is the requested path, used if the error carries none. */
     static ApiException of(KeeperException refusal, String path) {
         String where = refusal.getPath() == null ? path : refusal.getPath();
         String code = refusal.code().name();

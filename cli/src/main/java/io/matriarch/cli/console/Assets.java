@@ -13,7 +13,7 @@ import java.util.zip.CRC32;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
-/** The files of the page, from the resources beside this class; packed once. */
+/** Serves the web page's static files from the class path. Each file is compressed once and cached. */
 final class Assets {
     private static final Map<String, String> TYPES = Map.of(
             "html",
@@ -27,7 +27,7 @@ final class Assets {
 
     private record Asset(Bytes plain, Bytes packed, String tag) {}
 
-    /** Null if there is no such file. */
+    /** Returns null if there is no such file. */
     @Nullable
     HttpAnswer answer(HttpRequest request, String path) {
         String name = path.equals("/") ? "index.html" : path.substring(1);

@@ -16,8 +16,8 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
 
 /**
- * One session with the servers for each set of credentials, so that the servers themselves judge what a caller may see and do.
- * Credentials are forgotten with the session, soon after its last use.
+ * A pool with one ZooKeeper session for each set of credentials, so that the servers enforce the ACLs. A session and its credentials are
+ * discarded soon after their last use.
  */
 final class Callers implements AutoCloseable {
     private static final int MAX_SESSIONS = 32;
@@ -34,12 +34,12 @@ final class Callers implements AutoCloseable {
         this.servers = servers.stream().map(Address::toString).collect(Collectors.joining(","));
         this.access = access;
         ZKClientConfig settings = access.settings();
-        // The names of 50,000 children are more than the client takes by default.
+        // A list of 50,000 children exceeds the client's default limit.
         settings.setProperty("jute.maxbuffer", Integer.toString(64 << 20));
         settings.setProperty(ZKClientConfig.ZOOKEEPER_REQUEST_TIMEOUT, "5000");
     }
 
-    /** A session, and who still needs it. */
+    /** A reference-counted session. */
     final class Session implements AutoCloseable {
         private final ZooKeeper client;
         private final CountDownLatch connected;
@@ -55,7 +55,7 @@ final class Callers implements AutoCloseable {
             return client;
         }
 
-        /** It is not needed any more, and may end. */
+        /** Releases one reference. The pool closes the session later. */
         @Override
         public void close() {
             synchronized (sessions) {
@@ -65,7 +65,7 @@ final class Callers implements AutoCloseable {
         }
     }
 
-    /** Who looks without saying who it is: the one that the console was started as. */
+    /** Returns the console's own credentials, which are used for reads that carry none. */
     List<Credentials> anybody() {
         return access.credentials();
     }
@@ -83,7 +83,7 @@ final class Callers implements AutoCloseable {
         }
     }
 
-    /** A session of {@code caller}, to be closed after use. */
+    /** Returns a connected session for {@code caller}. Close it after use. */
     Session session(List<Credentials> caller) throws ApiException, InterruptedException {
         if (isFullFor(caller)) {
             releaseIdle.run();
@@ -141,7 +141,7 @@ final class Callers implements AutoCloseable {
         }
     }
 
-    /** Ends the sessions that nobody has used for a while. */
+    /** Closes the sessions that have been idle for a minute. */
     void tidy() {
         synchronized (sessions) {
             long now = System.nanoTime();
@@ -155,7 +155,7 @@ final class Callers implements AutoCloseable {
         }
     }
 
-    /** Beside whoever waits: the client takes its time where no server listens. */
+    /** Closes the session on another thread, because closing is slow when no server is reachable. */
     private static void end(Session session) {
         Thread ending = new Thread(
                 () -> {

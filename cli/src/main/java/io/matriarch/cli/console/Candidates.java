@@ -16,9 +16,9 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
 
-/** The elections among clients: where in the tree there are any, who stands, and who led as long as this process has looked. */
+/** Finds leader elections among clients in the tree, and records the leaders that this process observes. */
 final class Candidates {
-    /** Of a larger tree only a part is searched, the upper one. */
+    /** The search is breadth-first, so only the top levels of a larger tree are searched. */
     private static final int MAX_SEARCHED = 3000;
 
     private static final int MAX_CHILDREN = 200;
@@ -27,17 +27,17 @@ final class Candidates {
     private static final long SEARCH_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final JsonMapper mapper = new JsonMapper();
-    /** By the session that searched: others may see more or less. */
+    /** Search results by session id, because ACLs give each caller a different view. */
     private final Map<Long, Found> found = new HashMap<>();
 
     private final Map<String, Deque<Reign>> reigns = new LinkedHashMap<>();
 
     private record Found(List<String> paths, boolean isWhole, long atNanos) {}
 
-    /** From when to when a candidate was seen to lead. */
+    /** The period in which a candidate was observed as the leader. */
     private record Reign(String name, String session, long fromMillis, long toMillis) {}
 
-    /** All elections that {@code client} may see. */
+    /** Returns all elections that {@code client} can read. */
     ObjectNode list(ZooKeeper client) throws KeeperException, InterruptedException {
         Found here = search(client);
         ObjectNode root = mapper.createObjectNode().put("complete", here.isWhole());
@@ -56,7 +56,7 @@ final class Candidates {
         return root;
     }
 
-    /** The election under {@code path}, also if nobody stands there. */
+    /** Returns the election at {@code path}, even if it has no candidates. */
     ObjectNode at(ZooKeeper client, String path) throws KeeperException, InterruptedException {
         Line line = Line.read(client, path);
         ObjectNode node = mapper.createObjectNode();
@@ -107,7 +107,7 @@ final class Candidates {
         }
     }
 
-    /** Looks once more at the elections that somebody has looked at, so that what happens meanwhile is known. */
+    /** Polls the known elections, so that leader changes are recorded between API requests. */
     void lookAgain(ZooKeeper client) throws InterruptedException, KeeperException {
         List<String> paths;
         synchronized (reigns) {
@@ -136,7 +136,7 @@ final class Candidates {
         }
     }
 
-    // --- the search --------------------------------------------------------------------------------------------------
+    // --- search ---
 
     private Found search(ZooKeeper client) {
         long id = client.getSessionId();
@@ -164,7 +164,7 @@ final class Candidates {
                     elections.add(path);
                     return;
                 }
-                // Many alike are no place where elections hide: a few of them tell.
+                // Search only the first children of a large parent, whose children are usually alike.
                 isWhole[0] &= children.count() <= MAX_CHILDREN;
                 children.first().stream()
                         // More than this is never searched. What remains in the queue marks the result as incomplete.

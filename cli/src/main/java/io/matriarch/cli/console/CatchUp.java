@@ -11,12 +11,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings one listener from where he stands to the present: page by page out of the log, the next when he has taken the last, and
- * then into the {@link Feed}. No thread waits for him.
+ * Replays the transaction log to one stream and then attaches the stream to the live {@link Feed}. It reads the next page only after the
+ * client has received the previous one, and never blocks a thread.
  */
 final class CatchUp {
     private static final int PAUSE_MILLIS = 50;
-    /** Without any progress. */
+    /** The maximum number of consecutive pauses without progress. */
     private static final int MAX_PAUSES = 200;
 
     private final Past past;
@@ -36,7 +36,7 @@ final class CatchUp {
         stream.whenClosed(() -> isClosed = true);
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // a failure ends the stream
+    @SuppressWarnings("FutureReturnValueIgnored") // a failure closes the stream
     void next() {
         if (!isClosed) {
             past.changes(caller, feed.path(), at).whenComplete(this::take);
@@ -45,7 +45,7 @@ final class CatchUp {
 
     private void take(ChangeHistory.@Nullable Page page, @Nullable Throwable failure) {
         if (page == null) {
-            stream.end(); // he comes back with the last id
+            stream.end(); // the client reconnects with its last event id
         } else if (pauses > MAX_PAUSES) {
             skipToNow();
         } else {
@@ -54,7 +54,7 @@ final class CatchUp {
     }
 
     /** Gives up on committed transactions that do not appear in the log, as when its last record is damaged. */
-    @SuppressWarnings("FutureReturnValueIgnored") // a failure ends the stream
+    @SuppressWarnings("FutureReturnValueIgnored") // a failure closes the stream
     private void skipToNow() {
         pauses = 0;
         past.now().whenComplete((now, failure) -> {
@@ -66,11 +66,11 @@ final class CatchUp {
         });
     }
 
-    /** Sends what {@code page} has, and goes on behind it. */
+    /** Sends the changes in {@code page} and continues after it. */
     void take(ChangeHistory.Page page) {
         StringBuilder text = new StringBuilder();
         if (page.start() != null) {
-            // What is left of the log follows.
+            // The requested position is no longer in the log. Continue with the oldest part that remains.
             at = Past.behind(page.start());
             text.append(feed.gap(at));
         } else {
@@ -94,7 +94,7 @@ final class CatchUp {
         } else if (pauses == 0) {
             next();
         } else {
-            // The newest transactions are on their way to the disk.
+            // The newest transactions have not been written to the log yet.
             CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS)
                     .execute(this::next);
         }

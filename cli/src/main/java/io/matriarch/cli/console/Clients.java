@@ -17,14 +17,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Who is connected, the busiest first: what the servers say to {@code cons}, and of whose znodes they know by {@code dump}. */
+/** Lists connected clients, busiest first. Connections come from {@code cons} and ephemeral znodes from {@code dump}. */
 final class Clients {
-    /** Such as {@code /10.0.0.7:4122[1](queued=0,recved=12,sent=12,sid=0x1000a,…,to=30000,…)}. */
+    /** Matches a line of {@code cons}: {@code /10.0.0.7:4122[1](queued=0,recved=12,sent=12,sid=0x1000a,…,to=30000,…)}. */
     private static final Pattern LINE = Pattern.compile("^ *\\S*?/(\\S+)\\[\\d+]\\((.*)\\)$");
 
     private static final int MAX_LISTED = 1000;
 
-    /** Of so many sessions at once the watches are told: it takes a server some effort. */
+    /** Watches are reported for at most this many sessions, because listing them is expensive for a server. */
     private static final int MAX_WATCHING = 10;
 
     private static final int MAX_WATCHES = 1000;
@@ -37,7 +37,7 @@ final class Clients {
     private List<String> untold = List.of();
     private Map<String, List<String>> ephemerals = Map.of();
 
-    /** @param requests a second, since the look before; -1 if there was none */
+    /** One connection. {@code requests} is the rate per second since the previous poll, or -1 on the first poll. */
     private record Client(String address, String server, Map<String, String> fields, long atNanos, double requests) {
         long field(String name) {
             String text = fields.getOrDefault(name, "");
@@ -49,7 +49,7 @@ final class Clients {
         }
     }
 
-    /** @param server the one that this runs in; null if it runs beside them */
+    /** Creates the list. {@code server} is the server that hosts the console, or null for a standalone console. */
     Clients(Observation observation, @Nullable PageServer server) {
         this.observation = observation;
         this.server = server;
@@ -103,7 +103,7 @@ final class Clients {
                 address, server, fields, now.atNanos(), (now.field("recved") - last.field("recved")) / seconds);
     }
 
-    /** The paths below each session in the answer to {@code dump}. */
+    /** Parses the output of {@code dump} into paths by session id. */
     private static Map<String, List<String>> owners(String dump) {
         Map<String, List<String>> owners = new TreeMap<>();
         String owner = "";
@@ -120,9 +120,9 @@ final class Clients {
     }
 
     /**
-     * Those with {@code find} in their address, session or the paths that they own.
+     * Returns the clients whose address, session id or ephemeral paths contain {@code find}.
      *
-     * @param isWatching whether to tell what each of them watches, if they are few
+     * @param isWatching whether to include the watches of the first few matches
      */
     ObjectNode json(String find, boolean isWatching) throws ApiException {
         List<Client> all = clients.get();
@@ -166,7 +166,7 @@ final class Clients {
         node.put("ephemeralCount", paths.size());
     }
 
-    /** Null if its server does not tell. */
+    /** Adds the client's watches to {@code node}, or null if its server does not report them. */
     private void watches(ObjectNode node, Client client) {
         List<String> paths = null;
         if (server != null) {
@@ -184,12 +184,12 @@ final class Clients {
         }
     }
 
-    /** Whether sessions can be ended here: no client can do that, only a server. */
+    /** Returns whether this console can close sessions. That requires a server, because the client API cannot do it. */
     boolean mayEnd() {
         return server != null;
     }
 
-    /** Ends a session, with all that goes with it. */
+    /** Closes a session, which deletes its ephemeral znodes. */
     ObjectNode end(List<Credentials> caller, String session) throws ApiException {
         if (server == null) {
             throw new ApiException(

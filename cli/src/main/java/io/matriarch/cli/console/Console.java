@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The page and its API for one ensemble. It asks the servers only while somebody looks, and for a while after. */
+/** Serves the web page and the API for one ensemble. It stops polling the servers for history an hour after the last request. */
 public final class Console implements HttpHandler, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Console.class);
     private static final int THREADS = 8;
@@ -52,15 +52,15 @@ public final class Console implements HttpHandler, AutoCloseable {
     private volatile long askedNanos = System.nanoTime();
 
     /**
-     * Begins to look at the servers.
+     * Creates the console and starts polling the servers.
      *
-     * @param servers at least one of the ensemble; the others are found
-     * @param name what people call the ensemble
-     * @param prefix above all its paths, such as /console; may be empty
-     * @param mayWrite whether znodes may be changed
-     * @param server the one that this runs in; null if it runs beside them
+     * @param servers at least one server of the ensemble; the others are discovered
+     * @param name the ensemble's display name
+     * @param prefix the prefix of all URL paths, such as /console; may be empty
+     * @param mayWrite whether users may modify znodes
+     * @param server the server that hosts the console; null for a standalone console
      */
-    @SuppressWarnings("FutureReturnValueIgnored") // what fails is told by the task itself
+    @SuppressWarnings("FutureReturnValueIgnored") // the tasks log their own failures
     Console(
             Network network,
             List<Address> servers,
@@ -150,7 +150,7 @@ public final class Console implements HttpHandler, AutoCloseable {
         }
     }
 
-    /** What the page draws of the last hour has to be seen meanwhile. */
+    /** Releases idle resources and collects the samples for the charts of the last hour. */
     private void tick() {
         streams.tidy();
         callers.tidy();

@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code matriarch console}: opens the page and the API, until interrupted. */
+/** {@code matriarch console}: serves the web page and the API until interrupted. */
 @Command(
         name = "console",
         mixinStandardHelpOptions = true,
@@ -161,7 +161,9 @@ public final class ConsoleCommand implements Callable<Integer> {
         }
     }
 
-    /** The secret itself is no source: other users of the machine see command lines. */
+    /**
+     * Reads a secret from an environment variable or a file. Literal secrets are not accepted because other users can see command lines.
+     */
     private @Nullable String secret(String option, @Nullable String source) {
         if (source == null) {
             return null;

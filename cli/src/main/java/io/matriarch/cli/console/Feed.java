@@ -22,9 +22,10 @@ import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes under one path as one caller may see them, since the servers check that for each event. The last of them are kept, so
- * that a listener whose connection broke goes on where he was; what is older, or was missed here too, comes out of the log, if there
- * is one to be read.
+ * Broadcasts the changes under one path to the streams of one caller. The servers check the caller's ACL permissions for each event.
+ *
+ * <p>Recent events are buffered so that a client can resume after it reconnects. Older events, and events that this feed missed, are read
+ * from the transaction log if it is available.
  */
 final class Feed implements Watcher {
     private static final int MAX_KEPT = 10_000;
@@ -40,17 +41,17 @@ final class Feed implements Watcher {
     private final Map<HttpStream, Position> listeners = new LinkedHashMap<>();
 
     private final List<Runnable> tasks = new ArrayList<>();
-    /** Everybody who listens has been told everything before this place. */
+    /** All listeners have been sent every event up to this position. */
     private Position last = Past.behind(Zxid.ZERO);
-    /** The last event that came, told or not. */
+    /** The position of the last received event, whether or not it was sent. */
     private Position newest = last;
-    /** All that followed it is kept; null if that is not known. */
+    /** All events after this position are buffered; null if unknown. */
     private @Nullable Position keptFrom;
 
     private boolean isCut;
     private boolean isOver;
 
-    /** @param session is closed with this feed */
+    /** Takes ownership of {@code session} and closes it with the feed. */
     private Feed(
             Callers.Session session, List<Credentials> caller, String path, @Nullable Past past, AtomicLong freeBytes) {
         this.kept = new RecentEvents(past == null ? MAX_KEPT : MAX_KEPT_BESIDE_LOG, freeBytes);
@@ -60,7 +61,7 @@ final class Feed implements Watcher {
         this.past = past;
     }
 
-    /** @param freeBytes the memory that all feeds have left for recent events */
+    /** Opens a feed. {@code freeBytes} is the remaining memory budget that all feeds share for recent events. */
     static Feed open(
             Callers.Session session, List<Credentials> caller, String path, @Nullable Past past, AtomicLong freeBytes)
             throws KeeperException, InterruptedException {
@@ -83,7 +84,7 @@ final class Feed implements Watcher {
         return path;
     }
 
-    // --- what is sent ------------------------------------------------------------------------------------------------
+    // --- event formats ---
 
     static String event(@Nullable String id, String name, String data) {
         return (id == null ? "" : "id: " + id + "\n") + "event: " + name + "\ndata: " + data + "\n\n";
@@ -102,14 +103,14 @@ final class Feed implements Watcher {
                         .toString());
     }
 
-    /** The first event. {@code why} it does not begin where that was wanted; null if it does. */
+    /** Formats the first event. {@code why} explains why the stream cannot start at the requested position, or is null. */
     String begin(String from, @Nullable Position place, @Nullable String why) {
         ObjectNode node = mapper.createObjectNode().put("path", path).put("from", from);
         return event(
                 place == null ? null : Past.id(place), "begin", (why == null ? node : node.put("why", why)).toString());
     }
 
-    /** Something may be missing. {@code to} is where it goes on; null if that is now. */
+    /** Formats an event that says events may be missing. The stream continues at {@code to}, or from now if that is null. */
     String gap(@Nullable Position to) {
         return event(
                 to == null ? null : Past.id(to),
@@ -120,9 +121,9 @@ final class Feed implements Watcher {
                         .toString());
     }
 
-    // --- who listens -------------------------------------------------------------------------------------------------
+    // --- listeners ---
 
-    /** Sends {@code stream} what is kept behind the event {@code lastId}, if that is among it, and all that comes. */
+    /** Adds a listener. If the event {@code lastId} is still buffered, first sends the events after it. */
     synchronized void add(HttpStream stream, @Nullable String lastId) {
         Position from = lastId == null ? null : Past.behind(lastId);
         boolean isKnown =
@@ -139,7 +140,7 @@ final class Feed implements Watcher {
         listeners.put(stream, last);
     }
 
-    /** The same for one who was told everything before {@code from}; false if he has to read more of the log before. */
+    /** Adds a listener that has all events up to {@code from}. Returns false if it must first read more from the log. */
     synchronized boolean join(HttpStream stream, Position from) {
         if (isOver) {
             stream.end();
@@ -167,7 +168,7 @@ final class Feed implements Watcher {
         return one.zxid().isAfter(other.zxid()) || (one.zxid().equals(other.zxid()) && one.seen() > other.seen());
     }
 
-    /** Runs {@code task} after each change; it must not block. */
+    /** Registers a task to run after each change. The task must not block. */
     synchronized void whenChanged(Runnable task) {
         tasks.add(task);
     }
@@ -180,7 +181,7 @@ final class Feed implements Watcher {
         tasks.remove(task);
     }
 
-    // --- what comes --------------------------------------------------------------------------------------------------
+    // --- watch events ---
 
     @Override
     public synchronized void process(WatchedEvent event) {
@@ -200,7 +201,7 @@ final class Feed implements Watcher {
             keptFrom = keptFrom != null && isAfter(gone, keptFrom) ? Past.behind(gone.zxid()) : keptFrom;
         }
         if (isCut && keptFrom != null) {
-            return; // those who listen have to be told first what came before
+            return; // listeners must first receive the events missed during the disconnection
         }
         last = newest;
         sendToThoseBefore(newest, text);
@@ -225,7 +226,7 @@ final class Feed implements Watcher {
         };
     }
 
-    /** The servers do not tell what happened while the connection was cut: their log does, or listeners have to look themselves. */
+    /** Handles connection changes. Watches miss events while disconnected, so the feed replays them from the log or sends a gap. */
     private void stateChanged(Event.KeeperState state) {
         if (state == Event.KeeperState.Disconnected) {
             isCut = true;
@@ -242,7 +243,9 @@ final class Feed implements Watcher {
         }
     }
 
-    /** When the server answers, it has sent all events before, and has set the watches of a new connection. */
+    /**
+     * Runs {@code task} after a round trip. By then the server has sent all earlier events and restored the watches of a new connection.
+     */
     private void afterAnswer(Runnable task) {
         session.client()
                 .exists(
@@ -256,7 +259,7 @@ final class Feed implements Watcher {
                         null);
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // without an answer the next connection, or mark, tries again
+    @SuppressWarnings("FutureReturnValueIgnored") // the next connection or mark retries
     private void watchesAgain() {
         Past log = past;
         if (log != null) {
@@ -277,8 +280,8 @@ final class Feed implements Watcher {
         List.copyOf(tasks).forEach(Runnable::run);
     }
 
-    /** Notes how far everybody has been told, so that a quiet path needs no old log. To be called every now and then. */
-    @SuppressWarnings("FutureReturnValueIgnored") // the next call tries again
+    /** Sends listeners the current position, so that a client on a quiet path does not need an old log to resume. Call it periodically. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the next call retries
     void mark() {
         if (past != null) {
             past.now().thenAccept(now -> afterAnswer(() -> marked(now)));
@@ -290,7 +293,7 @@ final class Feed implements Watcher {
             watchesAgain();
         } else if (isAfter(now, last)) {
             last = now;
-            // A browser takes the id, and tells the page nothing.
+            // A browser stores an id without data but does not dispatch an event.
             sendToThoseBefore(now, "id: " + Past.id(now) + "\n\n");
         }
         List.copyOf(listeners.entrySet()).stream()
@@ -302,7 +305,7 @@ final class Feed implements Watcher {
      * Finds out why a listener is ahead of this server. A lagging server catches up with a sync. If the position is still ahead after
      * that, it belongs to another history, and the listener gets a gap instead of waiting forever.
      */
-    @SuppressWarnings("FutureReturnValueIgnored") // the next mark tries again
+    @SuppressWarnings("FutureReturnValueIgnored") // the next mark retries
     void verifyPosition(HttpStream stream, Position position) {
         Past log = past;
         if (log != null) {

@@ -6,10 +6,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Something that takes effort to find out, and need not be known to the instant: however many ask, the effort is made once in a
- * while, and only if somebody asks.
- */
+/** Caches an expensive value for a limited time. The value is loaded on demand, and concurrent callers share one load. */
 final class Fresh<T> {
     private final long maxAgeNanos;
     private final Callable<T> source;
@@ -21,7 +18,7 @@ final class Fresh<T> {
         this.source = source;
     }
 
-    /** Finds it out, waits for the one who does, or takes what is young enough. */
+    /** Returns the cached value if it has not expired. Otherwise loads it, or waits for a load in progress. */
     T get() throws ApiException {
         CompletableFuture<T> mine = new CompletableFuture<>();
         CompletableFuture<T> found;
@@ -46,7 +43,7 @@ final class Fresh<T> {
         }
     }
 
-    @SuppressWarnings("CatchingUnchecked") // whoever waits for the same has to hear of it
+    @SuppressWarnings("CatchingUnchecked") // every waiting caller must receive the failure
     private void find(CompletableFuture<T> mine) {
         try {
             T value = source.call();

@@ -10,8 +10,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who is answered at all. A page of somebody else's that is open in the same browser must neither read nor write here, though
- * it runs on this machine: its requests name another origin, or, if it had a name of its own lead here, another host.
+ * Checks the password and rejects requests from other websites that are open in the user's browser. The Origin check stops cross-origin
+ * requests, and the Host check stops DNS rebinding.
  */
 final class Guard {
     private static final Map<String, String> HEADERS = Map.of(
@@ -31,15 +31,17 @@ final class Guard {
     private final byte @Nullable [] password;
 
     /**
-     * @param isTls whether a certificate shows whom a browser speaks to
-     * @param password what everybody has to know, under any name; null if nothing
+     * Creates the filter.
+     *
+     * @param isTls whether the port uses TLS, so that the browser verifies the host name
+     * @param password the required password, with any user name; null if none is required
      */
     Guard(boolean isTls, @Nullable String password) {
         this.isTls = isTls;
         this.password = password == null ? null : password.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Why {@code request} is not answered; null if it is. */
+    /** Returns an error response if {@code request} is not allowed, otherwise null. */
     @Nullable
     HttpAnswer refusal(HttpRequest request) {
         String host = request.header("Host");
@@ -62,7 +64,7 @@ final class Guard {
             int authority = origin.indexOf("://");
             return authority < 0 || !origin.substring(authority + 3).equalsIgnoreCase(host);
         }
-        // Browsers tell of requests without an origin whence they come. A link from elsewhere may lead here.
+        // Without Origin, browsers report the source in Sec-Fetch-Site. Following a link from another site is allowed.
         return "cross-site".equals(request.header("Sec-Fetch-Site"))
                 && !"navigate".equals(request.header("Sec-Fetch-Mode"));
     }
@@ -89,7 +91,7 @@ final class Guard {
         return (end > 0 ? header.substring(0, end) : header).toLowerCase(Locale.ROOT);
     }
 
-    /** Only names that lead here whatever a name server says. */
+    /** Returns whether {@code host} refers to loopback regardless of DNS. */
     static boolean isLoopback(String host) {
         return host.equals("localhost")
                 || host.equals("[::1]")
@@ -97,7 +99,7 @@ final class Guard {
                 || host.matches("127\\.\\d{1,3}\\.\\d{1,3}\\.\\d{1,3}");
     }
 
-    /** The same answer, with what a browser is to forbid. */
+    /** Adds the security headers to a response. */
     static HttpAnswer sealed(HttpAnswer answer) {
         HttpAnswer sealed = answer;
         for (Map.Entry<String, String> header : HEADERS.entrySet()) {

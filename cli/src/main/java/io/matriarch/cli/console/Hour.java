@@ -8,17 +8,17 @@ import java.util.List;
 import java.util.function.ToDoubleBiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** What there was to do in the last hour, as far as this process has seen it: one value a minute. */
+/** Load metrics for the last hour, as sampled by this process and reported as one value per minute. */
 final class Hour {
     private static final int MINUTES = 61;
     private static final long MINUTE_MILLIS = 60_000;
 
     /**
-     * Counters at one instant.
+     * The counters at one point in time.
      *
-     * @param zxid newest of all servers
-     * @param received requests since the servers began
-     * @param forceMicros -1 if not known
+     * @param zxid the highest zxid of all servers
+     * @param received the number of requests since the servers started
+     * @param forceMicros the fsync latency; -1 if unknown
      */
     record Sample(long atMillis, long zxid, long received, long forceMicros, int sessions) {}
 
@@ -31,7 +31,7 @@ final class Hour {
         }
     }
 
-    /** Writes 61 values of each kind, the newest last; null where nothing was seen. */
+    /** Writes 61 values for each metric, oldest first. A minute without samples is null. */
     synchronized void into(ObjectNode node) {
         List<Sample> all = List.copyOf(samples);
         long now = all.isEmpty() ? 0 : all.get(all.size() - 1).atMillis();
@@ -51,7 +51,7 @@ final class Hour {
                 last = sample.atMillis() > to - MINUTE_MILLIS && sample.atMillis() <= to ? sample : last;
             }
             add(writes, first, last, (a, b) -> a.zxid() >>> 32 == b.zxid() >>> 32 ? b.zxid() - a.zxid() : -1);
-            // A server that began anew counts from 0.
+            // A restarted server counts from 0 again, which can make the difference negative.
             add(requests, first, last, (a, b) -> b.received() - a.received());
             forces.add(last == null || last.forceMicros() < 0 ? null : (Long) last.forceMicros());
             sessions.add(last == null ? null : (Integer) last.sessions());

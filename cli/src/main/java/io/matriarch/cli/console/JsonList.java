@@ -29,7 +29,7 @@ final class JsonList {
         T convert(JsonNode element) throws ApiException;
     }
 
-    /** @param fields the names of the scalar fields to keep */
+    /** Parses {@code body}, keeping only the scalar fields named in {@code fields}. */
     static <T> List<T> parse(Bytes body, int maxElements, Set<String> fields, Converter<T> converter)
             throws ApiException {
         try (JsonParser parser = MAPPER.createParser(body.array(), body.offset(), body.length())) {

@@ -15,32 +15,31 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The candidates under a path in the order in which they lead: that of the number which the server appended to each name. So stand
- * those of all libraries (CLIENT-20.4).
+ * The candidates of one election, ordered by the sequence numbers in their znode names. All client libraries use this order (CLIENT-20.4).
  *
- * @param all the first of them; the leader is the very first
- * @param size how many there are
+ * @param all the first candidates, starting with the leader
+ * @param size the total number of candidates
  */
 record Line(String path, List<Candidate> all, int size) {
-    /** Nobody reads more names than these. */
+    /** The maximum number of candidates to read. */
     private static final int MAX_SHOWN = 100;
 
-    /** The last ten digits, and a sign only if the separator of the name stands before it (CLIENT-9.3). */
+    /** Matches the last ten digits. A minus sign counts only if it follows the name's separator (CLIENT-9.3). */
     private static final Pattern NUMBER = Pattern.compile("(?<=[-_])-?\\d{10}$|\\d{10}$");
 
-    /** One of them, with what it published. */
+    /** A candidate's znode. */
     record Candidate(String name, Bytes data, Stat stat) {}
 
     private record Place(String name, int number) {}
 
-    /** The number that the server gave to this name; null if none did. */
+    /** Parses the sequence number in {@code name}; null if there is none. */
     private static @Nullable Place place(String name) {
         Matcher number = NUMBER.matcher(name);
         long value = number.find() ? Long.parseLong(number.group()) : Long.MAX_VALUE;
         return value == (int) value ? new Place(name, (int) value) : null;
     }
 
-    /** The names that stand in a line, the first first; empty if these are no candidates. */
+    /** Returns the names that have a sequence number, in election order. */
     static List<String> order(List<String> names) {
         List<Place> places = new ArrayList<>();
         for (String name : names) {
@@ -52,7 +51,7 @@ record Line(String path, List<Candidate> all, int size) {
         if (places.isEmpty()) {
             return List.of();
         }
-        // After the greatest number comes the smallest, so distances decide.
+        // Sequence numbers wrap around, so compare their differences.
         int reference = places.get(0).number();
         places.sort(Comparator.comparingInt((Place place) -> place.number() - reference)
                 .thenComparing(Place::name));
@@ -111,7 +110,7 @@ record Line(String path, List<Candidate> all, int size) {
         return all.isEmpty() ? null : all.get(0);
     }
 
-    /** A queue has numbers too; but who leads is gone with its session. */
+    /** Distinguishes an election from a queue: both use sequential znodes, but candidates are ephemeral. */
     boolean isElection() {
         Candidate first = leader();
         return first != null && first.stat().getEphemeralOwner() > 0;

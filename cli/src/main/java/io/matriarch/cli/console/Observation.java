@@ -15,10 +15,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** What the servers say of themselves. They are asked once a second at most, and only while somebody looks. */
+/** Polls the servers for their status and election journals, on demand and at most about once per second. */
 final class Observation {
     private static final int OUTLOOK_MILLIS = 900;
-    /** What follows an election, such as the first write, comes without a sign. */
+    /** Journals are reloaded at this interval because some entries, such as the first write, do not change a server's status. */
     private static final long JOURNAL_SECONDS = 15;
 
     private final Network network;
@@ -26,7 +26,7 @@ final class Observation {
     private final Fresh<Outlook> outlook;
     private final Fresh<Chronicle> chronicle;
     private final Hour hour = new Hour();
-    /** Of the servers that were named; one that dies later is known by its id. */
+    /** The ids of the configured servers, remembered so that a server can still be identified after it fails. */
     private final Map<Address, @Nullable Long> ids = new LinkedHashMap<>();
 
     private String standing = "";
@@ -34,7 +34,7 @@ final class Observation {
     private Chronicle known = Chronicle.of(List.of());
     private long readNanos;
 
-    /** @param name what people call the ensemble */
+    /** Creates the monitor. {@code name} is the ensemble's display name. */
     Observation(Network network, List<Address> servers, String name) {
         this.name = name;
         this.network = network;
@@ -72,7 +72,7 @@ final class Observation {
                 answers.add(answer);
             }
         }
-        // The first line has the time of the answer.
+        // Ignore the first line, which contains the time of the response.
         List<String> told = answers.stream()
                 .map(answer -> answer.substring(answer.indexOf('\n') + 1))
                 .toList();
@@ -85,7 +85,7 @@ final class Observation {
         return known;
     }
 
-    /** Null if the server does not tell. */
+    /** Sends a four-letter word; returns null if the server is unreachable or rejects it. */
     @Nullable
     String ask(Address server, String word) {
         try {
@@ -95,7 +95,7 @@ final class Observation {
         }
     }
 
-    /** Everything about the ensemble on one page. */
+    /** Returns the response for the {@code overview} endpoint. */
     ObjectNode overview() throws ApiException {
         Outlook now = outlook();
         Chronicle past = chronicle();
@@ -110,7 +110,7 @@ final class Observation {
         return root;
     }
 
-    /** Notes how much there is to do; to be called every now and then. */
+    /** Records one sample of the load metrics. Call it periodically. */
     void sample() throws ApiException {
         Outlook now = outlook();
         long received = 0;

@@ -13,11 +13,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What happened before somebody listened: the log of the server that this console runs in. */
+/** Reads past changes from the transaction log of the server that hosts the console. */
 final class Past {
     private static final int PATIENCE_SECONDS = 10;
 
-    /** Of an event: its zxid, and how many events of the same transaction came before it; without, it stands for all of them. */
+    /** An event id: the zxid, and optionally the event's index in its transaction. A bare zxid covers the whole transaction. */
     private static final Pattern ID = Pattern.compile("0x([0-9a-f]{1,15})(?:-(\\d{1,9}))?");
 
     private final PageServer server;
@@ -26,7 +26,7 @@ final class Past {
         this.server = server;
     }
 
-    /** Everything up to here has happened. Fails if the server keeps no log. */
+    /** Returns the position after the last applied transaction. Fails if the server keeps no log. */
     CompletableFuture<Position> now() {
         return server.applied().thenApply(Past::behind);
     }
@@ -35,12 +35,12 @@ final class Past {
         return server.changes(proofs(caller), path, from);
     }
 
-    /** Behind the whole transaction. */
+    /** Returns the position after the whole transaction. */
     static Position behind(Zxid zxid) {
         return new Position(zxid, Position.ALL);
     }
 
-    /** Behind the event with this id; null if it is none of ours. */
+    /** Returns the position after the event with this id; null if the id is invalid. */
     static @Nullable Position behind(String id) {
         Matcher parts = ID.matcher(id);
         if (!parts.matches()) {
@@ -50,7 +50,7 @@ final class Past {
         return parts.group(2) == null ? behind(zxid) : new Position(zxid, Integer.parseInt(parts.group(2)) + 1);
     }
 
-    /** The id of the last event that somebody knows who stands there. */
+    /** Returns the id of the last event before {@code position}. */
     static String id(Position position) {
         return position.zxid() + (position.seen() == Position.ALL ? "" : "-" + (position.seen() - 1));
     }
@@ -61,12 +61,12 @@ final class Past {
                 .toList();
     }
 
-    /** A session as the API writes it. */
+    /** Parses a session id in the API's format, {@code 0x…}. */
     static long number(String session) {
         return Long.parseUnsignedLong(session.substring(2), 16);
     }
 
-    /** What the server answers; {@code otherwise} if it cannot, or not in time. */
+    /** Waits for the result; returns {@code otherwise} on failure or timeout. */
     static <T> @Nullable T await(CompletableFuture<? extends @Nullable T> answer, @Nullable T otherwise) {
         try {
             return answer.copy().orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join();

@@ -19,14 +19,14 @@ final class RecentEvents {
     private final AtomicLong sharedFreeBytes;
     private long sizeBytes;
 
-    /** @param place the position after the event */
+    /** An event and the position after it. */
     record Entry(Position place, String text) {
         long sizeBytes() {
             return OVERHEAD_BYTES + 2L * text.length();
         }
     }
 
-    /** @param sharedFreeBytes what remains of the budget of all feeds */
+    /** Creates a buffer. {@code sharedFreeBytes} is the remaining budget of all feeds. */
     RecentEvents(int maxCount, AtomicLong sharedFreeBytes) {
         this.maxCount = maxCount;
         this.sharedFreeBytes = sharedFreeBytes;

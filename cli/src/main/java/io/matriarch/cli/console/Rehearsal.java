@@ -23,8 +23,8 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The playground of the page: the real core in a simulated network, and its elections as if they had been read from journals. One
- * run at a time, bounded in time and memory.
+ * Runs playground simulations, which use the real core in a simulated network, and reports their elections in the same form as real ones.
+ * Runs are serialized and bounded in time and memory.
  */
 final class Rehearsal {
     private static final int MAX_HAPPENINGS = 50;
@@ -33,16 +33,16 @@ final class Rehearsal {
     private static final int MAX_ENTRIES = 30_000;
     private static final Pattern HAPPENING = Pattern.compile("(kill|start|pause|cut|heal)-(\\d)-(\\d{1,6})");
 
-    /** Virtual time begins here, so that it is seen to be none of ours. */
+    /** Virtual time starts at 0 so that it cannot be mistaken for real time. */
     private static final long BEGIN_MICROS = 0;
 
     private final JsonMapper mapper = new JsonMapper();
 
     /**
-     * Runs an ensemble.
+     * Simulates an ensemble.
      *
-     * @param happenings such as {@code kill-3-5000,start-3-9000}: what, to which server, after how many milliseconds
-     * @param id of the election that is wanted in full; null for the last one
+     * @param happenings a list of ACTION-SERVER-MILLIS, such as {@code kill-3-5000,start-3-9000}
+     * @param id the election to return in full; null for the last one
      */
     synchronized ObjectNode run(Playground.Ensemble ensemble, String happenings, @Nullable String id)
             throws ApiException {
@@ -90,7 +90,7 @@ final class Rehearsal {
         return all;
     }
 
-    /** What each server would have written down. */
+    /** Records the election journal that each simulated server would write. */
     private static final class Journals implements Playground.Witness {
         private final Map<Long, StringBuilder> texts = new TreeMap<>();
         private final WriteTimes writes = new WriteTimes();

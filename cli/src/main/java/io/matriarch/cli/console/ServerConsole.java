@@ -11,11 +11,11 @@ import io.matriarch.wire.election.HostPort;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The console on a server's own admin port. */
+/** Provides the console on a server's admin port. */
 public final class ServerConsole implements AdminPage {
     private static final int TIMEOUT_MILLIS = 5000;
 
-    /** For the service loader. */
+    /** Called by the service loader. */
     public ServerConsole() {}
 
     @Override

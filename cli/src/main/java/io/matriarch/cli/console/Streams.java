@@ -19,10 +19,10 @@ import java.util.function.Consumer;
 import org.apache.zookeeper.KeeperException;
 import org.jspecify.annotations.Nullable;
 
-/** Answers that go on, as server-sent events: changes under a path, who leads there, elections of the servers. */
+/** Serves streams of server-sent events: znode changes, leader changes among candidates, and server elections. */
 final class Streams {
     private static final int MAX_STREAMS = 64;
-    /** Some have just lost their last listener, and wait for him. */
+    /** Leaves room for idle feeds whose clients may reconnect. */
     private static final int MAX_FEEDS = 2 * MAX_STREAMS;
 
     private static final String TYPE = "text/event-stream";
@@ -38,8 +38,10 @@ final class Streams {
     private String lastElection = "";
 
     /**
-     * @param workers for what may wait for servers
-     * @param past null if there is no log to be read
+     * Creates the service.
+     *
+     * @param workers runs tasks that may block on the servers
+     * @param past null if no transaction log is available
      */
     Streams(Callers callers, Observation observation, Executor workers, @Nullable Past past) {
         this.past = past;
@@ -87,10 +89,10 @@ final class Streams {
     }
 
     /**
-     * Tells what changes at {@code path} and below.
+     * Streams the changes to {@code path} and its descendants.
      *
-     * @param lastId of the last event that the listener has, or any zxid; null for what comes from now on
-     * @param isChoice whether he chose that himself, and so can choose another if it is too old
+     * @param lastId the id of the client's last event, or any zxid; null to start from now
+     * @param isChoice whether the client chose {@code lastId} explicitly. If so, an id that is too old gives 410 instead of a gap.
      */
     HttpAnswer changes(List<Credentials> caller, String path, @Nullable String lastId, boolean isChoice)
             throws ApiException, KeeperException, InterruptedException {
@@ -132,7 +134,7 @@ final class Streams {
         };
     }
 
-    /** Tells who leads now, and each time that this changes. */
+    /** Streams the current leader of an election, and then each change. */
     HttpAnswer leadership(List<Credentials> caller, String path)
             throws ApiException, KeeperException, InterruptedException {
         return stream(caller, path, feed -> stream -> {
@@ -143,7 +145,7 @@ final class Streams {
         });
     }
 
-    /** Looks after changes, one look at a time, and tells if another leads. */
+    /** Reads the leader after each change and sends an event if it differs. Reads are coalesced and do not overlap. */
     private final class Leadership implements Runnable {
         private final Feed feed;
         private final String path;
@@ -163,7 +165,7 @@ final class Streams {
                 try {
                     workers.execute(this::look);
                 } catch (RejectedExecutionException e) {
-                    stream.end(); // the listener comes back, and sees then
+                    stream.end(); // the client reconnects and then receives the current leader
                 }
             }
         }
@@ -178,9 +180,9 @@ final class Streams {
                     line.into(node.putObject("leader"), leader);
                 }
             } catch (KeeperException.NoNodeException e) {
-                // Nobody stands there yet.
+                // The election has no candidates yet.
             } catch (KeeperException e) {
-                return; // the next change, or the end of the gap, brings another look
+                return; // the next change or reconnection retries
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 return;
@@ -196,7 +198,7 @@ final class Streams {
         }
     }
 
-    /** Tells the last election of the servers, and each one that follows. */
+    /** Streams the servers' latest election, and then each new one. */
     HttpAnswer elections() throws ApiException {
         String first = newest();
         return stream(stream -> {
@@ -210,7 +212,7 @@ final class Streams {
         return newest.isMissingNode() ? "null" : newest.toString();
     }
 
-    /** To be called every second. */
+    /** Checks for a new server election. Call it every second. */
     void look() throws ApiException {
         if (!ofElections.isEmpty()) {
             String now = newest();
@@ -222,7 +224,7 @@ final class Streams {
         }
     }
 
-    /** To be called every ten seconds: shows who is still there, and ends what nobody listens to. */
+    /** Sends keep-alives, which detect dead clients, and closes unused feeds. Call it every ten seconds. */
     void tidy() {
         open.forEach(stream -> stream.send(":\n\n"));
         feeds.tidy();

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-/** When clients of the playground had their writes acknowledged, and how long they had none. */
+/** Records the acknowledged writes of playground clients over time, and the longest gap between them. */
 final class WriteTimes {
     private static final int SLICE_MILLIS = 100;
     private static final long MILLI = 1_000_000;
@@ -15,7 +15,7 @@ final class WriteTimes {
     private long gapFromNanos;
     private long gapNanos;
 
-    /** Times do not decrease. */
+    /** Records one write. {@code nanos} must not decrease between calls. */
     void acknowledged(long nanos) {
         if (count > 0) {
             endGap(nanos);
@@ -40,7 +40,7 @@ final class WriteTimes {
         }
     }
 
-    /** All until {@code reachedMillis}. The wait for the very first write, while servers start, is no gap if it ends. */
+    /** Returns the statistics up to {@code reachedMillis}. The wait for the first write counts as a gap only if no write succeeded. */
     ObjectNode json(long reachedMillis) {
         endGap(reachedMillis * MILLI);
         fill((int) (reachedMillis / SLICE_MILLIS));

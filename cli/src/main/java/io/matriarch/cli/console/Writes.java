@@ -26,12 +26,9 @@ import org.apache.zookeeper.proto.CreateRequest;
 import org.apache.zookeeper.proto.SetACLRequest;
 import org.apache.zookeeper.proto.SetDataRequest;
 
-/**
- * Changes of znodes. Each names the version that it was made for, so that nobody overwrites what he has not seen; -1 overwrites
- * whatever is there.
- */
+/** Handles the API's write requests. Updates and deletes carry the expected version to prevent lost updates; -1 matches any version. */
 final class Writes {
-    /** As many fit into one transaction of a server with default bounds. */
+    /** This many operations fit into one transaction with the server's default limits. */
     private static final int MAX_TOGETHER = 1000;
 
     private static final int MAX_DELETED = 100_000;
@@ -50,7 +47,7 @@ final class Writes {
         this.limit = limit;
     }
 
-    /** @param what znode, acl or multi */
+    /** Handles a write to the endpoint {@code what}: znode, acl or multi. */
     JsonNode answer(ZooKeeper client, String what, String path, HttpRequest request, Bytes body)
             throws ApiException, KeeperException, InterruptedException {
         String method = request.method();
@@ -91,7 +88,7 @@ final class Writes {
         return Api.number(request, "version", -1);
     }
 
-    /** An ephemeral znode would go with the console's own session, and so soon. */
+    /** Ephemeral znodes are not offered: they would belong to the console's short-lived session. */
     private ObjectNode create(ZooKeeper client, String path, HttpRequest request, Bytes body)
             throws ApiException, KeeperException, InterruptedException {
         boolean isSequential = "true".equals(request.parameter("sequential"));
@@ -119,7 +116,7 @@ final class Writes {
         return mapper.createObjectNode().put("path", path).put("deleted", deleted);
     }
 
-    /** What is small goes at once or not at all; of more, those below go first, and {@code path} itself last. */
+    /** Deletes a subtree. A small one is deleted atomically. A large one is deleted in batches, with {@code path} itself last. */
     private int deleteAll(ZooKeeper client, String path, int version, HttpRequest request)
             throws ApiException, KeeperException, InterruptedException {
         Stat stat = client.exists(path, false);
@@ -152,7 +149,7 @@ final class Writes {
         return all.size();
     }
 
-    // --- several at once ---------------------------------------------------------------------------------------------
+    // --- multi ---
 
     private ObjectNode together(ZooKeeper client, Bytes body)
             throws ApiException, KeeperException, InterruptedException {

@@ -8,7 +8,7 @@ import java.util.Base64;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
-/** Znodes in the fields of the API. Numbers of 64 bits are text, because many readers of JSON have none. */
+/** Converts znodes to the API's JSON fields. Zxids and session ids are strings because many JSON parsers lack 64-bit integers. */
 final class ZnodeJson {
     private static final long CONTAINER = Long.MIN_VALUE;
     private static final int TTL = 0xff;
@@ -34,7 +34,7 @@ final class ZnodeJson {
                 .put("aclVersion", stat.getAversion());
     }
 
-    /** As text where it is text, which {@code encoding} tells. */
+    /** Adds the data as UTF-8 text if it is valid, otherwise as base64, and sets {@code encoding} accordingly. */
     static void data(ObjectNode node, byte @Nullable [] data) {
         byte[] bytes = data == null ? new byte[0] : data;
         try {

@@ -18,10 +18,10 @@ import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
-/** Reads znodes: one with all that there is to say of it, or the children of one, in pages. */
+/** Reads single znodes and pages of children for the API. */
 final class Znodes {
     private static final int MAX_PAGE = 1000;
-    /** So many names take a server and the client long enough to be kept for the next page. */
+    /** Lists with more names than this are slow to fetch, so they are cached for the next page. */
     private static final int MANY = 1000;
 
     private static final int MAX_KEPT = 4;
@@ -32,12 +32,12 @@ final class Znodes {
 
     private final JsonMapper mapper = new JsonMapper();
 
-    /** Names of children, and what would tell that they are not these any more, or not for this caller. */
+    /** A cached list of children. It is valid only for the same session, cversion and ACL version. */
     private record Names(long sessionId, int childrenVersion, int aclVersion, List<String> sorted) {}
 
     private final Map<String, Names> kept = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** One znode with data, stat and access list. */
+    /** Returns a znode's data, stat and ACL. */
     ObjectNode one(ZooKeeper client, String path) throws KeeperException, InterruptedException {
         Stat stat = new Stat();
         byte[] data = client.getData(path, false, stat);
@@ -72,10 +72,10 @@ final class Znodes {
     }
 
     /**
-     * Which children are asked for.
+     * A request for one page of children.
      *
-     * @param after the last name of the page before; null for the first page
-     * @param find part of the names that are wanted, in any case; "" for all
+     * @param after the last name on the previous page; null for the first page
+     * @param find a case-insensitive substring that names must contain; empty for all
      */
     record Page(int limit, @Nullable String after, String find, boolean hasData) {
         Page {
@@ -132,7 +132,7 @@ final class Znodes {
         return root;
     }
 
-    /** All questions are on their way before the first answer comes. Null for a znode that has gone. */
+    /** Reads a child asynchronously, so that the requests for a page are pipelined. The result is null if the znode was deleted. */
     private CompletableFuture<@Nullable ObjectNode> child(ZooKeeper client, String path, String name, boolean hasData) {
         CompletableFuture<@Nullable ObjectNode> found = new CompletableFuture<>();
         ObjectNode node = mapper.createObjectNode().put("name", name).put("path", path);
@@ -163,7 +163,7 @@ final class Znodes {
         return found;
     }
 
-    /** In order. The many names of one znode are taken from the page before if none has come or gone since. */
+    /** Returns the sorted names of the children. Reuses a cached list if it is still valid. */
     private List<String> names(ZooKeeper client, LongConsumer reserve, String path)
             throws KeeperException, InterruptedException {
         Names known;

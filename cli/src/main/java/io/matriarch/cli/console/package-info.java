@@ -1,8 +1,9 @@
 /**
- * {@code matriarch console}: an ensemble as a page and as an API, for a browser and for {@code curl}.
+ * {@code matriarch console}: a web UI and an HTTP API for an ensemble.
  *
- * <p>{@link io.matriarch.cli.console.Console} answers HTTP; {@code Guard} lets in whom it may; {@code Api} finds an answer in what
- * {@code Observation} knows of the servers and what a session of the caller's own sees of the tree. The page is in the resources.
+ * <p>{@link io.matriarch.cli.console.Console} handles HTTP requests after {@link io.matriarch.cli.console.Guard} has checked them. {@link
+ * io.matriarch.cli.console.Api} gets server status from {@link io.matriarch.cli.console.Observation}, and reads znodes through a session
+ * with the caller's credentials. The web page is in the resources.
  *
  * <p>Source: docs/console.md. May use: server.http, cli.contact, cli.ensemble, cli.explain, ZooKeeper's client.
  */

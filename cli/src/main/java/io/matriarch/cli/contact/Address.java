@@ -3,18 +3,18 @@ package io.matriarch.cli.contact;
 import java.net.InetSocketAddress;
 
 /**
- * Where a server listens; the name is looked up at each use.
+ * A server's host and port. The host is resolved on each use.
  *
- * @param host name, or an address literal without brackets
+ * @param host a host name, or an IP address without brackets
  * @param port 1 to 65535
  */
 public record Address(String host, int port) {
     private static final int MAX_PORT = 65535;
 
     /**
-     * Reads {@code host:port}, an IPv6 literal in brackets.
+     * Parses {@code host:port}. An IPv6 address must be in brackets.
      *
-     * @throws IllegalArgumentException with a text that says what is allowed
+     * @throws IllegalArgumentException if the text is invalid; the message gives the expected format
      */
     public static Address parse(String text) {
         int colon = text.lastIndexOf(':');
@@ -25,9 +25,9 @@ public record Address(String host, int port) {
     }
 
     /**
-     * Reads a port.
+     * Parses a port number.
      *
-     * @throws IllegalArgumentException with a text that says what is allowed
+     * @throws IllegalArgumentException if the text is invalid; the message gives the allowed range
      */
     public static int port(String text) {
         try {
@@ -36,12 +36,12 @@ public record Address(String host, int port) {
                 return port;
             }
         } catch (NumberFormatException e) {
-            // Falls through to the same complaint.
+            // Reported below, like a number out of range.
         }
         throw new IllegalArgumentException("port '" + text + "' must be a number from 1 to " + MAX_PORT);
     }
 
-    /** The host of an address as it stands in configurations. */
+    /** Removes surrounding whitespace and the brackets around an IPv6 address. */
     public static String unbracketed(String host) {
         String stripped = host.strip();
         return stripped.startsWith("[") && stripped.endsWith("]")
@@ -49,7 +49,7 @@ public record Address(String host, int port) {
                 : stripped;
     }
 
-    /** For a socket; unresolved if the name is not known. */
+    /** Resolves the host. The result is unresolved if the lookup fails. */
     public InetSocketAddress resolve() {
         return new InetSocketAddress(host, port);
     }

@@ -7,33 +7,33 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
 
 /**
- * How a command speaks to servers, and as whom.
+ * The client settings and credentials with which a command connects to servers.
  *
- * @param settings of ZooKeeper's client: TLS and SASL
- * @param credentials presented on each connection
+ * @param settings the ZooKeeper client's settings, including TLS and SASL
+ * @param credentials sent on each connection
  */
 public record ClientAccess(ZKClientConfig settings, List<Credentials> credentials) {
-    /** What the system properties say. */
+    /** Returns the settings from the system properties, without credentials. */
     public static ClientAccess plain() {
         return new ClientAccess(new ZKClientConfig(), List.of());
     }
 
-    /** Whether nothing is presented that servers could refuse. */
+    /** Returns whether the client is anonymous, so that authentication cannot fail. */
     public boolean isAnybody() {
         return credentials.isEmpty() && settings.getJaasConfKey() == null;
     }
 
-    /** Whether connections are encrypted. */
+    /** Returns whether connections use TLS. */
     public boolean isSecure() {
         return TlsSocket.isWanted(settings);
     }
 
-    /** Presents the credentials on the client's present connection, and on each later one. */
+    /** Authenticates {@code client} on its current connection and all later ones. */
     public void present(ZooKeeper client) {
         credentials.forEach(one -> client.addAuthInfo(one.scheme(), one.secret().toByteArray()));
     }
 
-    /** The same for the session of an election. */
+    /** Applies the settings and credentials to an election session. */
     public ElectionSession.Builder apply(ElectionSession.Builder session) {
         session.clientConfig(settings);
         credentials.forEach(one -> session.addAuth(one.scheme(), one.secret().toByteArray()));

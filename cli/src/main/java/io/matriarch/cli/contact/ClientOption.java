@@ -14,9 +14,9 @@ import org.apache.zookeeper.client.ZKClientConfig;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that say who a command is to the servers, and whether it speaks TLS; alike for all commands. */
+/** The authentication and TLS options that all client commands share. */
 public final class ClientOption {
-    /** Options of the JVM that ZooKeeper's client reads, and its file may hold too. */
+    /** Keys in the client configuration file that must be set as system properties to take effect. */
     private static final List<String> OF_THE_JVM =
             List.of("java.security.auth.login.config", "java.security.krb5.conf");
 
@@ -37,15 +37,15 @@ public final class ClientOption {
     private @Nullable Path file;
 
     /**
-     * What was asked for.
+     * Returns the settings and credentials that the options specify.
      *
-     * @throws IllegalArgumentException with the option, and what is wrong with it
+     * @throws IllegalArgumentException if an option is invalid; the message names the option
      */
     public ClientAccess access() {
         return access(false);
     }
 
-    /** As {@link #access()}; with {@code isSecretTaken} a secret itself will do for a source, as it did in former releases. */
+    /** Like {@link #access()}. If {@code isSecretTaken} is set, {@code --auth} also accepts a literal secret, as in earlier releases. */
     public ClientAccess access(boolean isSecretTaken) {
         List<Credentials> credentials = new ArrayList<>();
         for (String source : sources) {
@@ -84,7 +84,7 @@ public final class ClientOption {
         }
         if (settings.getBoolean(ZKClientConfig.SECURE_CLIENT)
                 && settings.getProperty(ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET) == null) {
-            // Compat: the client's default socket would ignore the wish, and speak clear text.
+            // Compat: the client's default socket ignores the TLS setting and would connect in plaintext.
             settings.setProperty(ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, NETTY);
         }
         if (TlsSocket.isWanted(settings)) {

@@ -11,17 +11,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client presents to prove who it is.
+ * A client's authentication credentials.
  *
- * @param scheme often {@code digest}
- * @param secret of that scheme; for {@code digest} {@code user:password}
+ * @param scheme the authentication scheme, usually {@code digest}
+ * @param secret the scheme's secret; {@code user:password} for {@code digest}
  */
 public record Credentials(String scheme, Bytes secret) {
     /**
-     * Reads {@code SCHEME:SOURCE}, the source being an environment variable or a file that holds the secret. The secret itself is
-     * no source: other users of the machine see command lines.
+     * Parses {@code SCHEME:SOURCE}, where the source is an environment variable or a file that contains the secret. A literal secret is
+     * rejected because other users can see command lines.
      *
-     * @throws IllegalArgumentException with a text that says what is allowed, and holds no secret
+     * @throws IllegalArgumentException if the text is invalid; the message never contains the secret
      */
     static Credentials parse(String text, Map<String, String> environment) {
         int colon = text.indexOf(':');
@@ -51,13 +51,13 @@ public record Credentials(String scheme, Bytes secret) {
         return of(scheme, secret);
     }
 
-    /** With the secret itself. */
+    /** Creates credentials from a literal secret. */
     public static Credentials of(String scheme, String secret) {
         return new Credentials(scheme, Bytes.utf8(secret));
     }
 
     /**
-     * What an environment variable or a file holds; null if there is neither.
+     * Returns the content of the environment variable or file named {@code source}; null if neither exists.
      *
      * @throws IllegalArgumentException if the file cannot be read
      */
@@ -68,7 +68,7 @@ public record Credentials(String scheme, Bytes secret) {
         }
         try {
             Path file = Path.of(source);
-            // The end of the line is the editor's.
+            // Remove the trailing newline that editors add.
             return Files.exists(file)
                     ? SavedText.decode(Files.readAllBytes(file), StandardCharsets.UTF_8)
                             .replaceFirst("\\R\\z", "")
@@ -76,11 +76,11 @@ public record Credentials(String scheme, Bytes secret) {
         } catch (IOException e) {
             throw new IllegalArgumentException("cannot read " + source + ": " + SavedText.whyUnread(e), e);
         } catch (InvalidPathException e) {
-            return null; // then it is no file either
+            return null; // not a valid file name either
         }
     }
 
-    /** Without the secret. */
+    /** Masks the secret. */
     @Override
     public String toString() {
         return scheme + ":***";

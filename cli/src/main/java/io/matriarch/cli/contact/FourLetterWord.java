@@ -8,16 +8,16 @@ import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import javax.net.ssl.SSLException;
 
-/** A question of four letters on a client port, of ours or Apache's (SURFACE-3). */
+/** Sends four-letter words to the client port of a Matriarch or ZooKeeper server (SURFACE-3). */
 public final class FourLetterWord {
-    /** Far above any answer of ours; an Apache server's is as long as it has clients. */
+    /** Far larger than any Matriarch response. A ZooKeeper server's response grows with its number of clients. */
     private static final int MAX_ANSWER_BYTES = 4 << 20;
 
     private static final String REFUSED = " is not executed because it is not in the whitelist.";
 
     private FourLetterWord() {}
 
-    /** The server answers, but not this word. */
+    /** Thrown when the server is reachable but does not allow or support the word. */
     public static final class NotAllowedException extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -27,10 +27,10 @@ public final class FourLetterWord {
     }
 
     /**
-     * Asks, and reads until the server hangs up.
+     * Sends {@code word} and reads the response until the server closes the connection.
      *
-     * @throws NotAllowedException if the server's configuration does not allow the word, or it does not know it
-     * @throws IOException if it cannot be reached, is silent, or answers without end
+     * @throws NotAllowedException if the server does not allow or support the word
+     * @throws IOException if the server is unreachable, the read times out, or the response is too long
      */
     public static String ask(Network network, Address server, String word) throws IOException {
         try (Socket socket = network.connect(server)) {
@@ -47,7 +47,7 @@ public final class FourLetterWord {
                 read = in.read(chunk);
             }
             String text = answer.toString(StandardCharsets.UTF_8);
-            // Compat: Apache hangs up without a word when it is asked for one that it does not know.
+            // Compat: ZooKeeper closes the connection without a response when it receives an unknown word.
             if (text.isEmpty()) {
                 throw new NotAllowedException(
                         "the server does not support '" + word.strip() + "'; it may be an Apache ZooKeeper server");

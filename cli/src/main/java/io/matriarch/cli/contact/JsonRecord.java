@@ -8,14 +8,14 @@ import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads what a server of ours wrote as a line of JSON back into the record that it was, by the names of its fields. */
+/** Deserializes a JSON line written by a Matriarch server into a record, matching fields by name. */
 public final class JsonRecord {
     private JsonRecord() {}
 
     /**
-     * A record of {@code kind}, a public one; fields that it does not have are ignored.
+     * Creates an instance of the public record class {@code kind}. Unknown fields are ignored.
      *
-     * @throws IllegalArgumentException if one of its own is missing or cannot be read
+     * @throws IllegalArgumentException if a field of the record is missing or invalid
      */
     public static Record of(Class<?> kind, JsonNode fields) {
         return (Record) record(kind, fields);

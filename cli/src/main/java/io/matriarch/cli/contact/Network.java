@@ -8,30 +8,30 @@ import java.net.Socket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How connections are made.
+ * Opens connections to servers.
  *
- * @param bindAddress whence; null leaves it to the system
- * @param timeoutMillis for a connection, and for each answer
- * @param access of clients: whether they speak TLS, and who they are
+ * @param bindAddress the local address to bind; null to let the operating system choose
+ * @param timeoutMillis the connect and read timeout
+ * @param access the TLS settings and credentials for client connections
  */
 public record Network(@Nullable InetAddress bindAddress, int timeoutMillis, ClientAccess access) {
-    /** No answer and no packet is longer: above any jute.maxbuffer in use. */
+    /** The maximum size of a response or packet, larger than any realistic jute.maxbuffer. */
     public static final int MAX_LENGTH_BYTES = 64 << 20;
 
-    /** In clear text, as nobody in particular. */
+    /** Uses the default client settings and no credentials. */
     public Network(@Nullable InetAddress bindAddress, int timeoutMillis) {
         this(bindAddress, timeoutMillis, ClientAccess.plain());
     }
 
-    /** A connection to a port for clients, with TLS if it was asked for; reads end after the timeout. */
+    /** Connects to a client port, with TLS if it is configured. */
     public Socket connect(Address address) throws IOException {
         Socket socket = connectInClearText(address);
         return access.isSecure() ? TlsSocket.over(socket, address.host(), access.settings()) : socket;
     }
 
     /**
-     * What a connection meant that broke. A server hangs up on a client whose certificate it refuses, perhaps before the client has
-     * read so: then it is asked once more.
+     * Diagnoses a broken connection. A server that rejects the client's certificate may close the connection before the client reads the
+     * TLS alert, so this method connects again to find the reason.
      */
     IOException broken(Address address, IOException failure) throws IOException {
         if (!access.isSecure()) {
@@ -41,7 +41,7 @@ public record Network(@Nullable InetAddress bindAddress, int timeoutMillis, Clie
         return why == null ? failure : new IOException(why, failure);
     }
 
-    /** A connected socket whose reads end after the timeout. */
+    /** Opens a plaintext connection with the read timeout set. */
     public Socket connectInClearText(Address address) throws IOException {
         InetSocketAddress to = address.resolve();
         if (to.isUnresolved()) {

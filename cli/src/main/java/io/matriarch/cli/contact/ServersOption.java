@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The options that say at which addresses servers are asked, and how long each may take. */
+/** The {@code --servers} and {@code --timeout} options. */
 public class ServersOption {
     private static final int DEFAULT_TIMEOUT_SECONDS = 5;
     private static final int MAX_TIMEOUT_SECONDS = 600;
@@ -33,25 +33,25 @@ public class ServersOption {
     @Mixin
     private ClientOption client = new ClientOption();
 
-    /** For the command line, which fills in the options. */
+    /** Called by picocli, which sets the options. */
     public ServersOption() {
         this(DEFAULT_TIMEOUT_SECONDS);
     }
 
-    /** With another default of {@code --timeout}. */
+    /** Uses a different default for {@code --timeout}. */
     public ServersOption(int defaultTimeoutSeconds) {
         timeoutSeconds = defaultTimeoutSeconds;
     }
 
-    /** Whether any was given. */
+    /** Returns whether {@code --servers} was specified. */
     public final boolean isGiven() {
         return !servers.isEmpty();
     }
 
     /**
-     * The addresses, in the order given.
+     * Returns the addresses in the order specified.
      *
-     * @throws ParameterException if one is none
+     * @throws ParameterException if an address is invalid
      */
     public final List<Address> named() {
         try {
@@ -61,16 +61,16 @@ public class ServersOption {
         }
     }
 
-    /** What is wrong with what was given, for the reader of the command line. */
+    /** Creates a usage error with the message {@code what}. */
     protected final ParameterException wrong(String what) {
         return new ParameterException(spec.commandLine(), what);
     }
 
     /**
-     * How they are reached.
+     * Returns the connection settings.
      *
-     * @param bindAddress whence; null leaves it to the system
-     * @throws ParameterException if the time is none
+     * @param bindAddress the local address to bind; null to let the operating system choose
+     * @throws ParameterException if the timeout or a client option is invalid
      */
     public final Network network(@Nullable InetAddress bindAddress) {
         if (timeoutSeconds < 1 || timeoutSeconds > MAX_TIMEOUT_SECONDS) {
@@ -83,7 +83,7 @@ public class ServersOption {
         }
     }
 
-    /** Who clients are; throws IllegalArgumentException if that cannot be found out. */
+    /** Returns the client settings and credentials. Throws IllegalArgumentException if they are invalid. */
     protected ClientAccess access(ClientOption options) {
         return options.access();
     }

@@ -1,5 +1,5 @@
 /**
- * How commands reach servers: addresses, sockets, TLS, credentials, four-letter words, and the options for them.
+ * Connections from commands to servers: addresses, sockets, TLS, credentials, four-letter words, and the related options.
  *
  * <p>Source: SURFACE-3. May use: the candidate library, ZooKeeper's client and picocli.
  */

@@ -2,7 +2,7 @@ package io.matriarch.cli.disk;
 
 import picocli.CommandLine.Option;
 
-/** How records are printed. */
+/** The output options of {@code log} and {@code snapshot}. */
 final class Appearance {
     @Option(names = "--data", description = "Also print znode data: as text if it is UTF-8, otherwise in hexadecimal.")
     private boolean isWithData;

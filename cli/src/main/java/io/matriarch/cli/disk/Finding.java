@@ -5,18 +5,18 @@ import io.matriarch.wire.Zxid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something about a file that an operator should know.
+ * A problem or a note about a file.
  *
- * @param isWrong whether it makes the exit code 1; otherwise it is only worth knowing
- * @param file path of the file
- * @param offset where in the (uncompressed) file; -1 if it concerns the whole file
- * @param zxid the transaction concerned, or the last good one before the place; null if there is none
- * @param what it is
- * @param remedy what to do; empty if nothing
+ * @param isWrong true for a problem, which sets exit code 1; false for a note
+ * @param file the file's path
+ * @param offset the offset in the uncompressed file; -1 if the finding concerns the whole file
+ * @param zxid the affected transaction, or the last valid one before the offset; null if there is none
+ * @param what the description
+ * @param remedy the fix; empty if no action is needed
  */
 record Finding(
         boolean isWrong, String file, long offset, @Nullable Zxid zxid, String what, String remedy) {
-    /** For histories that cannot be what the ensemble agreed on. */
+    /** The fix for a history that differs from what the ensemble committed. */
     static final String GET_A_SNAPSHOT =
             "if the other servers are healthy, stop this server, move the files in version-2 elsewhere (except"
                     + " acceptedEpoch and currentEpoch) and start it: the leader sends a snapshot; restore a"

@@ -58,13 +58,13 @@ public final class LogCommand extends PrintCommand {
         List<StoredFile> snapshots = new ArrayList<>(
                 StoredFile.snapshotsIn(files, snapshotPlace == null ? directory : snapshotPlace.toString()));
         if (only != null && !logs.contains(only)) {
-            // Not a server's name: it stands for itself, and nothing is known of what came before.
+            // The file does not have a standard log name, so no earlier logs are known. Read it on its own.
             logs = List.of(only);
         }
         LogReading reading = new LogReading(files, snapshots, range, appearance, report);
         for (int i = 0; i < logs.size(); i++) {
             StoredFile log = logs.get(i);
-            // The logs before the only one asked for are what it is replayed upon; they are not reported on.
+            // Logs before the requested file are only replayed to build the tree. They are not reported.
             boolean isAsked = only == null || log.equals(only);
             reading.read(log, isAsked, i == logs.size() - 1);
             if (only != null && isAsked) {

@@ -13,7 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the logs of one directory in their order, prints their records and what is wrong with them. */
+/** Reads the logs of one directory in order, and prints their records and problems. */
 final class LogReading implements LogScan.Visitor {
     private static final String CRASH_TAIL =
             "harmless if the server crashed during a write: Matriarch truncates the file here at its next start,"
@@ -35,7 +35,7 @@ final class LogReading implements LogScan.Visitor {
     private @Nullable Zxid last;
     private long count;
 
-    /** A reading that replays from {@code snapshots}, ascending. */
+    /** Creates a reader that replays from {@code snapshots}, which are in ascending order. */
     LogReading(FileSystem files, List<StoredFile> snapshots, ZxidRange range, Appearance appearance, Report report) {
         this.files = files;
         this.range = range;
@@ -44,7 +44,7 @@ final class LogReading implements LogScan.Visitor {
         this.replay = new Replay(files, snapshots, this::find);
     }
 
-    /** Reads the next file; one that was not asked for is only replayed, and nothing is said of it. */
+    /** Reads the next file. Unless {@code isReported} is set, the file is replayed without output. */
     void read(StoredFile next, boolean isReported, boolean isLast) throws IOException {
         file = next;
         isAsked = isReported;

@@ -23,14 +23,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a transaction, or a part of a multi, does, in the words of its printed line.
+ * The printable description of a transaction, or of one operation in a multi.
  *
- * @param type ZooKeeper's name of it
- * @param path of the znode; null if it concerns none
- * @param hasData whether it carries data at all
- * @param data that data, perhaps null
- * @param details anything else, by name, in the order of printing
- * @param parts of a multi
+ * @param type ZooKeeper's name for the operation
+ * @param path the znode's path; null if the operation has none
+ * @param hasData whether this type of operation carries data
+ * @param data the data, which may be null
+ * @param details the other fields by name, in print order
+ * @param parts the operations of a multi
  */
 record Operation(
         String type,
@@ -39,7 +39,7 @@ record Operation(
         @Nullable Bytes data,
         Map<String, Object> details,
         List<Operation> parts) {
-    /** In the order in which ZooKeeper's shell writes them. */
+    /** The permission letters, in the order that zkCli prints them. */
     private static final Map<Integer, String> LETTERS = new LinkedHashMap<>();
 
     static {
@@ -104,7 +104,7 @@ record Operation(
         return of(part.type(), part.body());
     }
 
-    /** An access list as the shell's users write it. */
+    /** Formats each ACL entry as {@code scheme:id:perms}. */
     static List<String> text(List<Acl> acl) {
         return acl.stream().map(Operation::text).toList();
     }

@@ -13,7 +13,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** What the commands that print a server's files have in common: place after place, then one exit code for all. */
+/** The base class of {@code log} and {@code snapshot}. Reads each path in turn and returns one exit code for all. */
 abstract class PrintCommand implements Callable<Integer> {
     @Spec
     CommandSpec spec;
@@ -26,10 +26,10 @@ abstract class PrintCommand implements Callable<Integer> {
 
     final FileSystem files = new RealFileSystem();
 
-    /** Files and directories as they were named. */
+    /** Returns the files and directories from the command line. */
     abstract List<Path> places();
 
-    /** Prints what is there; what is wrong goes to the report too. */
+    /** Prints the contents of {@code place} and any problems to {@code report}. */
     abstract void read(Path place, Report report) throws IOException;
 
     @Override

@@ -11,9 +11,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One printed line: named values in order. As JSON they are the fields of one object; as text the values of {@link #bare}
- * stand alone and the others behind their names, and those of {@link #json} do not stand at all. Zxids, session ids and
- * digests are text in hexadecimal, because many readers of JSON have no 64-bit integers.
+ * One line of output, built from named values in order. In JSON, each value is a field of one object. In text, {@link #bare} prints only
+ * the value, {@link #named} prints the name and the value, and {@link #json} prints nothing. Zxids, session ids and digests are hexadecimal
+ * strings because many JSON parsers lack 64-bit integers.
  */
 final class PrintedLine {
     private static final int MAX_CHAR_SHOWN_AS_IS = 0x7E;
@@ -21,35 +21,35 @@ final class PrintedLine {
     private final Map<String, Object> fields = new LinkedHashMap<>();
     private final StringBuilder text = new StringBuilder();
 
-    /** A line of this {@code kind}, which only JSON shows. */
+    /** Starts a line. {@code kind} appears only in JSON. */
     PrintedLine(String kind) {
         fields.put("kind", kind);
     }
 
-    /** A value that explains itself. */
+    /** Adds a value that is printed without its name. */
     PrintedLine bare(String name, Object value) {
         return shown(name, value, textOf(value));
     }
 
-    /** A value behind its name. */
+    /** Adds a value that is printed after its name. */
     PrintedLine named(String name, Object value) {
         return shown(name, value, name + " " + textOf(value));
     }
 
-    /** A value whose text is another than its JSON. */
+    /** Adds a value with separate JSON and text forms. */
     PrintedLine shown(String name, Object value, String asText) {
         fields.put(name, value);
         text.append(text.isEmpty() ? "" : "  ").append(asText);
         return this;
     }
 
-    /** A value that only JSON has. */
+    /** Adds a value that appears only in JSON. */
     PrintedLine json(String name, Object value) {
         fields.put(name, value);
         return this;
     }
 
-    /** All of {@code values} behind their names; what is false does not stand in the text. */
+    /** Adds all values with their names. In text, a boolean appears as its name if true and is omitted if false. */
     PrintedLine all(Map<String, Object> values) {
         values.forEach((name, value) -> {
             if (value instanceof Boolean is) {
@@ -61,7 +61,7 @@ final class PrintedLine {
         return this;
     }
 
-    /** The length of {@code data}, and if {@code isWhole} the data: as text if it is UTF-8, else in hexadecimal. */
+    /** Adds the length of {@code data}. If {@code isWhole} is set, also adds the data, as UTF-8 text or else in hexadecimal. */
     PrintedLine data(@Nullable Bytes data, boolean isWhole) {
         if (data == null) {
             return shown("dataBytes", -1, "no data");
@@ -116,7 +116,7 @@ final class PrintedLine {
         }
     }
 
-    /** On one line, and nothing that a terminal would obey. */
+    /** Escapes control characters, so that the text stays on one line and is safe for a terminal. */
     static String printable(String text) {
         StringBuilder line = new StringBuilder(text.length());
         text.chars().forEach(c -> {

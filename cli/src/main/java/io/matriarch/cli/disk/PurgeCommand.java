@@ -19,7 +19,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code matriarch purge}: removes old snapshots and logs by hand. */
+/** {@code matriarch purge}: removes old snapshots and logs on demand. */
 @Command(
         name = "purge",
         mixinStandardHelpOptions = true,

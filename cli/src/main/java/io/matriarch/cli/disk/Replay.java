@@ -17,12 +17,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the transactions of the logs to a tree and compares its digest with the one that each carries (DISK-7, DISK-R17).
- * The tree begins with the snapshot right below the first transaction that has one, and again with a later snapshot after
- * anything that breaks the chain: a gap, a record that cannot be applied, a digest that differs.
+ * Replays logged transactions on a tree and compares the tree's digest with the digest in each transaction (DISK-7, DISK-R17). Replay
+ * starts at the first transaction that directly follows a snapshot. After a gap, a record that cannot be applied or a digest mismatch, it
+ * restarts from a later snapshot.
  */
 final class Replay {
-    /** How many zxids back a second record can be told from a different one (DISK-R7). */
+    /** The number of recent zxids for which a duplicate record can be distinguished from a conflicting one (DISK-R7). */
     private static final int REMEMBERED = 1024;
 
     private final FileSystem files;
@@ -37,13 +37,13 @@ final class Replay {
 
     private @Nullable DataTree tree;
     private String base = "";
-    /** Up to here the snapshot may hold a part of transactions, and digests mean nothing. */
+    /** The snapshot is fuzzy up to this zxid, so digest mismatches are ignored until then. */
     private Zxid fuzzyUntil = Zxid.ZERO;
 
     private Zxid last = Zxid.NONE;
     private long verifiedCount;
 
-    /** What tells transactions of one zxid apart. */
+    /** The fields that distinguish two transactions with the same zxid. */
     private record Identity(long session, int cxid, int type) {
         static Identity of(Txn txn) {
             return new Identity(
@@ -51,50 +51,51 @@ final class Replay {
         }
     }
 
-    /** A replay that may begin with any of {@code snapshots}, ascending. */
+    /** Creates a replay that can start from any of {@code snapshots}, which are in ascending order. */
     Replay(FileSystem files, List<StoredFile> snapshots, Consumer<Finding> findings) {
         this.files = files;
         this.snapshots = snapshots;
         this.findings = findings;
     }
 
-    /** How many digests were compared and right. */
+    /** Returns the number of digests that matched. */
     long verifiedCount() {
         return verifiedCount;
     }
 
-    /** Whether something has been found out about the tree that this began with: it was right once, or is given up. */
+    /** Returns whether the initial tree has been verified by at least one digest, or has been discarded. */
     boolean isDecided() {
         return verifiedCount > 0 || tree == null;
     }
 
-    /** The zxid of the last record taken; NONE before. */
+    /** Returns the zxid of the last record; NONE initially. */
     Zxid last() {
         return last;
     }
 
-    /** Whether {@code zxid} comes right after the last record, so that none can be missing between them (DISK-R2). */
+    /** Returns whether {@code zxid} directly follows the last record, without a gap (DISK-R2). */
     boolean goesOnWith(Zxid zxid) {
         return last.equals(Zxid.NONE)
                 || zxid.equals(last.next())
                 || (zxid.epoch() > last.epoch() && zxid.counter() == 1);
     }
 
-    /** Leaves the tree as it is: what follows does not continue it. */
+    /** Discards the tree because the following records do not continue from it. */
     void giveUp() {
         tree = null;
     }
 
-    /** Begins with a tree that was just loaded from {@code snapshot}. */
+    /** Starts from a tree that was just loaded from {@code snapshot}. */
     void begin(StoredFile snapshot, SnapshotScan scan, DataTree loaded) {
         tree = loaded;
         base = snapshot.path();
         last = snapshot.zxidOrZero();
-        // Compat: the snapshot of a busy ZooKeeper may hold a part of the transaction after the one its trailer names.
+        // Compat: a snapshot that ZooKeeper took under load may include part of the transaction after the one in its
+        // trailer.
         fuzzyUntil = scan.endOf(last).next();
     }
 
-    /** The next record of the logs; {@code txn} is null if it cannot be decoded. */
+    /** Processes the next log record. {@code txn} is null if the record cannot be decoded. */
     void take(StoredFile file, long offset, Zxid zxid, @Nullable Txn txn) throws IOException {
         if (!last.equals(Zxid.NONE) && !zxid.isAfter(last)) {
             takeAgain(file, offset, zxid, txn);
@@ -148,7 +149,9 @@ final class Replay {
         }
     }
 
-    /** ZAB-R7. Compat: Apache leaves duplicates behind when a role change is cut short, and error records (ZAB-D1). */
+    /**
+     * Handles a repeated zxid (ZAB-R7). Compat: ZooKeeper leaves duplicates after an interrupted role change, and error records (ZAB-D1).
+     */
     private void takeAgain(StoredFile file, long offset, Zxid zxid, @Nullable Txn txn) {
         Identity first = remembered.get(zxid);
         Identity second = txn == null ? null : Identity.of(txn);
@@ -175,7 +178,7 @@ final class Replay {
                         : Finding.note(file, offset, zxid, what + ", but " + holder.path() + " contains their changes"));
     }
 
-    /** The oldest snapshot that holds everything before {@code zxid}; null if none does. */
+    /** Returns the oldest snapshot that contains all transactions before {@code zxid}; null if there is none. */
     @Nullable
     StoredFile holderOfAllBefore(Zxid zxid) {
         Zxid needed = new Zxid(zxid.value() - 1);
@@ -187,7 +190,9 @@ final class Replay {
         return null;
     }
 
-    /** The snapshot after which {@code zxid} comes: the one right below, or at an epoch's start any from the last on. */
+    /**
+     * Loads the snapshot that {@code zxid} directly follows. For an epoch's first zxid, any snapshot at or after the last record qualifies.
+     */
     private void findBase(Zxid zxid) throws IOException {
         for (int i = snapshots.size() - 1; i >= 0 && tree == null; i--) {
             StoredFile snapshot = snapshots.get(i);

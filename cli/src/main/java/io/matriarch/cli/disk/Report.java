@@ -7,7 +7,7 @@ import io.matriarch.wire.Zxid;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 
-/** Prints lines as text or JSON, and remembers whether anything was wrong. */
+/** Prints lines as text or JSON and counts the problems. */
 final class Report {
     private final JsonMapper mapper = new JsonMapper();
     private final PrintWriter out;
@@ -52,7 +52,7 @@ final class Report {
         print(line);
     }
 
-    /** How much was wrong so far. */
+    /** Returns the number of problems reported so far. */
     long wrongCount() {
         return wrongCount;
     }

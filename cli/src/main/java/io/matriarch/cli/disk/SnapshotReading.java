@@ -16,7 +16,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one snapshot, prints what it holds and what is wrong with it. */
+/** Reads one snapshot, and prints its contents and problems. */
 final class SnapshotReading {
     private static final String ANOTHER_BASE =
             "at startup the server falls back to the previous snapshot, provided the logs after it are complete; keep"
@@ -35,7 +35,7 @@ final class SnapshotReading {
     private long nodeCount;
     private long dataBytes;
 
-    /** A reading of {@code file}, with the logs, ascending, that may go on from it. */
+    /** Creates a reader for {@code file}. {@code logs} are the logs that may follow it, in ascending order. */
     SnapshotReading(
             FileSystem files,
             StoredFile file,
@@ -113,7 +113,7 @@ final class SnapshotReading {
         return node.ephemeralOwner() == 0 ? line.json("owner", owner) : line.named("owner", owner);
     }
 
-    /** What the trailer and the log above say of the tree's digest. */
+    /** Checks the tree's digest against the snapshot's trailer and the following log, and describes the result. */
     private String verdict(SnapshotScan scan, DataTree tree, long digest) throws IOException {
         long wrongBefore = report.wrongCount();
         boolean isNamed = file.zxid() != null;
@@ -158,7 +158,7 @@ final class SnapshotReading {
                         return true;
                     }
                     if (!replay.goesOnWith(entry.zxid())) {
-                        // The log goes on from a later snapshot: it says nothing of this one.
+                        // The log continues from a later snapshot, so it cannot verify this one.
                         replay.giveUp();
                         return false;
                     }
@@ -168,13 +168,13 @@ final class SnapshotReading {
 
                 @Override
                 public void takeDamage(LogScan.Damage damage) {
-                    // For bin/matriarch log to report.
+                    // The log command reports damaged logs.
                 }
             });
         }
     }
 
-    /** The newest log that starts at or below the zxid after the snapshot's (DISK-3.3). */
+    /** Returns the index of the newest log that starts at or before the first zxid after the snapshot (DISK-3.3). */
     private int firstNeeded() {
         int first = 0;
         Zxid next = file.zxidOrZero().next();

@@ -6,7 +6,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** Which records are printed. All are read, and checked. */
+/** The {@code --from} and {@code --to} options. They filter the output only; all records are still verified. */
 final class ZxidRange {
     private static final int HEX = 16;
 
@@ -25,7 +25,7 @@ final class ZxidRange {
         return !isBelow && (to == null || !zxid.isAfter(to));
     }
 
-    /** A zxid as the names of files and the messages have it. */
+    /** Parses a hexadecimal zxid, as it appears in file names and messages. */
     static final class Hexadecimal implements ITypeConverter<Zxid> {
         @Override
         public Zxid convert(String text) {

@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Commands about who may do what. */
+/** Shell commands for ACLs and authentication. */
 final class Access {
     private Access() {}
 
@@ -99,7 +99,7 @@ final class Access {
         public void run(Shell shell) throws ShellException, KeeperException, InterruptedException {
             byte[] credentials = auth == null ? new byte[0] : auth.getBytes(StandardCharsets.UTF_8);
             shell.zooKeeper().addAuthInfo(scheme, credentials);
-            // The client tells of a refusal only by ending the session: ask something to see it now.
+            // The client reports rejected credentials only by closing the session. Send a request to detect that now.
             shell.zooKeeper().exists("/", false);
             shell.screen().tell("", Map.of("authenticated", scheme));
         }
@@ -109,7 +109,7 @@ final class Access {
     static final class WhoAmI implements Verb {
         @Override
         public void run(Shell shell) throws ShellException, KeeperException, InterruptedException {
-            // A server tells them in no order that could be relied on.
+            // The server returns the identities in no defined order.
             List<ClientInfo> identities = shell.zooKeeper().whoAmI().stream()
                     .sorted(Comparator.comparing(ClientInfo::getAuthScheme).thenComparing(ClientInfo::getUser))
                     .toList();

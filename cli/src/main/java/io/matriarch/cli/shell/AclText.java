@@ -10,7 +10,7 @@ import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 
-/** ACLs as {@code scheme:id:perms[,…]}. An id may hold colons and commas: an entry ends with its permissions. */
+/** Parses and formats ACLs as {@code scheme:id:perms[,…]}. An id may contain colons and commas, so the permissions mark an entry's end. */
 final class AclText {
     private static final Pattern ENTRY = Pattern.compile("([^:,]+):(.*?):([cdrwa]+)(?:,|$)");
     private static final String LETTERS = "cdrwa";
@@ -54,7 +54,7 @@ final class AclText {
         return letters.toString();
     }
 
-    /** Two lines per entry, as zkCli writes them. */
+    /** Formats each entry on two lines, like zkCli. */
     static String text(List<ACL> acl) {
         List<String> lines = new ArrayList<>();
         for (ACL entry : acl) {

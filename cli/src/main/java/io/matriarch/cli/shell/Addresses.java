@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.zookeeper.client.ConnectStringParser;
 
-/** The servers of a connect string, looked at one by one to say why no session could be opened. */
+/** Probes each server in a connect string to explain why a session could not be opened. */
 final class Addresses {
     private static final int DIAL_MILLIS = 1_000;
 
@@ -24,7 +24,7 @@ final class Addresses {
         this.access = access;
     }
 
-    /** Of {@code host[:port][,…][/chroot]}. */
+    /** Parses {@code host[:port][,…][/chroot]}. */
     static Addresses of(String servers, ClientAccess access) throws ShellException {
         try {
             return new Addresses(servers, new ConnectStringParser(servers).getServerAddresses(), access);
@@ -38,7 +38,7 @@ final class Addresses {
         return all.stream().anyMatch(address -> look(address).equals(LISTENS));
     }
 
-    /** One line for each server. */
+    /** Returns an error message with one line for each server. */
     String whyNot() {
         List<String> lines = new ArrayList<>();
         lines.add("Cannot open a session with " + servers + ":");

@@ -11,11 +11,11 @@ import org.jline.reader.Completer;
 import org.jline.reader.LineReader;
 import org.jline.reader.ParsedLine;
 
-/** Completes names of commands, their options, and the paths of znodes. */
+/** Completes command names, options and znode paths. */
 final class Completion implements Completer {
-    /** How long the user waits for the server. */
+    /** The maximum time that completion waits for the server. */
     private static final int PATIENCE_MILLIS = 1_000;
-    /** More children than anybody reads are not offered. */
+    /** The maximum number of paths to suggest. */
     private static final int MAX_OFFERED = 500;
 
     private final Shell shell;
@@ -53,7 +53,7 @@ final class Completion implements Completer {
                 .map(child -> prefix + child)
                 .filter(path -> path.startsWith(word))
                 .limit(MAX_OFFERED)
-                // The word may go on with another slash.
+                // Do not append a space, because the path may continue with a slash.
                 .forEach(path -> candidates.add(
                         new Candidate(path, path.substring(prefix.length()), null, null, null, null, false)));
     }
@@ -72,7 +72,7 @@ final class Completion implements Completer {
                     .sorted()
                     .toList();
         } catch (ShellException | IllegalArgumentException | TimeoutException | ExecutionException e) {
-            // Nothing is offered.
+            // Completion is best effort.
             return List.of();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -13,7 +13,7 @@ import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 import org.jspecify.annotations.Nullable;
 
-/** Commands typed at a terminal. */
+/** The interactive prompt in a terminal. */
 final class Interaction {
     private final Shell shell;
 
@@ -21,13 +21,13 @@ final class Interaction {
         this.shell = shell;
     }
 
-    /** Until the user leaves; answers the status of the last command. */
+    /** Runs until the user quits. Returns the status of the last command. */
     int run() throws IOException {
         try (Terminal terminal =
                 TerminalBuilder.builder().system(true).dumb(true).build()) {
             LineReader reader = reader(terminal);
             Thread worker = Thread.currentThread();
-            // While a command runs; while a line is read the reader takes it.
+            // Ctrl-C interrupts a running command. At the prompt, the line reader handles it instead.
             terminal.handle(Terminal.Signal.INT, signal -> worker.interrupt());
             shell.screen().printAbove(reader::printAbove);
             int status = Shell.OK;
@@ -35,7 +35,7 @@ final class Interaction {
                 try {
                     status = shell.execute(reader.readLine(prompt()));
                 } catch (UserInterruptException e) {
-                    // Ctrl-C drops the line.
+                    // Ctrl-C discards the line.
                 } catch (EndOfFileException e) {
                     break;
                 }
@@ -53,10 +53,10 @@ final class Interaction {
                 .terminal(terminal)
                 .parser(parser)
                 .completer(new Completion(shell))
-                // Data may hold exclamation marks.
+                // Data may contain exclamation marks.
                 .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
                 .option(LineReader.Option.CASE_INSENSITIVE, true)
-                // Credentials are not kept.
+                // Keep credentials out of the history.
                 .variable(LineReader.HISTORY_IGNORE, "addauth*:ADDAUTH*: *");
         Path history = historyFile();
         if (history != null) {
@@ -65,7 +65,10 @@ final class Interaction {
         return builder.build();
     }
 
-    /** {@code $XDG_STATE_HOME/matriarch/shell_history}, or the same below {@code ~/.local/state}; null if it cannot be. */
+    /**
+     * Returns {@code $XDG_STATE_HOME/matriarch/shell_history}, by default under {@code ~/.local/state}; null if the directory cannot be
+     * created.
+     */
     private static @Nullable Path historyFile() {
         String state = System.getenv("XDG_STATE_HOME");
         Path directory = state == null || state.isEmpty()

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
 
-/** Commands about quotas: znodes below /zookeeper/quota that clients write and servers count by (CLIENT-14). */
+/** Shell commands for quotas. Clients store limits under /zookeeper/quota, and servers track usage there (CLIENT-14). */
 final class Limiting {
     private static final String QUOTAS = "/zookeeper/quota";
     private static final String LIMITS = "/zookeeper_limits";
@@ -26,7 +26,7 @@ final class Limiting {
 
     private Limiting() {}
 
-    /** The limits of a znode; empty if it has none. */
+    /** Returns the quota limits of {@code path}; empty if it has none. */
     private static Optional<StatsTrack> limits(ZooKeeper zooKeeper, String path)
             throws KeeperException, InterruptedException {
         return track(zooKeeper, QUOTAS + path + LIMITS);
@@ -45,7 +45,7 @@ final class Limiting {
         @ArgGroup(multiplicity = "1")
         private Limit limit = new Limit();
 
-        /** Exactly one of them. */
+        /** Exactly one of these options is required. */
         static final class Limit {
             @Option(names = "-n", paramLabel = "VALUE")
             private @Nullable Long znodes;
@@ -91,7 +91,8 @@ final class Limiting {
             StatsTrack limits = limits(zooKeeper, path).orElseGet(Limiting::unlimited);
             limit.into(limits);
             createWithParents(zooKeeper, QUOTAS + path);
-            // Limits first: their znode is what makes a server count, and usage is counted when its own appears.
+            // Create the limits znode first. It enables tracking, and the server counts usage when the stats znode is
+            // created.
             store(zooKeeper, QUOTAS + path + LIMITS, limits, true);
             store(zooKeeper, QUOTAS + path + USAGE, nothingCounted(), false);
             long counted = track(zooKeeper, QUOTAS + path + USAGE)
@@ -256,13 +257,13 @@ final class Limiting {
             }
         }
 
-        /** With all znodes above that held nothing else. */
+        /** Deletes the quota znodes and any ancestors that become empty. */
         private void remove(ZooKeeper zooKeeper) throws KeeperException, InterruptedException {
             for (String at : List.of(QUOTAS + path + LIMITS, QUOTAS + path + USAGE)) {
                 try {
                     zooKeeper.delete(at, -1);
                 } catch (NoNodeException e) {
-                    // So much the better.
+                    // Already deleted.
                 }
             }
             String at = QUOTAS + path;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
 
-/** Commands about the members of the ensemble. */
+/** Shell commands for the ensemble's membership. */
 final class MemberCommands {
     private static final String CONFIG = "/zookeeper/config";
     private static final Pattern CLIENT_ADDRESS =
@@ -25,7 +25,7 @@ final class MemberCommands {
 
     private MemberCommands() {}
 
-    /** Where clients connect: {@code host:port,…}. A member that serves them on all its addresses is named by its own. */
+    /** Returns the client addresses as {@code host:port,…}. A wildcard address is replaced with the member's quorum host. */
     private static String clientAddresses(String config) {
         Matcher member = CLIENT_ADDRESS.matcher(config);
         StringBuilder addresses = new StringBuilder();
@@ -43,7 +43,7 @@ final class MemberCommands {
         return addresses.toString();
     }
 
-    /** Of {@code host:port:port[:role][|…]}, where host may be an IPv6 literal in brackets. */
+    /** Extracts the host from {@code host:port:port[:role][|…]}. The host may be an IPv6 address in brackets. */
     private static String hostOf(String address) {
         return address.startsWith("[")
                 ? address.substring(0, address.indexOf(']') + 1)
@@ -100,7 +100,7 @@ final class MemberCommands {
         @Option(names = "-remove", paramLabel = "IDS")
         private @Nullable String leaving;
 
-        /** At most one of them. */
+        /** These options are mutually exclusive. */
         static final class Whole {
             @Option(names = "-file", paramLabel = "FILE")
             private @Nullable Path file;

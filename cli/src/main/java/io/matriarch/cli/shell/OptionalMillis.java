@@ -8,12 +8,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * A time that may follow its option, or not: what follows is one only if it is a number. Compat: zkCli's option of this
- * name takes none, and a command may stand behind it.
+ * Parses an option with an optional value in milliseconds. The next argument is consumed only if it is a number. Compat: zkCli's {@code
+ * -waitforconnection} takes no value and may be followed by a command.
  */
 final class OptionalMillis implements IParameterPreprocessor {
     @Override
-    @SuppressWarnings("JdkObsolete") // picocli's
+    @SuppressWarnings("JdkObsolete") // picocli's interface uses Stack
     public boolean preprocess(Stack<String> args, CommandSpec command, ArgSpec option, Map<String, Object> info) {
         boolean isNumber = !args.isEmpty() && args.peek().matches("[-+]?[0-9].*");
         if (isNumber) {

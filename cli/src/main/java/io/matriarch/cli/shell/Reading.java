@@ -11,11 +11,11 @@ import org.apache.zookeeper.data.Stat;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Commands that read znodes. */
+/** Shell commands that read znodes. */
 final class Reading {
     private Reading() {}
 
-    /** A command about one znode. */
+    /** A command that takes one znode path. */
     abstract static class OfPath implements Verb {
         @Parameters(paramLabel = "PATH")
         String path = "";
@@ -44,7 +44,7 @@ final class Reading {
 
         private boolean isOld;
 
-        /** As {@code ls -s}, by its old name. */
+        /** Creates {@code ls2}, the old name of {@code ls -s}. */
         static Ls withStat() {
             Ls ls = new Ls();
             ls.isOld = true;
@@ -70,7 +70,7 @@ final class Reading {
             screen.tell(text, fields);
         }
 
-        /** Depth first, and told as it goes: a tree can be large. Recursion would be as deep as the tree. */
+        /** Prints the tree depth-first while traversing it, because it can be large. Uses an explicit stack because it can be deep. */
         private void walk(Shell shell, String root) throws ShellException, KeeperException, InterruptedException {
             List<String> open = new ArrayList<>(List.of(root));
             while (!open.isEmpty()) {
@@ -82,7 +82,7 @@ final class Reading {
                     if (next.equals(root)) {
                         throw e;
                     }
-                    // Somebody deleted it meanwhile.
+                    // Another client deleted the znode during the traversal.
                     continue;
                 }
                 shell.screen().tell(shell.screen().safe(next), Map.of("path", next));

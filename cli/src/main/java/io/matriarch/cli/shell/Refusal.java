@@ -3,7 +3,7 @@ package io.matriarch.cli.shell;
 import java.util.Optional;
 import org.apache.zookeeper.KeeperException;
 
-/** What a server, or the way to it, refused, in words: zkCli's, as people search for them, then what to do. */
+/** Converts ZooKeeper errors to messages. They start with zkCli's wording, which users search for, and then suggest a fix. */
 final class Refusal {
     private Refusal() {}
 

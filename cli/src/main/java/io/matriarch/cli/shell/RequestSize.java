@@ -8,13 +8,13 @@ import org.apache.jute.Record;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.common.ZKConfig;
 
-/** Whether a server takes a request: it closes the connection of whoever sends a longer one, without an answer. */
+/** Checks a request's size before it is sent. A server closes the connection without a response if a request is too large. */
 final class RequestSize {
     private static final int HEADER_BYTES = 8;
 
     private RequestSize() {}
 
-    /** Refuses what is longer than {@code jute.maxbuffer}, as this shell knows it. */
+    /** Rejects a request that exceeds this shell's {@code jute.maxbuffer}. */
     static void check(ZKClientConfig config, String path, Record request) throws ShellException {
         int limit = config.getInt(ZKConfig.JUTE_MAXBUFFER, ZKClientConfig.CLIENT_MAX_PACKET_LENGTH_DEFAULT);
         int length = HEADER_BYTES + lengthOf(request);

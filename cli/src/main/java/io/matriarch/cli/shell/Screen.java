@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Where everything is said: as text for people, coloured or not, or as one JSON object per line. Any thread. */
+/** Writes the shell's output as plain text, colored text, or one JSON object per line. Thread-safe. */
 final class Screen {
-    /** How output looks. */
+    /** The output format. */
     enum Style {
         PLAIN,
         COLOURED,
@@ -27,7 +27,7 @@ final class Screen {
     private final ObjectMapper mapper = new ObjectMapper();
     private @Nullable Consumer<String> above;
 
-    /** @param isTerminal whether control characters that somebody stored would act on a terminal */
+    /** Creates the output. If {@code isTerminal} is set, {@link #safe} escapes control characters. */
     Screen(PrintWriter out, PrintWriter err, Style style, boolean isTerminal) {
         this.isTerminal = isTerminal;
         this.out = out;
@@ -39,25 +39,25 @@ final class Screen {
         return style == Style.JSON;
     }
 
-    /** From now on what comes unasked is given to {@code printer}, which knows where the cursor is; null ends that. */
+    /** Sends asynchronous notifications to {@code printer}, which prints them above the prompt. Null restores normal output. */
     synchronized void printAbove(@Nullable Consumer<String> printer) {
         above = printer;
     }
 
-    /** A result: lines for people, none if it goes without saying, and fields for programs. */
+    /** Prints a result: {@code fields} in JSON mode, otherwise {@code text} unless it is empty. */
     synchronized void tell(String text, Map<String, ?> fields) {
         if (isJson() || !text.isEmpty()) {
             tellLine(text, fields);
         }
     }
 
-    /** As {@link #tell}; no text is an empty line. */
+    /** Like {@link #tell}, but prints empty text as an empty line. */
     synchronized void tellLine(String text, Map<String, ?> fields) {
         out.println(isJson() ? json(fields) : text);
         out.flush();
     }
 
-    /** Something happened that no command asked for just now. */
+    /** Prints an asynchronous notification, such as a watch event. */
     synchronized void happened(String text, Map<String, ?> fields) {
         Consumer<String> printer = above;
         if (isJson()) {
@@ -69,7 +69,7 @@ final class Screen {
         }
     }
 
-    /** A remark that is no result, for people. */
+    /** Prints a note to standard error, except in JSON mode. */
     synchronized void remark(String text) {
         if (!isJson()) {
             err.println(ink(Ink.FAINT, text));
@@ -77,7 +77,7 @@ final class Screen {
         }
     }
 
-    /** A command failed. */
+    /** Prints an error to standard error. */
     synchronized void failed(String kind, String text) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("error", kind);
@@ -86,12 +86,12 @@ final class Screen {
         err.flush();
     }
 
-    /** {@code text} in this colour, if there are any. */
+    /** Colors {@code text} if colors are enabled. */
     String ink(Ink ink, String text) {
         return style == Style.COLOURED ? ink.on(text) : text;
     }
 
-    /** What a server or a user stored, so that at a terminal it cannot move the cursor or worse. */
+    /** Escapes control characters in untrusted text if the output is a terminal. */
     String safe(String stored) {
         if (!isTerminal || stored.chars().noneMatch(Screen::isControl)) {
             return stored;

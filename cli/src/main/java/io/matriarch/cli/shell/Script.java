@@ -3,18 +3,18 @@ package io.matriarch.cli.shell;
 import java.io.BufferedReader;
 import java.io.IOException;
 
-/** Commands from a pipe, one per line. Empty lines, and those that begin with #, are skipped. */
+/** Runs commands from a pipe, one per line. Skips empty lines and lines that start with #. */
 final class Script {
     private final Shell shell;
     private final boolean isKeepingGoing;
 
-    /** @param isKeepingGoing whether to read on after a failure */
+    /** Creates a runner that continues after a failure if {@code isKeepingGoing} is set. */
     Script(Shell shell, boolean isKeepingGoing) {
         this.shell = shell;
         this.isKeepingGoing = isKeepingGoing;
     }
 
-    /** Executes all lines, or up to the first that fails; answers that one's status. */
+    /** Executes the lines and returns the status of the first failure, or OK. */
     int run(BufferedReader lines) throws IOException {
         int status = Shell.OK;
         int number = 0;

@@ -16,9 +16,9 @@ import org.apache.zookeeper.ZooKeeper.States;
 import org.apache.zookeeper.admin.ZooKeeperAdmin;
 import org.jspecify.annotations.Nullable;
 
-/** The shell's session with an ensemble, one at a time; the next begins with {@link #connect}. */
+/** The shell's current ZooKeeper session. {@link #connect} replaces it with a new one. */
 final class Session implements AutoCloseable {
-    /** Nobody listens anywhere: known after so long, if no longer wait was asked for. */
+    /** Connecting fails after this time if no server is listening, unless the user passed {@code --wait}. */
     private static final int FIRST_LOOK_MILLIS = 1_000;
 
     private final Screen screen;
@@ -28,13 +28,13 @@ final class Session implements AutoCloseable {
     private volatile boolean printsWatches = true;
 
     /**
-     * How sessions are opened.
+     * The settings for opening a session.
      *
-     * @param timeoutMillis of a session
-     * @param waitMillis how long a connection may take
-     * @param isPatient whether to wait all that time even if nobody listens
-     * @param isReadOnly whether a server without a quorum will do
-     * @param access who the client is, and whether it speaks TLS
+     * @param timeoutMillis the session timeout
+     * @param waitMillis the connect timeout
+     * @param isPatient whether to wait for the full connect timeout even if no server is listening
+     * @param isReadOnly whether to accept a read-only server
+     * @param access the TLS settings and credentials
      */
     record Terms(int timeoutMillis, int waitMillis, boolean isPatient, boolean isReadOnly, ClientAccess access) {}
 
@@ -56,7 +56,7 @@ final class Session implements AutoCloseable {
         return printsWatches;
     }
 
-    /** The session, whether or not it is connected at this moment. */
+    /** Returns the client, which may currently be disconnected. */
     ZooKeeperAdmin zooKeeper() throws ShellException {
         ZooKeeperAdmin open = zooKeeper;
         if (open == null) {
@@ -65,13 +65,13 @@ final class Session implements AutoCloseable {
         return open;
     }
 
-    /** The state of the connection, in the client library's word; CLOSED without a session. */
+    /** Returns the name of the client's state; CLOSED if there is no session. */
     String state() {
         ZooKeeperAdmin open = zooKeeper;
         return (open == null ? States.CLOSED : open.getState()).name();
     }
 
-    /** Ends the session, if there is one, and opens one with {@code hosts}; returns when it is open. */
+    /** Closes the current session, if any, and opens one with {@code hosts}. Blocks until it is connected. */
     void connect(String hosts) throws ShellException, InterruptedException {
         close();
         servers = hosts;
@@ -102,7 +102,7 @@ final class Session implements AutoCloseable {
         requireLogin(opening);
     }
 
-    /** The client tells of credentials that are refused only by ending the session: asks something to see it now. */
+    /** Sends a request to detect rejected credentials, which the client reports only by closing the session. */
     private void requireLogin(ZooKeeperAdmin opened) throws ShellException, InterruptedException {
         if (terms.access.isAnybody()) {
             return;
@@ -113,7 +113,7 @@ final class Session implements AutoCloseable {
             close();
             throw Refusal.of(e, "/");
         } catch (KeeperException e) {
-            // The command that comes next says what is wrong, if it still is.
+            // The next command reports the error if it persists.
         }
     }
 
@@ -142,7 +142,7 @@ final class Session implements AutoCloseable {
         return open != null && open.getState().isAlive();
     }
 
-    /** Tells of a watch that fired, in zkCli's words, unless that was switched off. */
+    /** Prints a watch event in zkCli's format, unless {@code printwatches} is off. */
     void watchFired(WatchedEvent event) {
         if (!printsWatches) {
             return;
@@ -157,12 +157,12 @@ final class Session implements AutoCloseable {
                 fields);
     }
 
-    /** The session's id; empty without one. */
+    /** Returns the session id; empty if there is no session. */
     Optional<Long> id() {
         return Optional.ofNullable(zooKeeper).map(ZooKeeperAdmin::getSessionId);
     }
 
-    /** Ends the session, if there is one. */
+    /** Closes the session, if there is one. */
     @Override
     public void close() {
         ZooKeeperAdmin open = zooKeeper;
@@ -171,7 +171,7 @@ final class Session implements AutoCloseable {
             return;
         }
         if (!open.getState().isConnected()) {
-            // Its end cannot be told to anybody, and the client would wait long for one who listens.
+            // A disconnected client blocks for a long time in close(), so close it in the background.
             Thread ending = new Thread(() -> end(open), "shell-ending");
             ending.setDaemon(true);
             ending.start();

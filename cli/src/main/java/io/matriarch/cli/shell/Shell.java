@@ -13,13 +13,13 @@ import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Executes commands, whoever typed them. For one thread. */
+/** Parses and executes shell commands from any source. Not thread-safe. */
 final class Shell {
-    /** It was done. */
+    /** Exit status for success. */
     static final int OK = 0;
-    /** It failed. */
+    /** Exit status for a command that failed. */
     static final int FAILED = 1;
-    /** It was asked for wrongly. */
+    /** Exit status for an unknown command or invalid arguments. */
     static final int USAGE = 2;
 
     private static final Pattern ILLEGAL_PATH = Pattern.compile("Path must .*|Invalid path string .*|Path cannot .*");
@@ -30,7 +30,7 @@ final class Shell {
     private final List<String> history = new ArrayList<>();
     private boolean isOver;
 
-    /** @param version what the command {@code version} says first */
+    /** Creates a shell. {@code version} is the start of the {@code version} command's output. */
     Shell(Session session, Screen screen, String version) {
         this.session = session;
         this.screen = screen;
@@ -49,17 +49,17 @@ final class Shell {
         return version;
     }
 
-    /** The ensemble, through the session. */
+    /** Returns the client of the current session. */
     ZooKeeperAdmin zooKeeper() throws ShellException {
         return session.zooKeeper();
     }
 
-    /** Lines executed so far, oldest first; the one that is being executed is the last. */
+    /** Returns the executed lines, oldest first. The last one is the current command. */
     List<String> history() {
         return history;
     }
 
-    /** Nothing more is to be executed. */
+    /** Makes the shell exit after the current command. */
     void quit() {
         isOver = true;
     }
@@ -68,12 +68,12 @@ final class Shell {
         return isOver;
     }
 
-    /** Executes a line; answers {@link #OK}, {@link #FAILED} or {@link #USAGE}, and has told why. */
+    /** Executes a line and prints any error. Returns {@link #OK}, {@link #FAILED} or {@link #USAGE}. */
     int execute(String line) {
         return execute(line, "");
     }
 
-    /** As {@link #execute(String)}; what goes wrong is told after {@code where}. */
+    /** Like {@link #execute(String)}, but prefixes error messages with {@code where}. */
     int execute(String line, String where) {
         try {
             List<String> words = Words.of(line);
@@ -89,7 +89,7 @@ final class Shell {
         }
     }
 
-    /** Executes words that somebody else separated. */
+    /** Executes a command that is already split into words. */
     int execute(List<String> words) {
         try {
             history.add(String.join(" ", words));
@@ -102,7 +102,7 @@ final class Shell {
         }
     }
 
-    /** Executes a line of the history once more, for the command that asks for it. */
+    /** Executes a line from the history for {@code redo}. */
     void again(String line) throws ShellException, InterruptedException {
         run(Words.of(line));
     }
@@ -149,7 +149,7 @@ final class Shell {
                 && !missing.getMissing().isEmpty()) {
             return missing.getMissing().get(0).paramLabel() + " is missing";
         }
-        // picocli begins some of its messages so.
+        // picocli adds this prefix to some messages.
         return String.valueOf(e.getMessage()).replaceFirst("^Error: ", "");
     }
 

@@ -20,7 +20,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code matriarch shell}: reads and changes the tree of an ensemble, as people know it from zkCli. */
+/** {@code matriarch shell}: a zkCli-compatible client for reading and modifying znodes. */
 @Command(
         name = "shell",
         mixinStandardHelpOptions = true,
@@ -89,18 +89,18 @@ public final class ShellCommand implements Callable<Integer> {
     @Parameters(paramLabel = "COMMAND", arity = "0..*", description = "A shell command and its arguments.")
     private List<String> command = new ArrayList<>();
 
-    /** What follows the command's name is the command's, whatever it looks like. */
+    /** Configures the parser to pass all arguments after the command name to that command, even if they look like options. */
     @Spec
     void spec(CommandSpec injected) {
         spec = injected;
-        // Compat: of an option that is given twice zkCli takes the last, and scripts that wrap it rely on that.
+        // Compat: zkCli uses the last value of a repeated option, and wrapper scripts rely on that.
         spec.parser().stopAtPositional(true).overwrittenOptionsAllowed(true);
     }
 
     @Override
     public Integer call() throws Exception {
         if (System.getProperty("matriarch.log.level") == null) {
-            // What the client logs belongs to other occasions: what matters is told by the commands.
+            // Silence the client library's log. The commands report all relevant errors.
             System.setProperty("matriarch.log.level", "OFF");
         }
         requirePositive("--timeout", timeoutMillis);
@@ -119,7 +119,7 @@ public final class ShellCommand implements Callable<Integer> {
         }
     }
 
-    @SuppressWarnings("SystemConsoleNull") // bin/matriarch asks newer JVMs for the console of older ones
+    @SuppressWarnings("SystemConsoleNull") // bin/matriarch makes newer JVMs return null without a terminal
     private int run(Shell shell, Screen screen) throws IOException, InterruptedException {
         if (!command.isEmpty() && isOffline(command.get(0))) {
             return shell.execute(command);

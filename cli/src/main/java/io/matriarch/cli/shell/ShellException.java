@@ -1,6 +1,6 @@
 package io.matriarch.cli.shell;
 
-/** A command did not succeed; the message says what, where, and what to do. */
+/** Thrown when a shell command fails. The message gives the problem and the fix. */
 final class ShellException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -13,12 +13,12 @@ final class ShellException extends Exception {
         this.isUsage = isUsage;
     }
 
-    /** It was asked for rightly and failed; {@code kind} is the error's name for programs. */
+    /** Creates the error for a valid command that failed. {@code kind} is the error code in JSON output. */
     static ShellException failed(String kind, String message) {
         return new ShellException(kind, message, false);
     }
 
-    /** It was asked for wrongly. */
+    /** Creates the error for invalid arguments. */
     static ShellException usage(String message) {
         return new ShellException("USAGE", message, true);
     }

@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.StringJoiner;
 import org.apache.zookeeper.data.Stat;
 
-/** A znode's Stat: zkCli's eleven lines for people, and as many fields for programs. */
+/** Formats a znode's Stat as zkCli's eleven lines or as JSON fields. */
 final class StatLines {
     private StatLines() {}
 
-    /** One {@code name = value} per line, names as zkCli writes them; zxids and sessions in hexadecimal, times in UTC. */
+    /** Returns {@code name = value} lines with zkCli's names. Zxids and session ids are hexadecimal, and times are in UTC. */
     static String text(Screen screen, Stat stat) {
         StringJoiner lines = new StringJoiner("\n");
         Map<String, Object> fields = fields(stat);
@@ -19,7 +19,7 @@ final class StatLines {
         return lines.toString();
     }
 
-    /** All fields, under the names of the protocol. */
+    /** Returns all fields under their protocol names. */
     static Map<String, Object> fields(Stat stat) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("czxid", hex(stat.getCzxid()));

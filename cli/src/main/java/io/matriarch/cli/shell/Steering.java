@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Commands about the shell itself. */
+/** Commands that control the shell itself. */
 final class Steering {
     private Steering() {}
 

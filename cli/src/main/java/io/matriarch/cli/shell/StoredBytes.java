@@ -9,20 +9,20 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The bytes of a znode, shown. */
+/** Formats znode data for output. */
 final class StoredBytes {
     private static final int PER_ROW = 16;
 
     private StoredBytes() {}
 
-    /** Ways to show them. */
+    /** The display format. */
     enum Form {
         TEXT,
         BASE64,
         HEX
     }
 
-    /** For people; what is no UTF-8 is shown with replacement characters. */
+    /** Formats data as text. Invalid UTF-8 is shown with replacement characters. */
     static String text(byte @Nullable [] bytes, Form form) {
         if (bytes == null) {
             return "null";
@@ -34,7 +34,7 @@ final class StoredBytes {
         };
     }
 
-    /** For programs: {@code data} if it is UTF-8, else {@code base64}; null data stays null. */
+    /** Adds the JSON field {@code data} for UTF-8 or null data, and {@code base64} otherwise. */
     static void into(Map<String, Object> fields, byte @Nullable [] bytes) {
         if (bytes == null) {
             fields.put("data", null);
@@ -59,7 +59,7 @@ final class StoredBytes {
         }
     }
 
-    /** Rows of 16: offset, bytes, and the printable ones of ASCII. */
+    /** Formats 16 bytes per row: the offset, the bytes in hexadecimal, and the printable ASCII characters. */
     private static String hexDump(byte[] bytes) {
         StringBuilder dump = new StringBuilder();
         for (int start = 0; start < bytes.length; start += PER_ROW) {

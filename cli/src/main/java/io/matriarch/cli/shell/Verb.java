@@ -2,17 +2,16 @@ package io.matriarch.cli.shell;
 
 import org.apache.zookeeper.KeeperException;
 
-/** One command of the shell, with picocli's annotations for its options; a new one is made for each time it is used. */
+/** A shell command, with picocli annotations for its options. Each invocation uses a new instance. */
 interface Verb {
     /**
-     * Does it, and tells the results.
+     * Runs the command and prints the results. {@link Refusal} converts a {@link KeeperException} to a message.
      *
-     * @throws ShellException with words of its own; everything that the server refused is put into words by
-     *     {@link Refusal}
+     * @throws ShellException if the command fails with its own message
      */
     void run(Shell shell) throws ShellException, KeeperException, InterruptedException;
 
-    /** The znode that a refusal is about, for people; empty if none. */
+    /** Returns the znode path for error messages; empty if there is none. */
     default String subject() {
         return "";
     }

@@ -9,17 +9,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** All commands there are. */
+/** The registry of all shell commands. */
 final class Verbs {
     /**
      * One command.
      *
-     * @param synopsis its options and arguments as help shows them, also where completion finds the options
-     * @param what one sentence
-     * @param verb makes it anew for each use
+     * @param synopsis the usage line for help, from which completion also takes the options
+     * @param what a one-sentence description
+     * @param verb creates an instance for each invocation
      */
     record Entry(String name, String synopsis, String what, Supplier<Verb> verb) {
-        /** Its options, as typed. */
+        /** Returns the option names in the synopsis. */
         List<String> options() {
             List<String> options = new ArrayList<>();
             for (String word : synopsis.split("[\\s\\[\\]|]+")) {
@@ -30,14 +30,14 @@ final class Verbs {
             return options;
         }
 
-        /** Whether its first argument is the path of a znode. */
+        /** Returns whether the command takes a znode path. */
         boolean takesPath() {
             return synopsis.contains(" PATH") || synopsis.contains("[PATH]");
         }
     }
 
     private static final Map<String, Entry> ALL = new LinkedHashMap<>();
-    /** Names of old, as zkCli has them. */
+    /** Alternative command names, including old ones from zkCli. */
     private static final Map<String, String> ALIASES =
             Map.of("rmr", "deleteall", "exit", "quit", "?", "help", "addwatch", "addWatch");
 
@@ -124,7 +124,7 @@ final class Verbs {
         return List.copyOf(ALL.values());
     }
 
-    /** By its name or an older one; upper and lower case are one. */
+    /** Finds a command by its name, ignoring case, or by an alias. */
     static Optional<Entry> named(String name) {
         String known = ALIASES.getOrDefault(name, name);
         return Optional.ofNullable(ALL.get(known)).or(() -> ALL.values().stream()
@@ -132,7 +132,7 @@ final class Verbs {
                 .findFirst());
     }
 
-    /** A name that was perhaps meant. */
+    /** Suggests a command for a misspelled name. */
     static Optional<String> nearestTo(String name) {
         String typed = name.toLowerCase(Locale.ROOT);
         return ALL.keySet().stream()
@@ -140,7 +140,7 @@ final class Verbs {
                 .filter(known -> distance(typed, known.toLowerCase(Locale.ROOT)) <= Math.max(1, typed.length() / 3));
     }
 
-    /** How many letters must be inserted, left out or replaced. */
+    /** Returns the Levenshtein distance. */
     private static int distance(String one, String other) {
         int[] row = new int[other.length() + 1];
         for (int j = 0; j <= other.length(); j++) {

@@ -10,7 +10,7 @@ import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Commands about watches. */
+/** Shell commands for watches. */
 final class Watching {
     private Watching() {}
 
@@ -39,7 +39,7 @@ final class Watching {
         @Option(names = "-l")
         private boolean isLocal;
 
-        /** At most one of them. */
+        /** These options are mutually exclusive. */
         static final class Kind {
             @Option(names = "-c")
             private boolean isChildren;

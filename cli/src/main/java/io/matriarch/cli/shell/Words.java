@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Splits a line as people expect of a shell: at white space, but not within "…" or '…'. A backslash outside of '…' takes
- * the next character as it is; {@code ""} is an empty word.
+ * Splits a line into words at whitespace, except inside "…" or '…'. Outside '…', a backslash escapes the next character. {@code ""} is an
+ * empty word.
  */
 final class Words {
     private final String line;
@@ -18,7 +18,7 @@ final class Words {
         this.line = line;
     }
 
-    /** The words of {@code line}. */
+    /** Splits {@code line}. */
     static List<String> of(String line) throws ShellException {
         Words words = new Words(line);
         words.split();

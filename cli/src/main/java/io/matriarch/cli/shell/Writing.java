@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Commands that change znodes. */
+/** Shell commands that modify znodes. */
 final class Writing {
     private static final int ANY_VERSION = -1;
 
@@ -179,7 +179,9 @@ final class Writing {
             shell.screen().tell("", Map.of("deleted", path, "znodes", deleted));
         }
 
-        /** From the last to the first, so many on the way at a time; who deletes beside us does no harm. */
+        /**
+         * Deletes {@code paths} in reverse order, with at most {@code batch} requests in flight. Ignores znodes that are already deleted.
+         */
         private int deleteBackwards(ZooKeeper zooKeeper, List<String> paths)
                 throws KeeperException, InterruptedException {
             Semaphore room = new Semaphore(batch);
@@ -221,7 +223,7 @@ final class Writing {
             shell.screen().tell("Sync is OK", Map.of("synced", path));
         }
 
-        /** Unlike {@code join}, ends when the user interrupts. */
+        /** Waits for the result. Unlike {@code join}, this can be interrupted. */
         private static int await(CompletableFuture<Integer> done) throws InterruptedException {
             try {
                 return done.get();

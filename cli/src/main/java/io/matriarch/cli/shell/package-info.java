@@ -1,9 +1,9 @@
 /**
- * {@code matriarch shell}: a client shell with the commands and options of zkCli (SURFACE-11), over Apache's client,
- * for ordinary servers. {@link io.matriarch.cli.shell.Shell} executes lines, whether they come from arguments, a pipe or a
- * terminal; a {@link io.matriarch.cli.shell.Verb} is one command; {@link io.matriarch.cli.shell.Screen} is all output.
+ * {@code matriarch shell}: a client shell with zkCli's commands and options (SURFACE-11), built on the Apache ZooKeeper client. {@link
+ * io.matriarch.cli.shell.Shell} executes lines from arguments, a pipe or a terminal. Each command is a {@link io.matriarch.cli.shell.Verb},
+ * and all output goes through {@link io.matriarch.cli.shell.Screen}.
  *
- * <p>May use: Apache's client, picocli, JLine, Jackson. Loaded only when the shell is started.
+ * <p>May use: the ZooKeeper client, picocli, JLine, Jackson. Loaded only when the shell is started.
  */
 @NullMarked
 package io.matriarch.cli.shell;
