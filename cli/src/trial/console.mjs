@@ -1,12 +1,12 @@
-// Walks every view of a running console in headless Chromium, in both themes and three sizes, and takes pictures of them.
+// Opens every view of a running console in headless Chromium, in both themes and three sizes, and takes screenshots.
 //
 //     node cli/src/trial/console.mjs http://127.0.0.1:8090 PICTURES [VIEW…]
 //
-// In the environment: PASSWORD is what the console asks for; BRIEF=yes takes a third of the pictures; HOURS=24 leaves the page open
-// in the background for so long before, in the time of the browser.
+// Environment: PASSWORD is the console's password. BRIEF=yes takes a third of the screenshots. HOURS=24 first leaves the page open
+// in the background for that many hours of the browser's virtual time.
 //
-// Exit code 1 if the page reports an error, is wider than its window, or shows users' text as markup. Needs Node 22, or 20 with
-// --experimental-websocket, and a program chromium in PATH.
+// Exit code 1 if the page reports an error, is wider than its window, or renders user data as HTML. Needs Node 22, or 20 with
+// --experimental-websocket, and chromium on the PATH.
 import { spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -23,7 +23,7 @@ const profile = mkdtempSync(join(tmpdir(), 'console-'));
 const chromium = spawn('chromium', ['--headless', '--disable-gpu', '--disable-quic', '--no-first-run',
   '--disable-background-networking', '--disable-component-update', '--disable-sync', '--remote-debugging-port=0',
   `--user-data-dir=${profile}`, ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
-  // The certificate of the trial is its own.
+  // The trial uses a self-signed certificate.
   ...(base.startsWith('https://127.0.0.1:') ? ['--ignore-certificate-errors'] : []), 'about:blank'],
 { stdio: ['ignore', 'ignore', 'pipe'] });
 const address = await new Promise((found) => {
@@ -76,15 +76,15 @@ if (HOURS) {
   await passed;
   const { data } = await ask('Page.captureScreenshot', { format: 'png' }, tab);
   writeFileSync(join(pictures, `after-${HOURS}-hours.png`), Buffer.from(data, 'base64'));
-  console.log(`after ${HOURS} hours: the page holds ${await heap()} kB, ${before} before; ${complaints.join('; ') || 'well'}`);
+  console.log(`after ${HOURS} hours: the page holds ${await heap()} kB, ${before} before; ${complaints.join('; ') || 'ok'}`);
   await ask('Emulation.setVirtualTimePolicy', { policy: 'advance' }, tab);
   await ask('Page.removeScriptToEvaluateOnNewDocument', { identifier }, tab);
   await ask('Page.navigate', { url: 'about:blank' }, tab);
 }
 const LOADING = "!document.querySelector('#view h1') || !!document.querySelector('#view .loading')";
 const CHECK = `JSON.stringify([document.documentElement.scrollWidth > innerWidth && 'is wider than its window',
-  document.querySelector('#view img, #view script') && 'shows text as markup',
-  ${LOADING} && 'has no answer'].filter(Boolean))`;
+  document.querySelector('#view img, #view script') && 'renders user data as HTML',
+  ${LOADING} && 'did not finish loading'].filter(Boolean))`;
 
 let failures = 0;
 for (const theme of ['light', 'dark']) {
@@ -106,7 +106,7 @@ for (const theme of ['light', 'dark']) {
       writeFileSync(join(pictures, `${name}.png`), Buffer.from(data, 'base64'));
       const wrong = [...JSON.parse(result.value), ...complaints];
       failures += wrong.length ? 1 : 0;
-      console.log(`${name}: ${wrong.length ? wrong.join('; ') : 'well'}`);
+      console.log(`${name}: ${wrong.length ? wrong.join('; ') : 'ok'}`);
     }
   }
 }

@@ -1,10 +1,10 @@
-// Starts real servers and a console beside them, and has console.mjs walk it; ends all of them.
+// Starts real servers and a console, runs console.mjs against it, and stops all processes.
 //
 //     node --experimental-websocket cli/src/trial/ensembles.mjs PICTURES [TRIAL…]
 //
 // Trials: one, nine (its leader is killed while the page is open), apache (needs "mvn package -pl bench -am -DskipTests"), closed
-// (TLS and a password), many (50,000 children), day (a page that was open for 24 simulated hours). MATRIARCH names another
-// program than bin/matriarch. Exit code 1 if a trial complains. All servers are on 127.0.0.1, and gone in 10 minutes at the latest.
+// (TLS and a password), many (50,000 children), day (a page that was open for 24 simulated hours). MATRIARCH overrides
+// the path of bin/matriarch. Exit code 1 if a trial fails. All servers listen on 127.0.0.1 and are stopped within 10 minutes.
 import { spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
@@ -43,7 +43,7 @@ async function freePorts(count) {
   return ports;
 }
 
-/** Starts `size` servers; `lines` of each one's zoo.cfg come last. */
+/** Starts an ensemble of `size` servers and waits until it accepts a write. */
 async function ensemble(name, size, { isApache = false } = {}) {
   const ports = await freePorts(3 * size);
   const members = Array.from({ length: size }, (_, i) =>
@@ -66,16 +66,16 @@ async function ensemble(name, size, { isApache = false } = {}) {
   return { servers, addresses };
 }
 
-/** Runs a command of the shell, and waits for its end. */
+/** Runs one shell command and waits for it to exit. */
 function shell(addresses, command) {
   return new Promise((done, failed) => {
     const child = spawn(matriarch, ['shell', '--servers', addresses, '--wait=60000', ...command],
       { stdio: ['ignore', 'ignore', 'inherit'], env: { ...process.env, MATRIARCH_BUILD: 'never' } });
-    child.on('exit', (code) => (code === 0 ? done() : failed(new Error(`the shell ended with ${code}`))));
+    child.on('exit', (code) => (code === 0 ? done() : failed(new Error(`the shell exited with ${code}`))));
   });
 }
 
-/** Opens a console, and answers its address. */
+/** Starts a console and returns its URL. */
 function open(addresses, ...options) {
   const child = begin(matriarch, ['console', '--servers', addresses, '--port', '0', ...options], { MATRIARCH_BUILD: 'never' });
   return new Promise((opened) => {

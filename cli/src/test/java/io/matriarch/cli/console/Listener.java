@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Somebody who follows server-sent events. */
+/** A test client for server-sent events. */
 final class Listener implements AutoCloseable {
     private final Socket socket;
     private final BufferedReader in;

@@ -34,11 +34,11 @@ export default (parts) => {
       const { line, leader, reigns } = chosen;
       const gone = [...new Map(reigns.map((one) => [one.name, one])).values()]
         .filter((one) => !line.some((other) => other.name === one.name)).slice(-5);
-      const everybody = [...line, ...gone];
-      const row = (name) => everybody.findIndex((one) => one.name === name);
+      const rows = [...line, ...gone];
+      const row = (name) => rows.findIndex((one) => one.name === name);
       const lead = reigns.filter((one) => row(one.name) >= 0).map((one, i, all) => [row(one.name), one.fromMillis,
         i === all.length - 1 && leader ? now : one.toMillis, false]);
-      const runs = everybody.map((one) => [[Math.max(from, one.sinceMillis ?? one.fromMillis), one.sinceMillis ? now : one.toMillis]]);
+      const runs = rows.map((one) => [[Math.max(from, one.sinceMillis ?? one.fromMillis), one.sinceMillis ? now : one.toMillis]]);
       return h('div.candidates',
         answer(elections.length === 1 ? 'One election has a leader.' : `${figure(elections.length)} elections have a leader.`,
           complete ? '' : 'The tree is large: only its top levels were searched.'),
@@ -51,7 +51,7 @@ export default (parts) => {
             leader && h('p', 'Fencing token ', h('b', leader.token), '. Reject requests that carry a lower token.')),
           h('p', `${plural(Math.max(0, line.length - 1), 'candidate')} waiting. `, link(`tree${chosen.path}`, 'Show znodes'))),
         table('servers', ['Candidate', 'State', `Leader history since ${day(from)}`, '#Token', 'Joined', 'Session'],
-          everybody.map((one, i) => [{ class: i === 0 && leader ? 'is-leader' : '' }, nameOf(one),
+          rows.map((one, i) => [{ class: i === 0 && leader ? 'is-leader' : '' }, nameOf(one),
             !one.sinceMillis ? 'left' : i === 0 ? 'leader' : `waiting for ${nameOf(line[i - 1])}`,
             i === 0 ? leadLine(runs, lead, from, now, line[1] ? 1 : null) : '', one.token, moment(one.sinceMillis),
             one.sinceMillis && link(`sessions/${one.session}`, h('code', one.session))])));

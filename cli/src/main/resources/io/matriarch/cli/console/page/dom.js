@@ -56,12 +56,12 @@ export function picture(height, label, draw) {
 
 /** A table. A header is 'text|tooltip', prefixed with # for a numeric column. A row is [attributes, ...cells]. */
 export function table(kind, heads, rows) {
-  const figures = heads.map((head) => head[0] === '#');
+  const isNumeric = heads.map((head) => head[0] === '#');
   const texts = heads.map((head) => head.replace('#', '').split('|'));
   return h(`table.${kind}`,
-    h('thead', h('tr', texts.map(([text, title], i) => h(figures[i] ? 'th.number' : 'th', { title }, text)))),
+    h('thead', h('tr', texts.map(([text, title], i) => h(isNumeric[i] ? 'th.number' : 'th', { title }, text)))),
     h('tbody', rows.map(([props, ...cells]) =>
-      h('tr', props, cells.map((cell, i) => h(i === 0 ? 'th' : figures[i] ? 'td.number' : 'td', cell ?? '–'))))));
+      h('tr', props, cells.map((cell, i) => h(i === 0 ? 'th' : isNumeric[i] ? 'td.number' : 'td', cell ?? '–'))))));
 }
 
 /** Patches `old` to match `wanted`. A child with a different key is replaced instead of patched. */
