@@ -25,7 +25,7 @@ class MixedEnsembleExplainedTest {
             ServerProcess first = ensemble.leader();
             CommandRun status = CommandRun.of("ensemble", "status", "--servers", servers);
             assertThat(status.text())
-                    .containsPattern("Server " + first.sid() + " leads epoch [1-9]; 3 of 3 voters serve")
+                    .containsPattern("Server " + first.sid() + " leads epoch [1-9]; 3 of 3 voters serving")
                     .contains(" matriarch ", " 3.9.");
             assertThat(CommandRun.of("ensemble", "safe-to-stop", "3", "--servers", servers)
                             .exit())
@@ -39,7 +39,7 @@ class MixedEnsembleExplainedTest {
             CommandRun explained = CommandRun.of("explain", "--servers", servers);
             assertThat(explained.exit()).as("%s", explained.text()).isZero();
             assertThat(explained.text())
-                    .contains("server " + next.sid() + " leads since", "voting", "synchronization", "server 3: ");
+                    .contains("server " + next.sid() + " became the leader", "voting", "synchronization", "server 3: ");
             assertThat(explained.output()).allMatch(line -> line.length() <= 100 || line.startsWith("note:"));
 
             // Apache's server opens its directory, which is no business of the journals beside ours.

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class StatusText {
     private static final String OURS = "matriarch-";
     /** What the columns take that are never left out. */
-    private static final int OTHER_COLUMNS = 58;
+    private static final int OTHER_COLUMNS = 59;
 
     private final PrintWriter out;
     private final int width = Columns.ofTerminal();

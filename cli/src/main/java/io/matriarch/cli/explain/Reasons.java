@@ -120,7 +120,7 @@ final class Reasons {
                         + " refused connections and could not vote (ELECTION-F2).";
             case WAIT_OVER ->
                 waited + " for a better vote from " + names(unheard(decided))
-                        + ", whose state was unknown (the finalize wait, ELECTION-F3).";
+                        + ", whose state was unknown (the final wait, ELECTION-F3).";
             case LEADER_WORD -> "Until the existing leader and a quorum of its followers responded.";
             case DESIGNATED -> "None: the previous leader chose its successor.";
             default -> "Decision rule: " + decision.rule().words() + ".";

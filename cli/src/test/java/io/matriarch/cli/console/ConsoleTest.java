@@ -74,7 +74,7 @@ class ConsoleTest {
     void theOverviewSaysWhoLeads() throws Exception {
         JsonNode overview = console.get("overview");
         assertThat(overview.path("leader").asLong()).isEqualTo(ensemble.leader().sid());
-        assertThat(overview.path("means").asText()).contains("any one of three voters may fail");
+        assertThat(overview.path("means").asText()).contains("one of three voters");
     }
 
     @Test
@@ -256,8 +256,8 @@ class ConsoleTest {
                     .build();
             String base = "http://127.0.0.1:" + port;
             assertThat(text(browser, base + "/console")).contains("<title>Matriarch</title>");
-            assertThat(text(browser, base + "/console/api/v1/overview")).contains("One server serves alone");
-            assertThat(text(browser, base + "/console/api/v1/members")).contains("None may fail");
+            assertThat(text(browser, base + "/console/api/v1/overview")).contains("standalone server");
+            assertThat(text(browser, base + "/console/api/v1/members")).contains("No voter failure");
             assertThat(text(browser, base + "/commands/ruok")).contains("\"error\" : null");
         }
     }

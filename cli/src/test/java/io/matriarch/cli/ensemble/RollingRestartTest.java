@@ -234,7 +234,7 @@ class RollingRestartTest {
 
         @Override
         public String handOver(ServerReport leader, ServerReport next) {
-            return "it hands over when it is asked to stop";
+            return "the request failed";
         }
 
         @Override

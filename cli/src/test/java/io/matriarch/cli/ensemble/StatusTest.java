@@ -44,15 +44,15 @@ class StatusTest {
         new StatusText(new PrintWriter(out)).print(report, forecast(report), List.of());
 
         assertThat(out).hasToString("""
-                        Server 3 leads epoch 5; 3 of 3 voters serve
+                        Server 3 leads epoch 5; 3 of 3 voters serving
 
                           server  role       serving  epoch  zxid         lag  fsync ms  max ms  clients  version
-                          1       following  yes         5  0x500001ffe    2      1.00    8.00        4  matriarch 0.1.0
-                          2       following  yes         5  0x500002000    0      1.00    8.00        4  matriarch 0.1.0
-                          3       leading    yes         5  0x500002000    -      1.00    8.00        4  matriarch 0.1.0
+                          1       following  yes          5  0x500001ffe    2      1.00    8.00        4  matriarch 0.1.0
+                          2       following  yes          5  0x500002000    0      1.00    8.00        4  matriarch 0.1.0
+                          3       leading    yes          5  0x500002000    -      1.00    8.00        4  matriarch 0.1.0
 
-                        If server 3 died now, server 2 would lead; how long that takes here has not been seen yet. One that
-                        falls silent without dying is missed after 800 ms at most.
+                        If server 3 failed now, server 2 would lead; no failover time has been recorded yet. An unresponsive
+                        leader is detected within 800 ms.
                         """);
         assertThat(out.toString().lines()).allMatch(line -> line.length() <= 100);
         assertThat(Concerns.of(report, forecast(report))).isEmpty();
