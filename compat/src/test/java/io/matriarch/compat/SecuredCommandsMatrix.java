@@ -106,7 +106,7 @@ class SecuredCommandsMatrix {
         assertThat(elected.text()).contains("served");
         assertThat(elected.exit()).isZero();
         CommandRun leader = run(secure, settings, "leader --timeout 60s --path /race");
-        assertThat(leader.text()).contains("/race: nobody stands");
+        assertThat(leader.text()).contains("/race: no candidates");
         assertThat(leader.exit()).isEqualTo(1);
         CommandRun status = run(secure, settings, "ensemble status --json");
         assertThat(status.text()).contains("\"serving\":true");

@@ -57,7 +57,7 @@ final class CommandGuard implements Witness {
     /** Says whether one is there that knows what to end. */
     private synchronized boolean start() {
         if (!isAvailable()) {
-            complaints.accept("there is no " + SHELL + " here: if this process is killed by force, COMMAND goes on");
+            complaints.accept(SHELL + " not found: COMMAND will keep running if this process gets SIGKILL");
             return false;
         }
         List<String> line = new ArrayList<>();
@@ -84,7 +84,7 @@ final class CommandGuard implements Witness {
             return true;
         } catch (IOException e) {
             complaints.accept("cannot start " + chosen
-                    + ", without which COMMAND goes on if this process is killed by force: " + e.getMessage());
+                    + ", so COMMAND will keep running if this process gets SIGKILL: " + e.getMessage());
             return false;
         }
     }
@@ -98,9 +98,9 @@ final class CommandGuard implements Witness {
             lost = gone;
             // Where one ended by itself, another could not run either.
             boolean isReplaced = process.exitValue() > KILLED && start();
-            complaints.accept("the shell that ends COMMAND if this process is killed by force has ended, with status "
+            complaints.accept("the guard shell, which stops COMMAND if this process gets SIGKILL, exited with status "
                     + process.exitValue()
-                    + (isReplaced ? "; another one has taken its place" : ": COMMAND would go on"));
+                    + (isReplaced ? "; started a new guard shell" : "; COMMAND is no longer guarded"));
         }
         lost.complete(null);
     }
@@ -108,7 +108,7 @@ final class CommandGuard implements Witness {
     private static String script(Class<?> beside, String name) {
         try (InputStream in = beside.getResourceAsStream(name)) {
             if (in == null) {
-                throw new IllegalStateException(name + " is missing from this program");
+                throw new IllegalStateException(name + " is missing from the class path");
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
@@ -159,7 +159,7 @@ final class CommandGuard implements Witness {
         }
         String answer = running == null ? null : running.inputReader().readLine();
         if (!"will".equals(answer)) {
-            String why = answer == null ? "the shell beside it has ended" : answer;
+            String why = answer == null ? "the guard shell has exited" : answer;
             warnOfSlowFailover(why);
             throw new IOException(why);
         }
@@ -173,7 +173,8 @@ final class CommandGuard implements Witness {
     private void warnOfSlowFailover(String reason) {
         if (!reason.equals(lastWarning.getAndSet(reason))) {
             complaints.accept(
-                    "no last will: if this process is killed, the next instance may lead only after the session timeout: "
+                    "no last will: if this process is killed, the next instance may lead only after the session"
+                            + " timeout: "
                             + reason);
         }
     }

@@ -39,14 +39,15 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Run COMMAND only while this instance leads.%n",
-            "Takes part in the election under --path, on Matriarch's or Apache ZooKeeper's servers, starts COMMAND"
-                    + " when it leads, and ends it before another can: SIGTERM, and SIGKILL after --grace. Leadership"
-                    + " holds on a lease of half the session timeout; the quarter after it is for ending COMMAND. COMMAND"
-                    + " finds MATRIARCH_TERM and MATRIARCH_FENCING_TOKEN in its environment: whoever it gives work to can"
-                    + " refuse a token lower than the highest one seen. What COMMAND has started ends with it, also when"
-                    + " this process is killed by force.%n",
-            "Exit status: COMMAND's own when it ends by itself or by a SIGTERM that this process was sent; 127 if it"
-                    + " cannot be started, 143 if it never ran, 2 for wrong arguments or credentials."
+            "Joins the election at --path on Matriarch or ZooKeeper servers. Starts COMMAND when this instance"
+                    + " becomes the leader, and stops it before another instance can lead: first with SIGTERM, then"
+                    + " with SIGKILL after --grace. Leadership is a lease of half the session timeout. The next"
+                    + " quarter of the timeout is reserved for stopping COMMAND.%n",
+            "COMMAND receives MATRIARCH_TERM and MATRIARCH_FENCING_TOKEN in its environment. A downstream service can"
+                    + " reject any token that is lower than the highest it has seen. Child processes of COMMAND are"
+                    + " stopped with it, even if this process gets SIGKILL.%n", "Exit status: that of COMMAND if it"
+                    + " exits by itself or because this process received SIGTERM; 127 if COMMAND cannot be started;"
+                    + " 143 if it never ran; 2 for invalid arguments or credentials."
         },
         optionListHeading = "%nOptions:%n",
         footerHeading = "%nExamples:%n",
@@ -54,9 +55,9 @@ import picocli.CommandLine.Spec;
             "  matriarch elect --servers zk1:2181,zk2:2181 --path /billing -- ./billing --port 8080",
             "  matriarch elect --servers zk1:2181 --path /billing --data 10.0.0.7:8080 --http :8081 --again --"
                     + " ./run.sh",
-            "  matriarch elect --servers zk1:2181 --path /billing --http :8081      only tell who leads",
+            "  matriarch elect --servers zk1:2181 --path /billing --http :8081      only report the leader",
             "  matriarch elect --servers zk1:2181 --path /billing --health 'test -e /data/ready' -- ./billing",
-            "  matriarch elect -- ./billing                  try it out, with a server of its own",
+            "  matriarch elect -- ./billing                  try it with an embedded server",
         })
 public final class ElectCommand implements Callable<Integer> {
     private static final Set<Layout> FOR_ELECTIONS =
@@ -68,17 +69,18 @@ public final class ElectCommand implements Callable<Integer> {
     @Option(
             names = "--servers",
             paramLabel = "HOSTS",
-            description = "Servers, HOST:PORT,HOST:PORT; without it a server starts in this process.")
+            description = "Servers as HOST:PORT,HOST:PORT. Default: start an embedded server.")
     private @Nullable String servers;
 
-    @Option(names = "--path", paramLabel = "PATH", defaultValue = "/candidates", description = "Default /candidates.")
+    @Option(names = "--path", paramLabel = "PATH", defaultValue = "/candidates", description = "Election path."
+            + " Default: /candidates.")
     private String path;
 
     @Option(
             names = "--data",
             paramLabel = "TEXT",
             defaultValue = "",
-            description = "What others see of this instance, often HOST:PORT.")
+            description = "Data that this instance publishes, typically its HOST:PORT.")
     private String content;
 
     @Option(
@@ -86,7 +88,7 @@ public final class ElectCommand implements Callable<Integer> {
             paramLabel = "TIME",
             defaultValue = "10s",
             converter = TimeSpan.class,
-            description = "After so long without a sign of life another leads; default 10s.")
+            description = "Another instance takes over if this one is unreachable for this long. Default: 10s.")
     private long sessionTimeoutMillis;
 
     @Option(
@@ -94,13 +96,14 @@ public final class ElectCommand implements Callable<Integer> {
             paramLabel = "TIME",
             converter = TimeSpan.class,
             description =
-                    "From SIGTERM to SIGKILL; at most, and by default, a quarter of the session timeout less 100ms.")
+                    "Time between SIGTERM and SIGKILL. Default and maximum: a quarter of the session timeout minus"
+                            + " 100ms.")
     private @Nullable Long graceMillis;
 
-    @Option(names = "--once", description = "Exit when leadership is lost, instead of standing again.")
+    @Option(names = "--once", description = "Exit when leadership is lost, instead of rejoining the election.")
     private boolean isOnce;
 
-    @Option(names = "--again", description = "Stand again when COMMAND ends by itself, instead of exiting.")
+    @Option(names = "--again", description = "Rejoin the election when COMMAND exits by itself, instead of exiting.")
     private boolean isAgain;
 
     @Option(
@@ -108,33 +111,34 @@ public final class ElectCommand implements Callable<Integer> {
             paramLabel = "TIME",
             defaultValue = "5s",
             converter = TimeSpan.class,
-            description = "With --again: let others lead for so long first; default 5s.")
+            description = "With --again: delay before rejoining the election. Default: 5s.")
     private long restMillis;
 
     @Option(
             names = "--priority",
             paramLabel = "N",
             defaultValue = "0",
-            description = "0 to 9999: who comes first among those that wait; default 0.")
+            description = "Priority among the waiting candidates, 0 to 9999. Default: 0.")
     private int priority;
 
     @Option(
             names = "--layout",
             paramLabel = "NAME",
             defaultValue = "MATRIARCH",
-            description = "Take part beside other libraries: CURATOR_LATCH, CURATOR_SELECTOR, KAZOO, MESOS.")
+            description = "Znode layout, to share an election with another library: CURATOR_LATCH, CURATOR_SELECTOR,"
+                    + " KAZOO, MESOS.")
     private Layout layout;
 
     @Option(
             names = "--http",
             paramLabel = "[HOST]:PORT",
-            description = "Answer GET /leader: 200 here while this instance leads, 503 elsewhere, with JSON.")
+            description = "Serve GET /leader as JSON, with status 200 while this instance leads and 503 otherwise.")
     private @Nullable String http;
 
     @Option(
             names = "--health",
             paramLabel = "COMMAND",
-            description = "Stand only while this command for the shell ends with status 0; else others lead.")
+            description = "Health check: stay in the election only while this shell command exits with status 0.")
     private @Nullable String health;
 
     @Option(
@@ -142,7 +146,7 @@ public final class ElectCommand implements Callable<Integer> {
             paramLabel = "TIME",
             defaultValue = "2s",
             converter = TimeSpan.class,
-            description = "The pause between two health checks; default 2s.")
+            description = "Delay between health checks. Default: 2s.")
     private long healthMillis;
 
     @Option(
@@ -150,13 +154,14 @@ public final class ElectCommand implements Callable<Integer> {
             paramLabel = "TIME",
             converter = TimeSpan.class,
             description =
-                    "Kill a health command that takes longer, and treat it as failed; default five times --health-interval.")
+                    "Kill a health command that takes longer, and treat it as failed. Default: five times"
+                            + " --health-interval.")
     private @Nullable Long healthTimeoutMillis;
 
     @Mixin
     private ClientOption client;
 
-    @Option(names = "--quiet", description = "Say nothing but errors.")
+    @Option(names = "--quiet", description = "Print only errors.")
     private boolean isQuiet;
 
     @Parameters(paramLabel = "COMMAND", description = "The command and its arguments, after --.")
@@ -211,7 +216,7 @@ public final class ElectCommand implements Callable<Integer> {
 
     private Service.Wishes checked() {
         if (command.isEmpty() && http == null) {
-            throw wrong("COMMAND is missing: put it behind --");
+            throw wrong("COMMAND is missing: specify it after --");
         }
         long fits = sessionTimeoutMillis / 4 - LedProcess.MARGIN.toMillis();
         if (fits <= 0) {
@@ -219,8 +224,8 @@ public final class ElectCommand implements Callable<Integer> {
         }
         Long grace = graceMillis;
         if (grace != null && grace > fits) {
-            throw wrong("--grace does not fit: a session timeout of " + sessionTimeoutMillis + " ms leaves " + fits
-                    + " ms between the end of a leadership and the next leader; take a --session-timeout of "
+            throw wrong("--grace is too long: a session timeout of " + sessionTimeoutMillis + " ms leaves " + fits
+                    + " ms to stop COMMAND before another instance can lead; use a --session-timeout of "
                     + ((grace + LedProcess.MARGIN.toMillis()) * 4 + 999) / 1000 + "s");
         }
         if (healthMillis <= 0) {
@@ -231,7 +236,7 @@ public final class ElectCommand implements Callable<Integer> {
                     + "ms: expected a positive duration, such as 10s.");
         }
         if (!FOR_ELECTIONS.contains(layout)) {
-            throw wrong("--layout " + layout + " is for locks and groups");
+            throw wrong("--layout " + layout + " is for locks and groups, not for elections");
         }
         try {
             PathUtils.validatePath(path);
@@ -239,7 +244,7 @@ public final class ElectCommand implements Callable<Integer> {
             throw wrong("--path: " + e.getMessage());
         }
         if (path.equals("/")) {
-            throw wrong("--path: an election needs a path of its own, not /");
+            throw wrong("--path: an election cannot use /; specify a path such as /billing");
         }
         return new Service.Wishes(
                 command,
@@ -280,7 +285,7 @@ public final class ElectCommand implements Callable<Integer> {
                     () -> Optional.ofNullable(standing.get()).flatMap(Candidacy::leadership),
                     first::get);
             opened.push(endpoint::close);
-            say("answering GET /leader on port " + endpoint.port());
+            say("serving GET /leader on port " + endpoint.port());
         }
         Candidacy candidacy = stand(session, service, listeners);
         standing.set(candidacy);
@@ -296,7 +301,7 @@ public final class ElectCommand implements Callable<Integer> {
                     .content(content)
                     .executor(listeners)
                     .listener(service)
-                    .overrun(leadership -> complain("COMMAND is still there although another may lead"))
+                    .overrun(leadership -> complain("COMMAND is still running, although another instance may now lead"))
                     .start();
         } catch (IllegalArgumentException e) {
             throw wrong(String.valueOf(e.getMessage()));
@@ -320,12 +325,12 @@ public final class ElectCommand implements Callable<Integer> {
     private String connectString() {
         String named = servers;
         if (named != null) {
-            say("standing under " + path + " on " + named);
+            say("joining the election at " + path + " on " + named);
             return named;
         }
         TestEnsemble own = TestEnsemble.start(1);
         opened.push(own::close);
-        say("no --servers: a server of its own runs in this process, and is gone with it; others take part with"
+        say("no --servers: using an embedded server, which stops with this process; other instances can join with"
                 + " --servers "
                 + own.connectString() + " --path " + path);
         return own.connectString();
@@ -338,7 +343,7 @@ public final class ElectCommand implements Callable<Integer> {
             int port = Integer.parseInt(text.substring(colon + 1));
             return host.isEmpty() ? new InetSocketAddress(port) : new InetSocketAddress(host, port);
         } catch (IllegalArgumentException e) {
-            throw wrong("--http reads [HOST]:PORT with a port of 0 to 65535, not " + text);
+            throw wrong("Invalid --http '" + text + "': expected [HOST]:PORT with a port of 0 to 65535.");
         }
     }
 

@@ -45,8 +45,8 @@ final class HealthCommand implements BooleanSupplier {
         if (!wrong.equals(told) && !wrong.equals(INTERRUPTED) && !isClosed) {
             complaints.accept(
                     wrong.isEmpty()
-                            ? "--health: well again, standing"
-                            : "--health: " + wrong + "; others lead until it ends with status 0");
+                            ? "--health: healthy again; rejoining the election"
+                            : "--health: " + wrong + "; leaving the election until the check passes");
             told = wrong;
         }
         return wrong.isEmpty();
@@ -58,10 +58,10 @@ final class HealthCommand implements BooleanSupplier {
             Process process = start();
             process.getOutputStream().close();
             if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-                return "the command did not end within " + timeout.toMillis() + " ms and was killed";
+                return "the command did not finish within " + timeout.toMillis() + " ms and was killed";
             }
             forget();
-            return process.exitValue() == 0 ? "" : "the command ended with status " + process.exitValue();
+            return process.exitValue() == 0 ? "" : "the command exited with status " + process.exitValue();
         } catch (IOException e) {
             return "the command cannot be started: " + e.getMessage();
         } catch (InterruptedException e) {

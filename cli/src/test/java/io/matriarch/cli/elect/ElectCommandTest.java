@@ -22,15 +22,15 @@ class ElectCommandTest {
             delimiter = '|',
             value = {
                 "--session-timeout=0s     | must be 1s or more",
-                "--session-timeout=-5s    | write it as 90s, 30m, 2h or 500ms",
+                "--session-timeout=-5s    | is not a duration",
                 "--session-timeout=720h   | must be 100 ms to 6 days",
-                "--grace=10s              | take a --session-timeout of 41s",
+                "--grace=10s              | use a --session-timeout of 41s",
                 "--health-timeout=0s      | --health-timeout",
                 "--priority=10000         | priority must be 0 to 9999",
                 "--path=race              | --path",
                 "--path=/                 | the path cannot be /",
                 "--servers=zk1:port       | host:port,host:port",
-                "--http=:99999            | --http reads [HOST]:PORT",
+                "--http=:99999            | expected [HOST]:PORT",
             })
     void settingThatCannotWork_isRefusedWithTheLimit(String setting, String limit) throws IOException {
         StringWriter said = new StringWriter();

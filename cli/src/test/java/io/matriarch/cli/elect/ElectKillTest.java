@@ -113,7 +113,7 @@ class ElectKillTest {
         awaitFamily(elect, MEMBERS);
         ProcessHandle guard = guardOf(elect.process());
         guard.destroyForcibly();
-        elect.await("another one has taken its place");
+        elect.await("started a new guard shell");
         elect.process().destroyForcibly();
         assertNextLeadsAlone("/guard");
     }
@@ -183,7 +183,7 @@ class ElectKillTest {
                         + "; sh -c 'trap \"sleep 0.5; echo child ends; exit\" TERM; echo process $$; echo > \"$0\";"
                         + " while :; do sleep 0.1; done' " + ready + " & read -r line < " + ready + "; exit 3");
         awaitFamily(elect, 1);
-        elect.await("leading no longer");
+        elect.await("stepped down");
         elect.process().destroy();
         elect.await("^child ends$");
         assertThat(elect.status()).isEqualTo(3);

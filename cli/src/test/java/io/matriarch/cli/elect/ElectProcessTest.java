@@ -92,7 +92,7 @@ class ElectProcessTest {
         RunningElect first = elect("/stubborn", STUBBORN, "--grace", "300ms");
         long pid = Long.parseLong(first.await("^runs (\\d+)").group(1));
         first.process().destroy();
-        first.await("did not end on SIGTERM");
+        first.await("did not exit after SIGTERM");
         assertThat(first.status()).isEqualTo(128 + 9);
         assertThat(ProcessHandle.of(pid)).isEmpty();
     }
@@ -120,7 +120,7 @@ class ElectProcessTest {
             elects.add(only);
             only.await("^runs");
             own.kill(1);
-            only.await("the connection is gone");
+            only.await("disconnected from the server");
             only.process().destroy();
             only.await("^ends$");
             assertThat(only.status()).isEqualTo(5);
@@ -135,11 +135,11 @@ class ElectProcessTest {
         RunningElect second = elect("/well", POLITE);
         second.await("waiting behind");
         Files.delete(well);
-        first.await("--health: the command ended with status 1");
+        first.await("--health: the command exited with status 1");
         first.await("^ends$");
         second.await("^runs");
         Files.createFile(well);
-        first.await("--health: well again");
+        first.await("--health: healthy again");
         second.process().destroy();
         first.await("^runs");
     }
@@ -189,7 +189,7 @@ class ElectProcessTest {
         first.await("--health: .* 2000 ms");
         assertKilled(orphan);
         second.await("^runs");
-        first.await("--health: well again");
+        first.await("--health: healthy again");
     }
 
     @Test
@@ -245,7 +245,7 @@ class ElectProcessTest {
     void withoutServers_saysThatItRunsItsOwn() throws Exception {
         RunningElect only = new RunningElect(List.of(), "exit 0");
         elects.add(only);
-        only.await("no --servers: a server of its own runs in this process");
+        only.await("no --servers: using an embedded server");
         assertThat(only.status()).isZero();
     }
 
@@ -268,7 +268,7 @@ class ElectProcessTest {
     @Test
     void graceThatDoesNotFit_isRefusedWithWhatWould() throws Exception {
         RunningElect only = elect("/grace", "true", "--grace", "3s");
-        only.await("--grace does not fit.*take a --session-timeout of 13s");
+        only.await("--grace is too long.*use a --session-timeout of 13s");
         assertThat(only.status()).isEqualTo(2);
     }
 }
