@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 
-/** Compat: lines of the audit log as ZooKeeper's logback.xml has them, by the pattern {@code %d{ISO8601} %p %c{2}: %m%n}. */
+/** Compat: formats audit log lines with the pattern of ZooKeeper's logback.xml, {@code %d{ISO8601} %p %c{2}: %m%n}. */
 final class AuditEncoder extends EncoderBase<ILoggingEvent> {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss,SSS");
     private static final String LOGGER = "o.a.z.a.Slf4jAuditLogger";
@@ -17,7 +17,7 @@ final class AuditEncoder extends EncoderBase<ILoggingEvent> {
         return new byte[0];
     }
 
-    /** The message has tabs between its fields, and no end of a line within them. */
+    /** Encodes one event. The message is not escaped: its fields are separated by tabs and contain no line breaks. */
     @Override
     public byte[] encode(ILoggingEvent event) {
         String time =

@@ -12,8 +12,8 @@ import io.matriarch.server.LogKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The audit log where no logback.xml says otherwise: a file that rolls, by the names, sizes and pattern of ZooKeeper's logback.xml. It is
- * opened with its first line, since few servers have one, and no command.
+ * The default audit log appender, used when no logback.xml is present. It writes a rolling file with the same names, sizes and pattern as
+ * ZooKeeper's logback.xml. The file is opened on the first event, because most servers and all other commands never write one.
  */
 final class AuditFile extends AppenderBase<ILoggingEvent> {
     private static final FileSize MAX_SIZE = FileSize.valueOf("10MB");
@@ -26,7 +26,7 @@ final class AuditFile extends AppenderBase<ILoggingEvent> {
         this.loggers = loggers;
     }
 
-    /** Gives the audit log to it alone. */
+    /** Makes this appender the only destination of the audit log. */
     static void install(LoggerContext context) {
         AuditFile file = new AuditFile(context);
         file.setContext(context);
@@ -48,11 +48,11 @@ final class AuditFile extends AppenderBase<ILoggingEvent> {
         file.doAppend(event);
     }
 
-    /** The console where the file cannot be opened: nothing is to be lost. */
+    /** Opens the audit file. Falls back to the console on failure, so that no audit event is lost. */
     private OutputStreamAppender<ILoggingEvent> open() {
         String name = System.getProperty("zookeeper.log.dir", ".") + "/"
                 + System.getProperty("zookeeper.auditlog.file", "zookeeper_audit.log");
-        // Logback takes a percent sign in a name for a pattern, and knows no way to write one.
+        // Logback treats a percent sign in a file name as a pattern and has no way to escape it.
         if (!name.contains("%")) {
             OutputStreamAppender<ILoggingEvent> file =
                     LogConfigurator.rollingFile(name, MAX_SIZE, MAX_OLD_FILES, loggers);

@@ -10,8 +10,8 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 
 /**
- * Clients that keep the servers of a {@link StartRehearsal} busy with what servers do most: writes, reads, and sessions that come and
- * go. A JVM that archives what it learns of the code, too, compiles that at once in later starts.
+ * Generates a typical load (writes, reads and short sessions) on the servers of a {@link StartRehearsal}. A JVM that archives method
+ * profiles can then compile the hot code immediately on later starts.
  */
 final class ClientRehearsal {
     private static final int SESSION_MILLIS = 10_000;
@@ -21,10 +21,10 @@ final class ClientRehearsal {
     private ClientRehearsal() {}
 
     /**
-     * Asks the servers, one after the other, for this long, and once at least.
+     * Sends requests to the servers in turn until {@code time} has passed. Runs at least one iteration.
      *
-     * @param servers each as {@code HOST:PORT}
-     * @return how many sessions have come and gone
+     * @param servers the addresses, as {@code HOST:PORT}
+     * @return the number of short sessions that were opened and closed
      */
     static int run(List<String> servers, Duration time) throws IOException, InterruptedException, KeeperException {
         long beganNanos = System.nanoTime();

@@ -11,7 +11,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code matriarch help COMMAND}: what {@code matriarch COMMAND --help} prints, also of commands of commands. */
+/** {@code matriarch help COMMAND}: prints the same text as {@code matriarch COMMAND --help}. Supports nested subcommands. */
 @Command(name = "help", description = "Show the help for a command, or list all commands.")
 final class HelpCommand implements Callable<Integer> {
     @Spec
@@ -34,7 +34,7 @@ final class HelpCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    /** What a command says that only has commands, if none is given: its help, and that this is why. */
+    /** Prints the usage of a command that was run without its required subcommand, then throws a usage error. */
     static int commandMissing(CommandSpec spec) {
         spec.commandLine().usage(spec.commandLine().getErr());
         throw new ParameterException(spec.commandLine(), "a command is missing");

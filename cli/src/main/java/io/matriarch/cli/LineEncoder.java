@@ -13,10 +13,10 @@ import java.util.List;
 import org.slf4j.event.KeyValuePair;
 
 /**
- * One line per event, whatever its message holds: local time of what it tells of ({@link LogKeys#TOLD_AT}) with milliseconds and
- * offset, level, message; then the stack, if there is one.
+ * Formats each log event as a single line, even if the message contains line breaks. The line has the local time of the event ({@link
+ * LogKeys#TOLD_AT}) with milliseconds and UTC offset, the level and the message. A stack trace, if any, follows.
  *
- * <p>Logback's patterns do the same, and cost a tenth of a server's start to set up.
+ * <p>A Logback pattern could do the same, but initializing it takes a tenth of the server's startup time.
  */
 final class LineEncoder extends EncoderBase<ILoggingEvent> {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSXXX");
@@ -41,7 +41,7 @@ final class LineEncoder extends EncoderBase<ILoggingEvent> {
         return line.toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    /** When it happened that the line tells of. */
+    /** Returns the time at which the logged event occurred, which can be earlier than the logging call. */
     static long millis(ILoggingEvent event) {
         List<KeyValuePair> values = event.getKeyValuePairs();
         if (values != null) {

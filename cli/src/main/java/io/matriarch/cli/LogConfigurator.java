@@ -17,20 +17,19 @@ import ch.qos.logback.core.util.FileSize;
 import java.util.List;
 
 /**
- * Sets up logging in code, because reading an XML file would be a good part of a server's start: one line per event, from INFO up, or from
- * {@code -Dmatriarch.log.level} up, to standard output. A file named by {@code -Dlogback.configurationFile} takes over.
+ * Configures logging in code, because parsing an XML file would slow down startup noticeably. Writes one line per event to standard output,
+ * at level INFO or the level in {@code -Dmatriarch.log.level}. A file given by {@code -Dlogback.configurationFile} overrides this.
  *
- * <p>Compat: the properties by which ZooKeeper's scripts say where a server logs hold too: {@code zookeeper.root.logger}, such as {@code
- * INFO,ROLLINGFILE}, and {@code zookeeper.log.dir} and {@code zookeeper.log.file}. The audit log has a file of its own ({@link
- * AuditFile}).
+ * <p>Compat: the logging properties set by ZooKeeper's scripts also apply: {@code zookeeper.root.logger} (such as {@code
+ * INFO,ROLLINGFILE}), {@code zookeeper.log.dir} and {@code zookeeper.log.file}. The audit log goes to a separate file ({@link AuditFile}).
  */
 @ConfiguratorRank(ConfiguratorRank.CUSTOM_HIGH_PRIORITY)
 public final class LogConfigurator extends ContextAwareBase implements Configurator {
-    /** Name of the system property with the lowest level that is printed. */
+    /** The system property that sets the lowest level to log. */
     static final String LEVEL_PROPERTY = "matriarch.log.level";
-    /** Name of the system property with Logback's own configuration file. */
+    /** The system property that names a Logback configuration file. */
     static final String FILE_PROPERTY = "logback.configurationFile";
-    /** Level and names of appenders; of these ROLLINGFILE is a file, and any other the console. */
+    /** The system property with the level and the appender names. ROLLINGFILE selects a file; any other name selects the console. */
     static final String ROOT_PROPERTY = "zookeeper.root.logger";
 
     private static final FileSize MAX_FILE_SIZE = FileSize.valueOf("50MB");
@@ -56,24 +55,24 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
         }
         String name = System.getProperty("zookeeper.log.dir", ".") + "/"
                 + System.getProperty("zookeeper.log.file", "zookeeper.log");
-        // Logback takes a percent sign in a name for a pattern, and knows no way to write one.
+        // Logback treats a percent sign in a file name as a pattern and has no way to escape it.
         OutputStreamAppender<ILoggingEvent> file = wishes.contains("ROLLINGFILE") && !name.contains("%")
                 ? started(rollingFile(name, MAX_FILE_SIZE, MAX_OLD_FILES, context), new LineEncoder(), "file", context)
                 : null;
-        // A file that cannot be opened must not silence the server.
+        // Fall back to the console if the file cannot be opened.
         if (file == null || !file.isStarted() || wishes.contains("CONSOLE")) {
             root.addAppender(started(new ConsoleAppender<>(), new LineEncoder(), "console", context));
         }
         if (file != null && file.isStarted()) {
             root.addAppender(file);
         }
-        // The libraries below us speak only when something is wrong.
+        // Libraries log only warnings and errors.
         context.getLogger("io.netty").setLevel(Level.WARN);
         context.getLogger("org.apache.zookeeper").setLevel(Level.WARN);
         AuditFile.install(context);
     }
 
-    /** Not started yet. */
+    /** Creates a rolling file appender. The caller must start it. */
     static OutputStreamAppender<ILoggingEvent> rollingFile(
             String name, FileSize size, int oldFiles, LoggerContext context) {
         RollingFileAppender<ILoggingEvent> appender = new RollingFileAppender<>();

@@ -6,12 +6,12 @@ import ch.qos.logback.core.CoreConstants;
 import java.util.Optional;
 
 /**
- * Logback, set up by {@link LogConfigurator} at once: to look for configurations in all jars, and to tell itself of each step, takes a
- * seventh of a server's start. A file named by {@code -Dlogback.configurationFile} is still read in Logback's own way, and {@link
- * LogbackXml} where ZooKeeper's scripts have it.
+ * An SLF4J provider that configures Logback directly with {@link LogConfigurator}. Logback's default initialization searches all jars for
+ * configurations and records each step, which takes a seventh of the server's startup time. Logback still reads a file given by {@code
+ * -Dlogback.configurationFile}, and {@link LogbackXml} reads the file that ZooKeeper's scripts put on the class path.
  */
 public final class LogProvider extends LogbackServiceProvider {
-    /** For SLF4J, which makes one. */
+    /** Called by SLF4J. */
     public LogProvider() {}
 
     @Override
@@ -23,7 +23,7 @@ public final class LogProvider extends LogbackServiceProvider {
         LoggerContext context = (LoggerContext) getLoggerFactory();
         context.setName(CoreConstants.DEFAULT_CONTEXT_NAME);
         context.setMDCAdapter(getMDCAdapter());
-        // Whoever names a level on the command line wants that one.
+        // A level given on the command line takes precedence over logback.xml.
         Optional<LogbackXml> file = System.getProperty(LogConfigurator.LEVEL_PROPERTY) == null
                 ? LogbackXml.on(System.getProperty("java.class.path", ""), context)
                 : Optional.empty();

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 import org.xml.sax.InputSource;
 
 /**
- * Compat: {@code logback.xml} in a directory of the class path, where ZooKeeper's scripts put the one that holds zoo.cfg. It is read at the
- * start and whenever it comes, changes or goes while the process runs, so that a level can be changed without a restart.
+ * Compat: loads {@code logback.xml} from a class path directory. ZooKeeper's scripts put the directory of zoo.cfg on the class path.
+ * Logging is reconfigured whenever the file is created, modified or deleted, so that log levels can change without a restart.
  */
 final class LogbackXml {
     private static final String NAME = "logback.xml";
@@ -37,7 +37,10 @@ final class LogbackXml {
         this.context = context;
     }
 
-    /** The first there is in a directory of {@code classPath}, or else the place in the first directory; empty without a directory. */
+    /**
+     * Returns the first logback.xml in a directory of {@code classPath}. If there is none, returns the path that it would have in the first
+     * directory. Returns empty if the class path contains no directory.
+     */
     static Optional<LogbackXml> on(String classPath, LoggerContext context) {
         List<Path> places = Stream.of(classPath.split(File.pathSeparator))
                 .filter(entry -> !entry.endsWith(".jar") && !entry.isEmpty())
@@ -52,7 +55,7 @@ final class LogbackXml {
                 .map(file -> new LogbackXml(file, context));
     }
 
-    /** Sets up logging as the file says, or as {@link LogConfigurator} does if there is none or it cannot be read. */
+    /** Configures logging from the file, or with {@link LogConfigurator} if the file is missing or unreadable. */
     void configure() {
         changedAt = lastChange();
         if (changedAt == null || !load()) {
@@ -60,7 +63,7 @@ final class LogbackXml {
         }
     }
 
-    /** Looks after the file until the process ends. */
+    /** Polls the file for changes until the process exits. */
     void follow() {
         Thread thread = new Thread(this::lookAgainAndAgain, "logback.xml");
         thread.setDaemon(true);
@@ -78,10 +81,10 @@ final class LogbackXml {
         }
     }
 
-    /** What changed since the last look takes effect. */
+    /** Reloads the configuration if the file has changed since the last check. */
     void lookAgain() {
         FileTime now = lastChange();
-        // With scan="true" Logback itself follows it.
+        // With scan="true", Logback reloads the file itself.
         if (Objects.equals(now, changedAt)
                 || !context.getCopyOfScheduledFutures().isEmpty()) {
             return;
@@ -96,7 +99,7 @@ final class LogbackXml {
         }
     }
 
-    /** Whether the file could be read; if not, all stays as it was. */
+    /** Loads the file. Returns false and keeps the current configuration if the file cannot be parsed. */
     private boolean load() {
         JoranConfigurator configurator = new JoranConfigurator();
         configurator.setContext(context);
@@ -111,7 +114,7 @@ final class LogbackXml {
             configurator.processModel(model);
             configurator.registerSafeConfiguration(model);
         } catch (JoranException e) {
-            // The cause knows the line.
+            // The cause includes the line number.
             complain(String.valueOf(e.getCause() == null ? e.getMessage() : e.getCause()));
             return false;
         } catch (IOException e) {
@@ -124,7 +127,7 @@ final class LogbackXml {
         return true;
     }
 
-    /** To standard error: where the log goes is what is wrong. */
+    /** Prints to standard error, because the logging configuration itself is broken. */
     private void complain(String what) {
         System.err.println(file + ": " + what);
     }

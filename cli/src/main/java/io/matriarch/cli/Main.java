@@ -23,7 +23,8 @@ import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
- * {@code bin/matriarch}. Exit codes: 0 done; 1 it did not come true; 2 wrong arguments or configuration; 130 interrupted.
+ * The root command of {@code bin/matriarch}. Exit codes: 0 success, 1 the operation or check failed, 2 invalid arguments or configuration,
+ * 130 interrupted.
  */
 @Command(
         name = "matriarch",
@@ -77,15 +78,15 @@ public final class Main implements Callable<Integer> {
 
     private Main() {}
 
-    /** Runs one command and ends the process with its exit code. */
+    /** Runs one command and exits with its exit code. */
     public static void main(String[] args) {
         System.exit(commandLine().execute(args));
     }
 
     static CommandLine commandLine() {
-        // Only one command's classes are wanted per start, so that factories and reflection stay with picocli.
+        // Each start needs the classes of only one command, so picocli creates the commands by reflection.
         CommandLine commandLine = new CommandLine(new Main());
-        // Options behind the name of elect's command are that command's.
+        // Options after the name of elect's COMMAND belong to that command.
         commandLine.getSubcommands().get("elect").setStopAtPositional(true);
         commandLine.getSubcommands().values().forEach(sub -> sub.getCommandSpec()
                 .versionProvider(new Version()));
@@ -101,7 +102,7 @@ public final class Main implements Callable<Integer> {
         return HelpCommand.commandMissing(spec);
     }
 
-    /** Says what was wrong, what was perhaps meant, and where to read on; nothing more. */
+    /** Prints the usage error, spelling suggestions and a pointer to --help, without the full usage text. */
     private static int explain(ParameterException wrong, String[] args) {
         CommandLine command = wrong.getCommandLine();
         String name = command.getCommandSpec().qualifiedName();
@@ -114,7 +115,7 @@ public final class Main implements Callable<Integer> {
         return CommandLine.ExitCode.USAGE;
     }
 
-    /** Only for the list of commands: bin/matriarch starts those of module bench by their own class and class path. */
+    /** A placeholder for the command list. bin/matriarch runs the commands of the bench module with their own main class and class path. */
     @Command(
             name = "bench",
             description = "Benchmark Matriarch against Apache ZooKeeper 3.9: writes, reads, failover, cold start.")
@@ -128,7 +129,7 @@ public final class Main implements Callable<Integer> {
         }
     }
 
-    /** Only for the list of commands, as {@link BenchDoor}. */
+    /** A placeholder for the command list, like {@link BenchDoor}. */
     @Command(
             name = "soak",
             description = "Inject faults into servers and 100 candidates, and check that there are never two leaders.")
@@ -142,7 +143,7 @@ public final class Main implements Callable<Integer> {
         }
     }
 
-    /** Only for the list of commands, as {@link BenchDoor}. */
+    /** A placeholder for the command list, like {@link BenchDoor}. */
     @Command(name = "build", description = "Rebuild if the sources have changed. A server restart never triggers a"
             + " build.")
     static final class BuildDoor implements Callable<Integer> {
@@ -161,7 +162,7 @@ public final class Main implements Callable<Integer> {
         return CommandLine.ExitCode.USAGE;
     }
 
-    /** The version, on one line. */
+    /** {@code matriarch version}: prints the version on one line. */
     @Command(name = "version", description = "Print the version of Matriarch and of the JVM.")
     static final class VersionCommand implements Callable<Integer> {
         @Spec

@@ -14,7 +14,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code matriarch server CONF}. */
+/** {@code matriarch server CONF}: runs a server, or validates its configuration. */
 @Command(
         name = "server",
         mixinStandardHelpOptions = true,

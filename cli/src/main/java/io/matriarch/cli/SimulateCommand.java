@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code matriarch simulate}: whole ensembles in virtual time, searched for broken promises. */
+/** {@code matriarch simulate}: runs ensembles in virtual time and checks their invariants. */
 @Command(
         name = "simulate",
         mixinStandardHelpOptions = true,
@@ -116,7 +116,7 @@ final class SimulateCommand implements Callable<Integer> {
         return report.isPassed() ? ExitCode.OK : ExitCode.SOFTWARE;
     }
 
-    /** Those that have not been told: each as soon as it is there, lest hours of searching are lost with the process. */
+    /** Prints new failures immediately, so that the results of a long run survive if the process is killed. */
     private void tellFailures(PrintWriter out, SimulationReport soFar) {
         for (SeedFailure failure : soFar.failures()) {
             if (!told.add(failure.seed())) {
@@ -140,7 +140,7 @@ final class SimulateCommand implements Callable<Integer> {
         }
         lastLineNanos = now;
         if (isTerminal) {
-            // A line that is wider than the terminal could not be drawn again in its place.
+            // Truncate the line: a line that wraps cannot be redrawn in place.
             String line = line(soFar, count);
             out.print("\r\u001b[K" + line.substring(0, Math.min(line.length(), Columns.ofTerminal() - 1)));
         } else {

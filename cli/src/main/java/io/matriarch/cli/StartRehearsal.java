@@ -15,9 +15,9 @@ import java.util.List;
 import org.apache.zookeeper.KeeperException;
 
 /**
- * What most starts run, once and unseen: an ensemble of three servers from their zoo.cfg files, and the demo. {@code
- * bin/matriarch} archives the classes that it loads, so that later starts find them ready. Java 25 and later archive also what
- * they learnt of the code that ran often; for these, clients keep the servers busy for a while.
+ * A training run for class data sharing: starts three servers from zoo.cfg files and then runs the demo. {@code bin/matriarch} runs it once
+ * and archives the loaded classes to speed up later starts. Java 25 and later also archive method profiles, so on those versions clients
+ * put load on the servers for a while.
  */
 final class StartRehearsal {
     private static final Duration LIMIT = Duration.ofSeconds(10);
@@ -26,26 +26,26 @@ final class StartRehearsal {
     private StartRehearsal() {}
 
     /**
-     * {@code main DIRECTORY [SECONDS]}: where the servers may keep their files, and for how long clients keep them busy. Ends with 0 if
-     * all of it came true.
+     * Runs the training and exits with 0 if it succeeds. The arguments are {@code DIRECTORY [SECONDS]}: the directory for the server files
+     * and the duration of the client load.
      */
     public static void main(String[] args) throws IOException, InterruptedException {
         Duration busy = Duration.ofSeconds(args.length > 1 ? Long.parseLong(args[1]) : 0);
-        // The servers first: the demo turns off the log, and with it what writes it.
+        // Run the servers first. The demo disables logging, so it would not load the logging classes.
         Path directory = Path.of(args[0]);
-        // Whoever uses JMX has a server's beans registered at once, and their classes are archived with the others.
+        // With JMX active, a server registers its MBeans immediately, so their classes are archived too.
         var unused = ManagementFactory.getPlatformMBeanServer();
-        // A port that was free may be taken when a server binds it.
+        // Retry once: another process may take a free port before the server binds it.
         boolean haveServed =
                 serveFromZooCfg(directory.resolve("first"), busy) || serveFromZooCfg(directory.resolve("again"), busy);
         int demo = Main.commandLine().execute("demo", "--json");
         System.exit(haveServed ? demo : 1);
     }
 
-    /** Whether three servers came to serve, and clients for that long; the first server goes on until this process ends. */
+    /** Returns whether three servers started and served clients for {@code busy}. The first server runs until the process exits. */
     static boolean serveFromZooCfg(Path directory, Duration busy) throws IOException, InterruptedException {
         List<Path> files = zooCfgs(directory);
-        // One as the process of a server begins, by its own door; it ends with this process.
+        // Start one server through the same code path as a real server process.
         String[] arguments = {"server", files.get(0).toString()};
         if (!Start.isPlainServer(arguments)) {
             return false;
@@ -92,7 +92,7 @@ final class StartRehearsal {
         return files;
     }
 
-    /** All different, because all are held until the last is found. */
+    /** Returns distinct free ports. All sockets stay open until the last port is found. */
     private static List<Integer> freePorts(int count) throws IOException {
         List<ServerSocket> held = new ArrayList<>();
         try {

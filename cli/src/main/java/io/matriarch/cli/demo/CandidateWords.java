@@ -2,9 +2,9 @@ package io.matriarch.cli.demo;
 
 import io.matriarch.candidate.CandidacyEvent;
 
-/** The words for a candidate's events; the candidate's name goes before them. */
+/** Formats candidate events as text. The caller prefixes the candidate's name. */
 final class CandidateWords {
-    /** Digits that the server appends to a sequential znode's name. */
+    /** The number of digits that the server appends to the name of a sequential znode. */
     private static final int SEQUENCE_DIGITS = 10;
 
     private CandidateWords() {}
@@ -30,12 +30,12 @@ final class CandidateWords {
         return "left the election";
     }
 
-    /** Whether the event settles something. */
+    /** Returns whether the event is highlighted in the output. */
     static boolean isTurningPoint(CandidacyEvent event) {
         return event instanceof CandidacyEvent.Leading || event instanceof CandidacyEvent.SteppedDown;
     }
 
-    /** {@code /candidates/_c_6e...-candidate-0000000002} as {@code /candidates/..-0000000002}. */
+    /** Shortens {@code /candidates/_c_6e...-candidate-0000000002} to {@code /candidates/..-0000000002}. */
     static String shortened(String path) {
         int slash = path.lastIndexOf('/');
         int digits = path.length() - SEQUENCE_DIGITS;

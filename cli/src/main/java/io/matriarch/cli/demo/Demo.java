@@ -20,8 +20,8 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The steps of the demo. Each waits for what it promises, within its bound, and throws if that does not come true; nothing
- * is taken from a clock or a guess.
+ * The steps of the demo. Each step waits for the events that prove its result, never for a fixed time, and fails if they do not occur
+ * before its timeout.
  */
 final class Demo implements AutoCloseable {
     private static final String ELECTION_PATH = "/candidates";
@@ -30,7 +30,7 @@ final class Demo implements AutoCloseable {
     private static final int NOTES = 20;
     private static final long CLOSING_SECONDS = 5;
 
-    /** By how much the bounds of single calls may exceed that of the step. */
+    /** How long a blocking call may run past the step's deadline before the step counts as stuck. */
     private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final TestEnsemble ensemble;
@@ -40,7 +40,7 @@ final class Demo implements AutoCloseable {
     private final Executor listeners;
     private final Map<String, Candidacy> candidates = new LinkedHashMap<>();
 
-    /** The server that a candidate connected to first. */
+    /** The server that each candidate connected to first. */
     private final Map<String, Long> serverOf = new LinkedHashMap<>();
 
     private volatile int stepNumber;
@@ -55,7 +55,7 @@ final class Demo implements AutoCloseable {
         this.listeners = listeners;
     }
 
-    /** Runs all steps, or up to the first that does not come true. */
+    /** Runs the steps in order and stops at the first failure. */
     Summary run() throws StepFailedException, InterruptedException, IOException {
         try {
             return runSteps();
@@ -85,12 +85,12 @@ final class Demo implements AutoCloseable {
                 millisSince(begunNanos));
     }
 
-    /** Whether a step is stuck beyond its bound, in a call that should have returned or thrown. */
+    /** Returns whether the current step is still blocked in a call well after its deadline. */
     boolean isOverdue() {
         return stepNumber > 0 && System.nanoTime() - stepDeadlineNanos > GRACE_NANOS;
     }
 
-    /** What to say of the running step when it cannot say so itself. */
+    /** Creates a failure for the current step. */
     StepFailedException broken(String what) {
         return new StepFailedException(stepNumber, stepTitle, what);
     }
@@ -132,11 +132,11 @@ final class Demo implements AutoCloseable {
         note("each creates an ephemeral sequential znode in " + ELECTION_PATH + "; the lowest leads");
         for (int i = 0; i < candidateCount; i++) {
             String name = candidateName(i);
-            // The second will lead when the leading server stops: it shall be connected to just that one.
+            // The second candidate will be the leader when the leading server is killed. Connect it to that server.
             long server = (leader - 2 + i + servers) % servers + 1;
             serverOf.put(name, server);
             candidates.put(name, startCandidate(name, server));
-            // One after another, so that the order of their names is that of their znodes.
+            // Start the candidates one at a time, so that their names are in the same order as their znodes.
             await("candidate " + name + " has created its znode", () -> happenings.candidate(name).path != null);
         }
         awaitOrder("each candidate watches only its predecessor");
@@ -193,7 +193,7 @@ final class Demo implements AutoCloseable {
         await("candidate " + name + " is closed", () -> happenings.candidate(name).isClosed);
     }
 
-    // --- 4: the leading server stops and comes back ------------------------------------------------------------------
+    // --- 4: the leading server is killed and restarted -------------------------------------------------------------
 
     private record Failover(Summary.ServerElection election, double firstWriteMillis, int sessionsKept, int znodes) {}
 
@@ -235,7 +235,7 @@ final class Demo implements AutoCloseable {
         }
     }
 
-    /** Those that were connected to {@code lost} need a second connection, whether they noticed the loss yet or not. */
+    /** A candidate that used the server {@code lost} must have reconnected, because it may not have noticed the failure yet. */
     private boolean isEveryCandidateConnected(long lost) {
         return candidates.keySet().stream().allMatch(name -> {
             CandidateView view = happenings.candidate(name);
@@ -280,7 +280,7 @@ final class Demo implements AutoCloseable {
         return "the restarted server has every znode, but these differ: " + wrong;
     }
 
-    // --- what the steps are made of ----------------------------------------------------------------------------------
+    // --- helpers ---------------------------------------------------------------------------------------------------
 
     private void step(String title, long boundMillis) {
         int number = stepNumber + 1;
@@ -310,7 +310,7 @@ final class Demo implements AutoCloseable {
         happenings.tell(new DemoEvent.CameTrue(what));
     }
 
-    /** Waits for an established leader of an epoch above {@code epoch} with at least {@code serving} servers serving. */
+    /** Waits until a leader is established in an epoch after {@code epoch} and at least {@code serving} servers are serving. */
     private long awaitLeader(String what, long epoch, int serving) throws StepFailedException, InterruptedException {
         await(what, () -> {
             Long leader = happenings.leader();
@@ -336,7 +336,7 @@ final class Demo implements AutoCloseable {
         return view.isServing && view.leader == leader;
     }
 
-    /** Waits until the first candidate leads and each other watches the one before it. */
+    /** Waits until the first candidate leads and every other candidate watches its predecessor. */
     private void awaitOrder(String what) throws StepFailedException, InterruptedException {
         await(what, () -> {
             String before = null;
@@ -358,7 +358,7 @@ final class Demo implements AutoCloseable {
         return a != null && a.equals(b);
     }
 
-    /** A, B, ... Z, A1, ... */
+    /** Returns A to Z, then A1, B1 and so on. */
     private static String candidateName(int index) {
         String letter = String.valueOf((char) ('A' + index % 26));
         return index < 26 ? letter : letter + index / 26;
@@ -384,7 +384,7 @@ final class Demo implements AutoCloseable {
         return Math.round(millis) + " ms";
     }
 
-    /** Ends the candidates that still run. The ensemble is the caller's. */
+    /** Closes the remaining candidates. The caller closes the ensemble. */
     @Override
     public void close() {
         CompletableFuture<?>[] ended =

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code matriarch demo}: both elections, and a failover, told as they happen. */
+/** {@code matriarch demo}: runs both elections and a failover, and prints the events as they occur. */
 @Command(
         name = "demo",
         mixinStandardHelpOptions = true,
@@ -47,10 +47,10 @@ public final class DemoCommand implements Callable<Integer> {
     private static final int MIN_CANDIDATES = 3;
     private static final int MAX_CANDIDATES = 50;
 
-    /** How often to look whether the demo is stuck. */
+    /** The interval between checks for a stuck step. */
     private static final long LOOK_MILLIS = 250;
 
-    /** How long servers may take to end when all is told, or when somebody has seen enough. */
+    /** The timeout for stopping the servers after the last step or after a signal. */
     private static final long CLOSING_MILLIS = 10_000;
 
     private static final int INTERRUPTED = 130;
@@ -103,7 +103,7 @@ public final class DemoCommand implements Callable<Integer> {
                 .findFirst()
                 .orElseThrow(() -> new ParameterException(
                         spec.commandLine(), "Invalid --election-algorithm " + algorithm + ": expected 0, 1 or 3."));
-        // The story is told below; the lines that servers and clients log belong to other occasions.
+        // The demo prints its own output. Server and client log lines would clutter it.
         System.setProperty("matriarch.log.level", "OFF");
         FilesOfDemo files = keep == null ? FilesOfDemo.temporary() : FilesOfDemo.kept(emptyDirectory(keep));
         String version = spec.root().versionProvider().getVersion()[0];
@@ -118,7 +118,7 @@ public final class DemoCommand implements Callable<Integer> {
         }
     }
 
-    /** Runs the demo on a thread of its own, so that not even a call that never returns can keep it beyond its bounds. */
+    /** Runs the demo on a separate thread, so that the timeouts hold even if a call blocks forever. */
     private int watched(Happenings happenings, FilesOfDemo files, ElectionAlgorithm elections) throws Exception {
         ExecutorService listeners = Executors.newCachedThreadPool(DemoCommand::daemon);
         TestEnsemble ensemble = TestEnsemble.prepare(
@@ -152,7 +152,7 @@ public final class DemoCommand implements Callable<Integer> {
         return ShutdownHooks.remove(signalled) ? outcome.get() : INTERRUPTED;
     }
 
-    /** Ctrl-C: the servers end, and their files go, before the process does. */
+    /** The shutdown hook for Ctrl-C: stops the servers and deletes their files before the process exits. */
     private void end(Thread runner, FilesOfDemo files) {
         isSignalled = true;
         runner.interrupt();
@@ -172,11 +172,11 @@ public final class DemoCommand implements Callable<Integer> {
         } catch (StepFailedException e) {
             failure = e;
         } catch (IOException | RuntimeException e) {
-            // Whatever it was, it broke the step that was running.
+            // Report any other exception as a failure of the current step.
             failure = demo.broken("unexpected error: " + e);
         }
         if (isSignalled) {
-            return INTERRUPTED; // a call that was interrupted may fail in any way
+            return INTERRUPTED; // an interrupted call can throw any exception
         }
         happenings.tell(failure.event());
         return ExitCode.SOFTWARE;

@@ -5,9 +5,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Where the demo's servers keep their files, which go with it unless somebody wants to look at them. */
+/** The directory that holds the files of the demo's servers. It is deleted at the end unless {@code --keep} is given. */
 final class FilesOfDemo {
-    /** A server that hangs may write on while its files are deleted. */
+    /** Deletion is retried, because a stuck server may still be creating files. */
     private static final int ATTEMPTS = 20;
 
     private final Path directory;
@@ -30,7 +30,7 @@ final class FilesOfDemo {
         return directory;
     }
 
-    /** Deletes what is not to be kept; may be called again, and by several threads. */
+    /** Deletes the directory unless it is to be kept. Idempotent and thread-safe. */
     synchronized void end() {
         for (int i = 0; !isKept && i < ATTEMPTS && Files.exists(directory); i++) {
             delete(directory.toFile());
@@ -44,6 +44,6 @@ final class FilesOfDemo {
                 delete(one);
             }
         }
-        file.delete(); // what is left is tried again
+        file.delete(); // the caller retries on failure
     }
 }

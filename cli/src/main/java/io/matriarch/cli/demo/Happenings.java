@@ -13,40 +13,40 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the demo stands: takes what servers and candidates tell, on their threads, has it narrated on a thread of its own
- * (a slow terminal must not slow down an election), and lets one thread wait for a condition on all of it.
+ * Tracks the state of the demo from the events that servers and candidates report on their own threads. One thread can wait for a condition
+ * on this state. Events are printed on a separate thread, so that a slow terminal cannot slow down an election.
  */
 final class Happenings implements AutoCloseable {
     private static final long NARRATION_BOUND_SECONDS = 10;
 
-    /** What one server told of itself. */
+    /** The last reported state of one server. */
     static final class ServerView {
-        /** When it began to look for a leader the last time. */
+        /** When the server last started an election. */
         long lookingSinceNanos;
 
-        /** The leader it decided for, or 0. */
+        /** The id of the leader that the server chose, or 0. */
         long leader;
 
         boolean isServing;
 
-        /** The epoch that it is the established leader of, or 0, and since when. */
+        /** The epoch in which this server is the established leader, or 0. */
         long ledEpoch;
 
         long establishedNanos;
     }
 
-    /** What one candidate told of itself. */
+    /** The last reported state of one candidate. */
     static final class CandidateView {
         long sessionId;
         boolean isConnected;
         int timesConnected;
         int sessionsLost;
 
-        /** Its znode. */
+        /** The path of the candidate's znode. */
         @Nullable
         String path;
 
-        /** The only znode it watches while it waits. */
+        /** The znode that the candidate watches while it waits. */
         @Nullable
         String predecessor;
 
@@ -72,7 +72,7 @@ final class Happenings implements AutoCloseable {
         this.narrator = narrator;
     }
 
-    /** Takes one event. Nothing is told any more after the end of the story, good or bad. */
+    /** Records an event and queues it for printing. Events after the demo has finished or failed are ignored. */
     synchronized void tell(DemoEvent event) {
         if (isOver) {
             return;
@@ -88,7 +88,7 @@ final class Happenings implements AutoCloseable {
         notifyAll();
     }
 
-    /** A server was stopped from outside: what it told no longer holds. */
+    /** Resets the state of a server that was killed. */
     synchronized void stopped(long sid) {
         servers.put(sid, new ServerView());
     }
@@ -105,7 +105,7 @@ final class Happenings implements AutoCloseable {
         return List.copyOf(candidates.values());
     }
 
-    /** The established leader, or null. Of two, the one with the higher epoch. */
+    /** Returns the established leader with the highest epoch, or null if there is none. */
     synchronized @Nullable Long leader() {
         Long best = null;
         for (Map.Entry<Long, ServerView> entry : servers.entrySet()) {
@@ -117,7 +117,7 @@ final class Happenings implements AutoCloseable {
         return best;
     }
 
-    /** The name of the candidate at {@code path}, or null. */
+    /** Returns the name of the candidate that owns {@code path}, or null. */
     synchronized @Nullable String candidateAt(String path) {
         for (Map.Entry<String, CandidateView> entry : candidates.entrySet()) {
             if (path.equals(entry.getValue().path)) {
@@ -127,7 +127,9 @@ final class Happenings implements AutoCloseable {
         return null;
     }
 
-    /** Waits until {@code condition}, which is evaluated under the lock after each event, or {@code deadlineNanos}. */
+    /**
+     * Waits until {@code condition} holds, or returns false at the deadline. The condition is evaluated under the lock after each event.
+     */
     synchronized boolean await(long deadlineNanos, BooleanSupplier condition) throws InterruptedException {
         while (!condition.getAsBoolean()) {
             long millis = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime());
@@ -139,12 +141,12 @@ final class Happenings implements AutoCloseable {
         return true;
     }
 
-    /** Lets everything told so far be narrated. */
+    /** Waits until all queued events have been printed. */
     @Override
     public void close() {
         narration.shutdown();
         try {
-            // A reader that does not read must not keep the process.
+            // A blocked standard output must not prevent the process from exiting.
             boolean isTold = narration.awaitTermination(NARRATION_BOUND_SECONDS, TimeUnit.SECONDS);
             assert isTold : "the demo output is not being read";
         } catch (InterruptedException e) {

@@ -9,7 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import org.apache.zookeeper.client.HostProvider;
 
-/** Has a client try servers in a given order; the Apache client's own choice is a random one. */
+/** A host provider that tries the servers in a fixed order. ZooKeeper's default provider shuffles them. */
 final class HostsInOrder implements HostProvider {
     private final List<InetSocketAddress> addresses;
     private int next;
@@ -18,7 +18,7 @@ final class HostsInOrder implements HostProvider {
         this.addresses = List.copyOf(addresses);
     }
 
-    /** All servers of {@code ensemble} in a circle that begins with {@code first}. */
+    /** Returns a provider that cycles through the servers of {@code ensemble}, starting at {@code first}. */
     static HostsInOrder from(TestEnsemble ensemble, long first) {
         List<InetSocketAddress> inOrder = new ArrayList<>();
         int size = ensemble.servers().size();
@@ -36,7 +36,7 @@ final class HostsInOrder implements HostProvider {
 
     @Override
     public synchronized InetSocketAddress next(long spinDelay) {
-        // Without the delay after a whole turn: the client itself waits between two attempts.
+        // Ignore spinDelay: the client already waits between connection attempts.
         InetSocketAddress address = addresses.get(next);
         next = (next + 1) % addresses.size();
         return address;
@@ -44,7 +44,7 @@ final class HostsInOrder implements HostProvider {
 
     @Override
     public void onConnected() {
-        // The next attempt goes to the next server, as after a failure.
+        // Nothing to reset: the next attempt always uses the next server.
     }
 
     @Override

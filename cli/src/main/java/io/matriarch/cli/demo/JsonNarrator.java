@@ -16,9 +16,9 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 
 /**
- * Tells the demo as one JSON object per line. {@code millis} is the time since the demo began, {@code kind} the event's
- * type; servers and candidates add {@code event}, the type of what they told. Zxids, session ids and fencing tokens are text
- * in hexadecimal, because many readers of JSON have no 64-bit integers.
+ * Prints the demo as one JSON object per line. {@code millis} is the time since the demo started, and {@code kind} is the event type.
+ * Server and candidate events also have {@code event}, the type of the nested event. Zxids, session ids and fencing tokens are hexadecimal
+ * strings, because many JSON parsers do not support 64-bit integers.
  */
 final class JsonNarrator implements Narrator {
     private final ObjectMapper mapper = JsonMapper.builder()
@@ -29,7 +29,7 @@ final class JsonNarrator implements Narrator {
             .build();
     private final PrintWriter out;
 
-    /** What is told of a leadership: what does not change while it lasts. */
+    /** A Jackson mix-in that serializes only the immutable fields of a leadership. */
     @JsonAutoDetect(isGetterVisibility = JsonAutoDetect.Visibility.NONE)
     private interface LeadershipFields {
         @JsonProperty

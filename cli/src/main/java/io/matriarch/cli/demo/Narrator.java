@@ -1,11 +1,11 @@
 package io.matriarch.cli.demo;
 
-/** Tells what happens, as it happens. Called by one thread at a time, in the order of the events. */
+/** Prints the events of the demo. Called by one thread at a time, in event order. */
 interface Narrator {
     /**
-     * Tells one event.
+     * Prints one event.
      *
-     * @param nanos since the demo began
+     * @param nanos the time since the demo started
      */
     void tell(long nanos, DemoEvent event);
 }

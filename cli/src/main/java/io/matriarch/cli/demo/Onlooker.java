@@ -11,34 +11,34 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.data.Stat;
 
-/** An unmodified Apache client that writes and compares what the demo promises. Each call has a bound. */
+/** An unmodified ZooKeeper client that writes and reads back the demo's test data. Every request has a timeout. */
 final class Onlooker implements AutoCloseable {
     private static final String CALL_BOUND_MILLIS = "5000";
 
     private final ZooKeeper client;
 
-    /** @param connectString the servers that it may connect to */
+    /** Opens a session with one of the servers in {@code connectString}. */
     Onlooker(String connectString, int sessionTimeoutMillis) throws IOException {
         ZKClientConfig config = new ZKClientConfig();
         config.setProperty(ZKClientConfig.ZOOKEEPER_REQUEST_TIMEOUT, CALL_BOUND_MILLIS);
         client = new ZooKeeper(connectString, sessionTimeoutMillis, event -> {}, config);
     }
 
-    /** Creates {@code path}, without content, unless it is there. */
+    /** Creates an empty znode at {@code path} if it does not exist. */
     void createParent(String path) throws KeeperException, InterruptedException {
         try {
             client.create(path, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         } catch (KeeperException.NodeExistsException e) {
-            // just as well
+            // An existing znode is fine.
         }
     }
 
-    /** Has the server catch up with everything that the leader had committed when it was asked. */
+    /** Waits until the server has applied everything that the leader had committed at the time of the call. */
     void syncWith(String path) throws KeeperException, InterruptedException {
         client.sync(path);
     }
 
-    /** Creates {@code count} znodes named {@code prefix} and a number. */
+    /** Creates {@code count} znodes, named {@code prefix} followed by a number. */
     void create(String prefix, int count) throws KeeperException, InterruptedException {
         for (int i = 0; i < count; i++) {
             byte[] content = new byte[100 + i];
@@ -46,10 +46,7 @@ final class Onlooker implements AutoCloseable {
         }
     }
 
-    /**
-     * Writes to {@code path} until one write is acknowledged. A write whose outcome is unknown is repeated; that is
-     * harmless here.
-     */
+    /** Writes to {@code path} and retries until a write is acknowledged. A duplicate write is harmless here. */
     void writeOnce(String path, long deadlineNanos) throws KeeperException, InterruptedException {
         while (true) {
             try {
@@ -64,8 +61,8 @@ final class Onlooker implements AutoCloseable {
     }
 
     /**
-     * Every znode that this server has, by path, with its metadata, but for {@code /zookeeper/config}, which each server
-     * writes for itself when it starts.
+     * Returns the Stat of every znode on this server, by path. Excludes {@code /zookeeper/config}, which each server writes locally at
+     * startup.
      */
     Map<String, Stat> tree() throws KeeperException, InterruptedException {
         Map<String, Stat> found = new TreeMap<>();

@@ -5,11 +5,11 @@ import io.matriarch.wire.election.PeerState;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The words for a server's trace events; the server's name goes before them. */
+/** Formats a server's trace events as text. The caller prefixes the server's name. */
 final class ServerWords {
     private ServerWords() {}
 
-    /** The sentence for {@code event}, or null where there is nothing that an onlooker must know. */
+    /** Returns the text for {@code event}, or null if the demo does not show it. */
     static @Nullable String of(long sid, TraceEvent event) {
         if (event instanceof TraceEvent.ElectionStarted e) {
             return "votes for itself " + vote(e.ownVote()) + " in round " + e.round() + ": " + e.trigger();
@@ -37,12 +37,12 @@ final class ServerWords {
         return null;
     }
 
-    /** Whether the event settles something. */
+    /** Returns whether the event is highlighted in the output. */
     static boolean isTurningPoint(TraceEvent event) {
         return event instanceof TraceEvent.LeaderEstablished || event instanceof TraceEvent.QuorumAgreed;
     }
 
-    /** A vote as (epoch, zxid, sid). */
+    /** Formats a vote as (epoch, zxid, server id). */
     static String vote(TraceEvent.Vote vote) {
         return "(" + vote.peerEpoch() + ", " + vote.zxid() + ", " + vote.leader() + ")";
     }
@@ -62,7 +62,7 @@ final class ServerWords {
         return role + " after " + e.millisSinceStart() + " ms: " + e.rule().words();
     }
 
-    /** The leader's word; the learner's own would say the same again. */
+    /** Only the leader's event is shown, because the learner reports the same synchronization. */
     private static @Nullable String synced(long sid, TraceEvent.LearnerSynced e) {
         return e.learner().value() == sid
                 ? null

@@ -1,6 +1,6 @@
 package io.matriarch.cli.demo;
 
-/** A step of the demo did not come true within its bound; the message says what was missing. */
+/** Thrown when a step of the demo fails or times out. The message describes the condition that was not met. */
 final class StepFailedException extends Exception {
     private static final long serialVersionUID = 1;
 

@@ -1,16 +1,16 @@
 package io.matriarch.cli.demo;
 
 /**
- * What the demo measured.
+ * The results of the demo.
  *
- * @param first the election when the ensemble came up; from the start of the election at the server that completed the
- *     quorum to the established leader
- * @param failover the election after the leader was stopped; from the stop to the established leader
- * @param firstWriteMillis from that stop to the first acknowledged write
- * @param handoverMillis from the end of the leading candidate to the leadership of the next
- * @param sessionsKept sessions that lived through the failover, out of as many
- * @param znodes znodes compared on the server that came back
- * @param totalMillis all of it, from the first server's start
+ * @param first the first election, measured from the start of the election on the server that completed the quorum until the leader was
+ *     established
+ * @param failover the election after the leader was killed, measured from the kill until the new leader was established
+ * @param firstWriteMillis the time from the kill to the first acknowledged write
+ * @param handoverMillis the time from closing the leading candidate until the next candidate became the leader
+ * @param sessionsKept the number of sessions, all of which survived the failover
+ * @param znodes the number of znodes compared on the restarted server
+ * @param totalMillis the total duration, from the start of the first server
  */
 record Summary(
         ServerElection first,
@@ -23,6 +23,6 @@ record Summary(
         int znodes,
         double totalMillis) {
 
-    /** One election among servers. */
+    /** The result and duration of one server election. */
     record ServerElection(long leader, long epoch, double millis) {}
 }

@@ -7,10 +7,10 @@ import java.io.PrintWriter;
 import java.util.Locale;
 
 /**
- * Tells the demo in lines that fit the terminal: time, who, what.
+ * Prints the demo as lines of time, actor and description, wrapped to the terminal width.
  *
  * <pre>
- *   0.412 s  server 1     now votes (0, 0x0, 2), from 2: same epoch and zxid, higher server id
+ *   0.412 s  server 1     adopts vote (0, 0x0, 2) from server 2: same epoch and zxid, higher server id
  * </pre>
  */
 final class TextNarrator implements Narrator {

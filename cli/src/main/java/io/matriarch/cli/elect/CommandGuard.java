@@ -19,20 +19,20 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A shell beside this process that ends the command, and all that it has started, when this process is killed, and then closes its
- * session. It learns of that from a pipe whose other end only this process holds, and is told what to do over the same pipe: {@code
- * command-guard.sh}. A process that is merely paused or cut off keeps its end open.
+ * A helper shell that stops the command and its descendants if this process is killed, and then closes this process's session. The shell
+ * runs {@code command-guard.sh} and reads its instructions from a pipe that only this process holds open. End of file on the pipe means
+ * that this process has died. A paused or partitioned process keeps the pipe open.
  */
 final class CommandGuard implements Witness {
-    /** With these a session can be closed on any machine. */
+    /** Bash is preferred, because it can close a session without any other tools. */
     private static final List<Path> BASH = List.of(Path.of("/bin/bash"), Path.of("/usr/bin/bash"));
 
     private static final Path SHELL = Path.of("/bin/sh");
 
-    /** Gives the guard a session of its own, so that a signal to this process's group spares it; not every system has it. */
+    /** Starts the guard in a new session, so that signals to this process group do not reach it. Not available on every system. */
     private static final Path SETSID = Path.of("/usr/bin/setsid");
 
-    /** Exit statuses above tell a signal. */
+    /** An exit status above this value means that a signal terminated the process. */
     private static final int KILLED = 128;
 
     private final Consumer<String> complaints;
@@ -44,7 +44,7 @@ final class CommandGuard implements Witness {
     private long command;
     private boolean isClosed;
 
-    /** @param complaints takes what the user must know, a line each */
+    /** Starts the guard shell. {@code complaints} receives error messages, one line each. */
     CommandGuard(Consumer<String> complaints) {
         this.complaints = complaints;
         var unused = start();
@@ -54,7 +54,7 @@ final class CommandGuard implements Witness {
         return Files.isExecutable(SHELL);
     }
 
-    /** Says whether one is there that knows what to end. */
+    /** Starts a shell and sends it the current mark and process id. Returns whether it started. */
     private synchronized boolean start() {
         if (!isAvailable()) {
             complaints.accept(SHELL + " not found: COMMAND will keep running if this process gets SIGKILL");
@@ -70,7 +70,7 @@ final class CommandGuard implements Witness {
         try {
             ProcessBuilder builder =
                     new ProcessBuilder(line).directory(new File("/")).redirectError(ProcessBuilder.Redirect.INHERIT);
-            builder.environment().remove("BASH_ENV"); // it would be run
+            builder.environment().remove("BASH_ENV"); // bash would execute that file
             Process started = builder.start();
             shell = started;
             gone = new CompletableFuture<>();
@@ -96,7 +96,7 @@ final class CommandGuard implements Witness {
                 return;
             }
             lost = gone;
-            // Where one ended by itself, another could not run either.
+            // Restart the shell only if a signal killed it. If it exited by itself, a new one would fail too.
             boolean isReplaced = process.exitValue() > KILLED && start();
             complaints.accept("the guard shell, which stops COMMAND if this process gets SIGKILL, exited with status "
                     + process.exitValue()
@@ -119,19 +119,19 @@ final class CommandGuard implements Witness {
         }
     }
 
-    /** Says what will be in the environment of the next command and its descendants only. */
+    /** Sends the unique mark that will be in the environment of the next command and its descendants. */
     synchronized void expect(String nextMark) {
         mark = nextMark;
         tell("mark " + nextMark);
     }
 
-    /** Says which process it is to end, with its descendants. */
+    /** Sends the id of the process that the guard must stop, together with its descendants. */
     synchronized void protect(long pid) {
         command = pid;
         tell("command " + pid);
     }
 
-    /** Nothing of the command is left. */
+    /** Notifies the guard that the command and all its descendants have exited. */
     synchronized void release() {
         mark = "";
         command = 0;
@@ -145,7 +145,7 @@ final class CommandGuard implements Witness {
                 running.getOutputStream().write((line + "\n").getBytes(StandardCharsets.US_ASCII));
                 running.getOutputStream().flush();
             } catch (IOException e) {
-                // It has ended, and another is started.
+                // The shell has exited. The exit handler starts a new one.
             }
         }
     }

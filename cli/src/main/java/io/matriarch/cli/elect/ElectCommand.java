@@ -169,21 +169,21 @@ public final class ElectCommand implements Callable<Integer> {
 
     private final AtomicReference<LeaderEndpoint.Heard> first = new AtomicReference<>(LeaderEndpoint.Heard.NOTHING);
 
-    /** What is to be closed, the last opened first. */
+    /** The cleanup actions, in reverse order of opening. */
     private final Deque<Runnable> opened = new ArrayDeque<>();
 
     @Override
     public Integer call() throws InterruptedException {
         Service.Wishes wishes = checked();
         if (System.getProperty("matriarch.log.level") == null) {
-            System.setProperty("matriarch.log.level", "OFF"); // standard output is COMMAND's
+            System.setProperty("matriarch.log.level", "OFF"); // standard output belongs to COMMAND
         }
         CommandGuard guard = new CommandGuard(this::complain);
         opened.push(guard::stop);
         Service service = new Service(wishes, guard, this::say, this::complain);
         Thread signalled = new Thread(() -> {
             leave();
-            // Else the JVM would put the signal's status in the place of COMMAND's.
+            // Otherwise the JVM would exit with the signal's status instead of COMMAND's.
             Runtime.getRuntime().halt(service.lastStatus());
         });
         try {
@@ -210,7 +210,7 @@ public final class ElectCommand implements Callable<Integer> {
         try {
             Runtime.getRuntime().removeShutdownHook(signalled);
         } catch (IllegalStateException e) {
-            // A signal has come: that thread ends this process.
+            // The JVM is shutting down after a signal. The hook terminates the process.
         }
     }
 
@@ -267,7 +267,7 @@ public final class ElectCommand implements Callable<Integer> {
         ClientAccess access = client.access();
         ElectionSession session = access.apply(ElectionSession.builder(connectString()))
                 .sessionTimeout(Duration.ofMillis(sessionTimeoutMillis))
-                .troubled(what -> {}) // the candidacy tells it
+                .troubled(what -> {}) // the candidacy reports the same errors
                 .denied(why -> listeners.execute(() -> service.denied(why)))
                 .witness(() -> guard)
                 .start();
@@ -278,7 +278,7 @@ public final class ElectCommand implements Callable<Integer> {
         opened.push(follower::close);
         AtomicReference<@Nullable Candidacy> standing = new AtomicReference<>();
         if (http != null) {
-            // Before anything is won: an address that is taken must not cost an election.
+            // Bind before joining, so that a port conflict cannot cause an unnecessary leader change.
             LeaderEndpoint endpoint = LeaderEndpoint.start(
                     address(http),
                     path,
@@ -347,7 +347,7 @@ public final class ElectCommand implements Callable<Integer> {
         }
     }
 
-    /** Closes all that is open; whoever comes second waits until that is done. */
+    /** Closes all resources. A concurrent caller blocks until the cleanup has finished. */
     private void leave() {
         synchronized (opened) {
             while (!opened.isEmpty()) {
@@ -362,7 +362,7 @@ public final class ElectCommand implements Callable<Integer> {
         }
     }
 
-    /** Also with --quiet. */
+    /** Prints a message, even with --quiet. */
     private void complain(String what) {
         spec.commandLine().getErr().println("matriarch elect: " + what);
     }

@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A user's command that ends with status 0 while this instance is well. */
+/** A health check that runs a shell command. Exit status 0 means healthy. */
 final class HealthCommand implements BooleanSupplier {
     /** Identifies the processes of one check, including those that have lost their parent. */
     private static final String MARK_VARIABLE = "MATRIARCH_HEALTH_CHECK";
@@ -25,13 +25,15 @@ final class HealthCommand implements BooleanSupplier {
     private @Nullable ProcessFamily running;
     private volatile boolean isClosed;
 
-    /** What was wrong the last time; empty if nothing. */
+    /** The last reported failure, or an empty string. */
     private String told = "";
 
     /**
-     * @param command for the shell
-     * @param timeout after which the command and all processes that it started are killed, and the check has failed
-     * @param complaints takes what changes, a line each
+     * Creates a health check.
+     *
+     * @param command the shell command
+     * @param timeout the time after which the check fails and the command and its descendants are killed
+     * @param complaints receives one line for each change of the result
      */
     HealthCommand(String command, Duration timeout, Consumer<String> complaints) {
         this.command = command;

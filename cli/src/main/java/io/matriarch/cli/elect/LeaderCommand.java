@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code matriarch leader}: shows who leads an election, and the line behind. */
+/** {@code matriarch leader}: shows the leader of an election and the waiting candidates. */
 @Command(
         name = "leader",
         mixinStandardHelpOptions = true,
@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
             "  matriarch leader --servers zk1:2181 --path /billing --watch --json",
         })
 public final class LeaderCommand implements Callable<Integer> {
-    /** Of the session with which this command looks. */
+    /** The minimum session timeout of this command. */
     private static final long SHORTEST_MILLIS = 100;
 
     private static final long LONGEST_MILLIS = 60_000;
@@ -143,7 +143,7 @@ public final class LeaderCommand implements Callable<Integer> {
             return ExitCode.USAGE;
         }
         LineReport report = new LineReport(path, spec.commandLine().getOut(), isJson);
-        // The first leader that is seen led before.
+        // The first leader seen was elected before this command started, so the time of its election is unknown.
         Member leader = first(line.members());
         report.tell(line.members(), Instant.now(), null);
         Instant since = null;
@@ -164,10 +164,10 @@ public final class LeaderCommand implements Callable<Integer> {
     }
 
     /**
-     * What the servers answer.
+     * One result of reading the candidates.
      *
-     * @param members who stands, the leader first
-     * @param denial why they do not tell it
+     * @param members the candidates, leader first
+     * @param denial the reason why the servers denied access, or null
      */
     private record Line(List<Member> members, @Nullable String denial) {}
 

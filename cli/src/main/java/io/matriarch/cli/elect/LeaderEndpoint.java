@@ -16,23 +16,23 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code GET /leader} over HTTP: 200 while this candidate certainly leads as it answers, else 503, both with the same JSON; for
- * load balancers, probes, and services that would rather ask than be started and stopped.
+ * Serves {@code GET /leader} for load balancers, probes and services that poll instead of being started and stopped. The status is 200 if
+ * this candidate holds a valid lease at the time of the request, and 503 otherwise. Both responses have the same JSON body:
  *
  * <pre>
- * leads           boolean
- * path            of the election
- * term            number of the leadership, absent unless it leads
- * fencingToken    decimal, as text because it has 64 bits; absent unless it leads
- * remainingMillis how long the leadership lasts if nothing confirms it; absent unless it leads
- * leader          {znode, term, data} of the first of the line, as last heard; null if nobody stands, or nothing was heard yet
- * leaderKnown     boolean: whether the servers have said who leads, or that nobody does
+ * leads           whether this candidate is the leader
+ * path            the election path
+ * term            the term number; present only on the leader
+ * fencingToken    a decimal string, because it has 64 bits; present only on the leader
+ * remainingMillis the time until the lease expires unless it is renewed; present only on the leader
+ * leader          {znode, term, data} of the last known leader; null if there is none or it is not known yet
+ * leaderKnown     whether the servers have reported the leader, or that there is none
  * </pre>
  */
 final class LeaderEndpoint implements AutoCloseable {
     private static final String PATH = "/leader";
 
-    /** A client that takes longer to ask or to listen is dropped; whole seconds. */
+    /** The timeout in seconds for reading a request and for writing a response. */
     private static final String LONGEST_SECONDS = "5";
 
     private static final int THREADS = 2;
@@ -48,7 +48,7 @@ final class LeaderEndpoint implements AutoCloseable {
         return thread;
     });
 
-    /** What the servers said last: the first of the line, or null for nobody; nothing {@code isKnown} before they did. */
+    /** The last known leader, or null if there is none. {@code isKnown} is false until the servers have responded. */
     record Heard(boolean isKnown, @Nullable Member leader) {
         static final Heard NOTHING = new Heard(false, null);
     }
@@ -66,7 +66,7 @@ final class LeaderEndpoint implements AutoCloseable {
         server.createContext(PATH, this::answer);
     }
 
-    /** The JDK's server reads its bounds from the system's properties, and has none by default. */
+    /** Sets a timeout of the JDK's HTTP server, which reads it from a system property and has none by default. */
     private static void bound(String property) {
         if (System.getProperty(property) == null) {
             System.setProperty(property, LONGEST_SECONDS);
@@ -74,10 +74,10 @@ final class LeaderEndpoint implements AutoCloseable {
     }
 
     /**
-     * Binds, and answers from now on.
+     * Binds the address and starts serving.
      *
-     * @param own the leadership of this candidate, asked on every request
-     * @param first the first of the line
+     * @param own supplies this candidate's leadership; called for every request
+     * @param first supplies the last known leader
      * @throws IOException if the address cannot be bound
      */
     static LeaderEndpoint start(

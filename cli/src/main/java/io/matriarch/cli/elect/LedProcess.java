@@ -11,20 +11,20 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 
 /**
- * The command of {@code elect}, running under one leadership, with {@code MATRIARCH_TERM} and {@code MATRIARCH_FENCING_TOKEN}
- * (decimal) in its environment and this process's own input and output. With all that it has started it ends before this
- * process gives its place up, or is killed: {@link CommandGuard}.
+ * One run of {@code elect}'s command, for one term. The command inherits standard input and output, and gets {@code MATRIARCH_TERM} and
+ * {@code MATRIARCH_FENCING_TOKEN} (decimal) in its environment. The command and its descendants are stopped before this process deletes its
+ * candidate znode. If this process is killed, {@link CommandGuard} stops them.
  */
 final class LedProcess {
-    /** In the environment of all that the command starts; runs within runs add theirs. */
+    /** The environment variable that marks all descendants of the command. Nested runs append their own marks. */
     private static final String RUN = "MATRIARCH_RUN";
 
     private static final Duration SAY_AGAIN = Duration.ofSeconds(5);
 
-    /** What exit statuses of programs that cannot be started are in shells. */
+    /** The exit status that shells use for a command that cannot be started. */
     static final int NOT_STARTED = 127;
 
-    /** Left for the kernel to end processes once they were sent SIGKILL. */
+    /** The time reserved for the kernel to terminate processes after SIGKILL. */
     static final Duration MARGIN = Duration.ofMillis(100);
 
     private final String mark = UUID.randomUUID().toString();
@@ -33,7 +33,7 @@ final class LedProcess {
     private final CompletableFuture<ProcessFamily> started = new CompletableFuture<>();
     private final CompletableFuture<Integer> ended = new CompletableFuture<>();
 
-    /** Complete once nothing of it is left. */
+    /** Completes when the command and all its descendants have exited. */
     private final CompletableFuture<Void> hasLeft = new CompletableFuture<>();
 
     private volatile boolean isStopping;
@@ -44,8 +44,10 @@ final class LedProcess {
     }
 
     /**
-     * @param guard ends it if this process is killed
-     * @param complaints takes what the user must know, a line each
+     * Starts the command on a new thread.
+     *
+     * @param guard kills the command if this process is killed
+     * @param complaints receives error messages, one line each
      */
     static LedProcess start(
             List<String> command, Leadership leadership, CommandGuard guard, Consumer<String> complaints) {
@@ -78,17 +80,17 @@ final class LedProcess {
         }
     }
 
-    /** Complete with the exit status once the command has ended; 128 and the signal's number if a signal ended it. */
+    /** Returns a future of the command's exit status, which is 128 plus the signal number if a signal terminated it. */
     CompletableFuture<Integer> ended() {
         return ended.copy();
     }
 
-    /** Whether it is, or was, ended from here. */
+    /** Returns whether {@link #stop} has been called. */
     boolean isStopping() {
         return isStopping;
     }
 
-    /** Why it could not be started; empty if it could. */
+    /** Returns the reason why the command could not be started, or an empty string. */
     String failure() {
         try {
             started.join();
@@ -99,8 +101,8 @@ final class LedProcess {
     }
 
     /**
-     * Ends the command and all that it has started, also if it has ended itself: SIGTERM now, SIGKILL to what is left after
-     * {@code patience}. Returns once all are gone, and says whether SIGTERM was enough.
+     * Stops the command and its descendants, even if the command itself has already exited. Sends SIGTERM immediately and SIGKILL after the
+     * timeout. Blocks until all processes have exited, and returns whether SIGTERM was sufficient.
      */
     boolean stop(Duration patience) throws InterruptedException {
         isStopping = true;
@@ -119,7 +121,7 @@ final class LedProcess {
         return isGone;
     }
 
-    /** Somebody else may lead once this returns, so that it waits for as long as something is left. */
+    /** Blocks without a timeout until all processes have exited, because another instance may lead as soon as this method returns. */
     private void kill(ProcessFamily family) throws InterruptedException {
         long toldNanos = System.nanoTime();
         List<ProcessHandle> left = family.living();

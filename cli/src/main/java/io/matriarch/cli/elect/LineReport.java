@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Tells a line of candidates, in at most 100 columns or as JSON. */
+/** Prints the queue of candidates, as text of at most 100 columns or as JSON. */
 final class LineReport {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-    /** Of the names of znodes and of what they publish, in a row of the line. */
+    /** The column width for znode names. */
     private static final int NAME_WIDTH = 40;
 
     private static final int DATA_WIDTH = 30;
@@ -37,10 +37,10 @@ final class LineReport {
     }
 
     /**
-     * Tells one state of the line.
+     * Prints one state of the queue.
      *
-     * @param line first comer first
-     * @param leadsSince when the first was seen to become it; null if it was it before anybody looked
+     * @param line the candidates, leader first
+     * @param leadsSince when the leader change was observed, or null if the leader was elected before this command started
      */
     void tell(List<Member> line, Instant now, @Nullable Instant leadsSince) {
         if (isJson) {
@@ -77,7 +77,7 @@ final class LineReport {
         }
     }
 
-    /** The end of a name tells more than its beginning. */
+    /** Truncates a long name at the start, because the sequence number at the end is the most useful part. */
     private static String tail(String name) {
         return name.length() <= NAME_WIDTH ? name : "…" + name.substring(name.length() - NAME_WIDTH + 1);
     }
@@ -98,7 +98,9 @@ final class LineReport {
                 : seconds / 3600 + " h " + seconds % 3600 / 60 + " min";
     }
 
-    /** Whose end this one watches for: the one before it; among locks for reading, the last that writes before it. Null for nobody. */
+    /**
+     * Returns the znode that {@code member} watches, or null. This is its predecessor or, for a read lock, the last preceding write lock.
+     */
     private static @Nullable String awaited(List<Member> line, Member member) {
         boolean isReader = Layout.READ.isNameOf(name(member));
         String last = null;

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A process and all that it has started, directly or not: also what goes on after the process itself has ended, and on Linux what
- * left it to become a daemon, as long as it keeps its environment.
+ * A process and all its descendants, including those that outlive it. On Linux, this includes descendants that have daemonized, as long as
+ * they keep their environment.
  */
 final class ProcessFamily {
     private static final Path PROCESSES = Path.of("/proc");
@@ -20,16 +20,16 @@ final class ProcessFamily {
 
     private final String mark;
 
-    /** All that were seen so far, the first one first. */
+    /** All processes seen so far, starting with the root process. */
     private final Set<ProcessHandle> known = new LinkedHashSet<>();
 
-    /** @param mark what is in the environment of these processes only */
+    /** Tracks {@code first} and every process whose environment contains the unique string {@code mark}. */
     ProcessFamily(ProcessHandle first, String mark) {
         this.mark = mark;
         known.add(first);
     }
 
-    /** Those that live. */
+    /** Returns the processes that are still running. */
     List<ProcessHandle> living() {
         List.copyOf(known).forEach(one -> one.descendants().forEach(known::add));
         if (Files.isReadable(PROCESSES.resolve("self/environ"))) {
@@ -38,7 +38,7 @@ final class ProcessFamily {
         return known.stream().filter(ProcessFamily::isLiving).toList();
     }
 
-    /** Waits until all have ended; says false if that took longer than {@code patience}. */
+    /** Waits until all processes have exited. Returns false on timeout. */
     boolean isGoneWithin(Duration patience) throws InterruptedException {
         long begun = System.nanoTime();
         List<ProcessHandle> left = living();
@@ -55,13 +55,13 @@ final class ProcessFamily {
         return read(one, "environ").contains(mark);
     }
 
-    /** One that has ended and waits for its parent to notice does nothing more; the parent may never notice. */
+    /** A zombie process counts as exited, because its parent may never reap it. */
     private static boolean isLiving(ProcessHandle one) {
         String state = read(one, "stat");
         return one.isAlive() && !state.startsWith(" Z", state.lastIndexOf(')') + 1);
     }
 
-    /** Empty if there is no such file, as on other systems than Linux, or it belongs to somebody else. */
+    /** Reads a file in /proc. Returns an empty string if the file does not exist (not Linux) or belongs to another user. */
     private static String read(ProcessHandle one, String file) {
         try {
             return Files.readString(PROCESSES.resolve(one.pid() + "/" + file), StandardCharsets.ISO_8859_1);

@@ -4,11 +4,11 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
-/** What a candidate published, as text: anybody may have written it, so that nothing in it may reach a terminal unseen. */
+/** Converts a candidate's data to printable text. The data is untrusted, so control characters must not reach the terminal. */
 final class Published {
     private Published() {}
 
-    /** UTF-8 with a question mark for each control character; other content by its size alone. */
+    /** Decodes UTF-8 and replaces each control character with a question mark. For binary data, returns only the size. */
     static String text(byte[] content) {
         try {
             String text = StandardCharsets.UTF_8
@@ -21,7 +21,7 @@ final class Published {
         }
     }
 
-    /** As {@link #text}, of at most {@code width} characters. */
+    /** Like {@link #text}, but truncates the result to {@code width} characters. */
     static String text(byte[] content, int width) {
         String text = text(content);
         return text.length() <= width ? text : text.substring(0, width - 1) + "…";

@@ -13,22 +13,22 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a command while a candidacy leads. It listens to the candidacy, on a thread that may block: it returns from the end of a
- * leadership only once the command is gone, so that the znode is not taken back before.
+ * Runs a command while a candidacy is the leader. This listener runs on a thread that may block. When leadership ends, it returns only
+ * after the command has exited, so that the candidate znode is not deleted while the command is running.
  */
 final class Service implements Consumer<CandidacyEvent> {
-    /** Whoever was ended by a SIGTERM and had nothing to say exits so. */
+    /** The exit status after SIGTERM. */
     static final int TERMINATED = 128 + 15;
 
-    /** As for arguments that are wrong. */
+    /** The exit status when access is denied; the same as for invalid arguments. */
     private static final int DENIED = 2;
 
     private static final Duration SAY_AGAIN = Duration.ofMinutes(1);
 
-    /** For a connection to come back through which the place can be given up at once, and not by the end of the session. */
+    /** How long to wait for a reconnect on exit. With a connection, the znode is deleted immediately instead of at session expiry. */
     private static final int RECONNECTION_SECONDS = 3;
 
-    /** What the user asked for. */
+    /** The command and its command-line options. */
     record Wishes(List<String> command, Duration grace, boolean isOnce, boolean isAgain, Duration rest) {}
 
     private final Wishes wishes;
@@ -37,13 +37,13 @@ final class Service implements Consumer<CandidacyEvent> {
     private final Consumer<String> complaints;
     private final CompletableFuture<Integer> status = new CompletableFuture<>();
 
-    /** Complete once known: the command may end before. */
+    /** A future, because the command may exit before {@link #standsAs} is called. */
     private final CompletableFuture<Candidacy> candidacy = new CompletableFuture<>();
 
-    /** Complete once there is nothing to wait for any more: the command is gone, and no server has been there to be told so. */
+    /** Completes during shutdown when the command has exited and no server could be reached in time. */
     private final CompletableFuture<Void> isAlone = new CompletableFuture<>();
 
-    /** Changed on the listener's thread only, as {@link #isConnected}. */
+    /** Written only on the listener thread, like {@link #isConnected}. */
     private volatile @Nullable LedProcess running;
 
     private volatile boolean isConnected;
@@ -57,9 +57,11 @@ final class Service implements Consumer<CandidacyEvent> {
     private volatile int lastStatus = TERMINATED;
 
     /**
-     * @param guard ends the command if this process is killed
-     * @param words takes what the user may want to read, a line each
-     * @param complaints takes what the user must know
+     * Creates the listener.
+     *
+     * @param guard kills the command if this process is killed
+     * @param words receives informational messages, one line each
+     * @param complaints receives error messages
      */
     Service(Wishes wishes, CommandGuard guard, Consumer<String> words, Consumer<String> complaints) {
         this.wishes = wishes;
@@ -68,22 +70,22 @@ final class Service implements Consumer<CandidacyEvent> {
         this.complaints = complaints;
     }
 
-    /** Says whose events these are. */
+    /** Sets the candidacy that this listener belongs to. */
     void standsAs(Candidacy made) {
         candidacy.complete(made);
     }
 
-    /** Complete with the exit status when there is nothing more to do. */
+    /** Returns a future that completes with the exit status when this process should exit. */
     CompletableFuture<Integer> status() {
         return status;
     }
 
-    /** The status that the command ended with last; {@link #TERMINATED} if it never ran. Asked after the candidacy is closed. */
+    /** Returns the command's last exit status, or {@link #TERMINATED} if it never ran. Call after closing the candidacy. */
     int lastStatus() {
         return lastStatus;
     }
 
-    /** Leaves the election; waits until the command is gone and the servers know it, or cannot be told. */
+    /** Leaves the election. Waits until the command has exited and the znode is deleted, or until no server can be reached. */
     void leave(Candidacy mine, Duration patience) {
         isLeaving = true;
         CompletableFuture<Void> closed = mine.closeAsync();
@@ -93,13 +95,13 @@ final class Service implements Consumer<CandidacyEvent> {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
-            // The session ends by its timeout at the latest.
+            // The session will expire after its timeout.
         }
     }
 
     /**
-     * On the listener's thread: the servers turn this instance away. That ends one that has never stood, because its credentials or the
-     * access list are wrong; one that has stood goes on trying, for they have been right.
+     * Called on the listener thread when the servers deny access. If this instance has never joined the election, its credentials or the
+     * ACL are wrong, so it exits. Otherwise it keeps retrying, because the credentials have worked before.
      */
     void denied(String why) {
         if (!hasStood && !status.isDone()) {
@@ -143,7 +145,7 @@ final class Service implements Consumer<CandidacyEvent> {
         }
     }
 
-    /** The same trouble is told at each try, which may be each second. */
+    /** Rate-limits repeated errors. The same error is reported on every retry, which can be every second. */
     private void complain(String trouble) {
         long now = System.nanoTime();
         if (!trouble.equals(lastTrouble) || now - lastTroubleNanos >= SAY_AGAIN.toNanos()) {
@@ -155,7 +157,7 @@ final class Service implements Consumer<CandidacyEvent> {
 
     private void lead(Leadership leadership) {
         words.accept("leading in term " + leadership.term() + ", fencing token " + leadership.fencingToken());
-        // The thread may have been busy with the end of the leadership before this one.
+        // This leadership may already have ended while the thread was stopping the previous command.
         if (wishes.command().isEmpty() || !leadership.isCurrent()) {
             return;
         }
@@ -164,7 +166,7 @@ final class Service implements Consumer<CandidacyEvent> {
         var unused = started.ended().thenAccept(code -> endedByItself(started, code));
     }
 
-    /** On the command's thread: it ended, perhaps because it was stopped. */
+    /** Called on the command's thread when the command exits, whether or not this process stopped it. */
     private void endedByItself(LedProcess ended, int code) {
         if (ended.isStopping()) {
             return;

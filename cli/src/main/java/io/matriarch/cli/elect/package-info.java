@@ -1,6 +1,6 @@
 /**
- * {@code matriarch elect} and {@code matriarch leader}: elections among clients for services in any language. Start at
- * {@code ElectCommand}. May use: the candidate library; for an election without {@code --servers}, a server from the test kit.
+ * {@code matriarch elect} and {@code matriarch leader}: leader election for services written in any language. Start at {@code
+ * ElectCommand}. May use: the candidate library, and a test kit server for an election without {@code --servers}.
  */
 @NullMarked
 package io.matriarch.cli.elect;

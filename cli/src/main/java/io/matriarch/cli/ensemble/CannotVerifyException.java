@@ -1,6 +1,6 @@
 package io.matriarch.cli.ensemble;
 
-/** Nothing can be said about the ensemble, for a reason that is not a difference: the message says what, where and what to do. */
+/** Thrown when the ensemble cannot be inspected, as opposed to a difference being found. The message gives the problem and the fix. */
 final class CannotVerifyException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -10,9 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What an operator should look at, each in a sentence that says what, where, and what to do. */
+/** Derives the warnings for an operator from an ensemble report. Each warning gives the server, the problem and the fix. */
 final class Concerns {
-    /** A force that is slower than this delays every write. */
+    /** The median fsync latency above which a warning is given. A slow fsync delays every write. */
     private static final long SLOW_FORCE_MICROS = 50_000;
 
     private static final long VERY_SLOW_FORCE_MICROS = 1_000_000;
@@ -28,7 +28,7 @@ final class Concerns {
         this.forecast = forecast;
     }
 
-    /** All of them, the worst first. */
+    /** Returns all warnings, the most severe first. */
     static List<String> of(EnsembleReport ensemble, @Nullable Forecast forecast) {
         Concerns concerns = new Concerns(ensemble, forecast);
         concerns.leadership();
@@ -156,7 +156,7 @@ final class Concerns {
         });
     }
 
-    /** What docs/compatibility.md says of a release of Apache's; null if nothing is to be done. */
+    /** Returns the known defect of a ZooKeeper release (see docs/compatibility.md), or null if no action is needed. */
     static @Nullable String defectOf(String version) {
         Matcher release = RELEASE.matcher(version);
         if (version.contains("matriarch") || !release.matches()) {

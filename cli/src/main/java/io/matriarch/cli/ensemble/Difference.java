@@ -1,10 +1,10 @@
 package io.matriarch.cli.ensemble;
 
 /**
- * One znode that is not the same at a server as at the leader.
+ * A znode that differs between a server and the leader.
  *
- * @param what data, Stat, ACL, missing or not expected
- * @param atLeader what the leader has, on one line
- * @param atServer what the server has, on one line
+ * @param what the kind of difference: "data", "Stat", "ACL", "missing" or "not expected"
+ * @param atLeader the leader's value, on one line
+ * @param atServer the server's value, on one line
  */
 record Difference(String path, String what, String atLeader, String atServer) {}

@@ -6,7 +6,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code matriarch ensemble}: its subcommands do the work. */
+/** {@code matriarch ensemble}: the parent of the ensemble subcommands. */
 @Command(
         name = "ensemble",
         mixinStandardHelpOptions = true,

@@ -16,20 +16,20 @@ import java.util.Properties;
 import java.util.TreeMap;
 
 /**
- * Who belongs to an ensemble, as a zoo.cfg or the znode {@code /zookeeper/config} says it (ELECTION-5, ZAB-14). Only what is needed
- * to find the members is looked at.
+ * The members of an ensemble, read from a zoo.cfg or from the znode {@code /zookeeper/config} (ELECTION-5, ZAB-14). Only the addresses are
+ * parsed.
  *
- * @param quorumAddresses by server id, ascending; a server may have several
- * @param clientAddresses by server id, as far as known
+ * @param quorumAddresses the quorum addresses by ascending server id; a server may have several
+ * @param clientAddresses the known client addresses by server id
  */
 record EnsembleMembers(Map<Long, List<Address>> quorumAddresses, Map<Long, Address> clientAddresses) {
     private static final String SERVER = "server.";
     private static final String ANY_HOST = "0.0.0.0";
 
     /**
-     * Reads a configuration file, and the dynamic file that it names.
+     * Reads a configuration file and the dynamic configuration file that it references.
      *
-     * @throws CannotVerifyException if it cannot be read or says nothing of an ensemble
+     * @throws CannotVerifyException if the file is unreadable, has no server.N lines, or requires quorum TLS or SASL
      */
     static EnsembleMembers read(Path zooCfg) throws CannotVerifyException {
         Properties settings = settings(zooCfg);
@@ -43,9 +43,9 @@ record EnsembleMembers(Map<Long, List<Address>> quorumAddresses, Map<Long, Addre
     }
 
     /**
-     * The client addresses in a configuration file, by server id, as far as it names them.
+     * Returns the client addresses in a configuration file, by server id.
      *
-     * @throws CannotVerifyException if it cannot be read or says nothing of an ensemble
+     * @throws CannotVerifyException if the file is unreadable or has no server.N lines
      */
     static Map<Long, Address> readClients(Path zooCfg) throws CannotVerifyException {
         return of(settings(zooCfg), zooCfg.toString()).clientAddresses();
@@ -55,8 +55,8 @@ record EnsembleMembers(Map<Long, List<Address>> quorumAddresses, Map<Long, Addre
         Properties settings = load(zooCfg);
         String dynamicFile = settings.getProperty("dynamicConfigFile");
         if (dynamicFile != null) {
-            // Compat: Apache takes a relative name from the working directory; a copied configuration has it beside
-            // itself.
+            // Compat: ZooKeeper resolves a relative path against the working directory. If a configuration was copied,
+            // the dynamic file is next to zoo.cfg instead.
             Path named = Path.of(dynamicFile.strip());
             Path beside = zooCfg.resolveSibling(named.getFileName());
             settings.putAll(load(Files.exists(named) ? named : beside));
@@ -65,17 +65,17 @@ record EnsembleMembers(Map<Long, List<Address>> quorumAddresses, Map<Long, Addre
     }
 
     /**
-     * Reads the text of the configuration znode.
+     * Parses the content of the configuration znode.
      *
-     * @throws CannotVerifyException if it names no server
+     * @throws CannotVerifyException if it lists no server
      */
     static EnsembleMembers parse(String text, String where) throws CannotVerifyException {
         return of(load(new StringReader(text), where), where);
     }
 
-    /** An id that no member has, for somebody who does not vote. */
+    /** Returns a server id that no member uses, for the temporary observer. */
     long unusedId() {
-        // With TTL znodes enabled, ids end at 254 (ZAB-6.5).
+        // With TTL znodes enabled, the highest valid server id is 254 (ZAB-6.5).
         long id = 254;
         while (id > 1 && quorumAddresses.containsKey(id)) {
             id--;
@@ -84,7 +84,7 @@ record EnsembleMembers(Map<Long, List<Address>> quorumAddresses, Map<Long, Addre
     }
 
     private static Properties load(Path file) throws CannotVerifyException {
-        // Compat: Apache loads the bytes of the file, and so Latin-1 with \\u escapes.
+        // Compat: ZooKeeper loads the file as a byte stream, that is, as Latin-1 with Unicode escapes.
         try {
             String text = SavedText.decode(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
             return load(new StringReader(text), file.toString());
@@ -134,7 +134,7 @@ record EnsembleMembers(Map<Long, List<Address>> quorumAddresses, Map<Long, Addre
         return new EnsembleMembers(quorum, clients);
     }
 
-    /** Of {@code host:quorumPort:electionPort[:role]}, several joined by a bar. */
+    /** Parses {@code host:quorumPort:electionPort[:role]}, or several of these separated by {@code |}. */
     private static List<Address> quorumAddresses(String value) {
         List<Address> addresses = new ArrayList<>();
         for (String one : value.split("\\|")) {
@@ -148,7 +148,7 @@ record EnsembleMembers(Map<Long, List<Address>> quorumAddresses, Map<Long, Addre
         return addresses;
     }
 
-    /** Of {@code [host:]port}, perhaps followed by the part of a secure port. */
+    /** Parses {@code [host:]port} and ignores a secure client port after it. */
     private static Address clientAddress(String value, String memberHost) {
         String plain = value.split(";", 2)[0].strip();
         Address address = plain.contains(":") ? Address.parse(plain) : new Address(memberHost, Address.port(plain));

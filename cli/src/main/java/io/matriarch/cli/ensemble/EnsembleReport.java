@@ -22,16 +22,16 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What all servers of an ensemble say at about the same time.
+ * The state of all servers of an ensemble, queried at about the same time.
  *
- * @param servers by id; those whose id is not known come last
- * @param configuration the members as agreed, from the newest that a server of ours shows, or else as one of Apache's does; null if none
- *     could be asked
+ * @param servers the servers, ordered by id; servers with an unknown id come last
+ * @param configuration the newest membership reported by a Matriarch server, or else the one reported by a ZooKeeper server; null if no
+ *     server reported one
  */
 record EnsembleReport(List<ServerReport> servers, @Nullable Configuration configuration) {
     private static final String ANY_HOST = "0.0.0.0";
 
-    /** Asks these servers, and those that they name. */
+    /** Queries the given servers and any other members that their configuration lists. */
     static EnsembleReport of(Network network, Map<Address, @Nullable Long> addresses) {
         Inquiry inquiry = new Inquiry(network);
         List<ServerReport> servers = ask(inquiry, addresses);
@@ -63,7 +63,7 @@ record EnsembleReport(List<ServerReport> servers, @Nullable Configuration config
         return servers;
     }
 
-    /** One that does not answer keeps nobody waiting. */
+    /** Runs each query on its own daemon thread, so that an unresponsive server does not delay the others. */
     private static void begin(Runnable question) {
         Thread thread = new Thread(question, "matriarch-ask");
         thread.setDaemon(true);
@@ -78,7 +78,7 @@ record EnsembleReport(List<ServerReport> servers, @Nullable Configuration config
                 Configuration shown = standing == null ? null : Configuration.parse(standing.config());
                 newest = shown != null && (newest == null || shown.version() > newest.version()) ? shown : newest;
             } catch (MalformedException e) {
-                // Of another release; the others know the members too.
+                // The server runs another release. The other servers also report the membership.
             }
         }
         return newest;
@@ -102,7 +102,7 @@ record EnsembleReport(List<ServerReport> servers, @Nullable Configuration config
         return new Address(host, client.port());
     }
 
-    /** Gives a server that does not tell its id that of the member at this address, or of the only one on this host. */
+    /** Infers a missing server id from the member with the same client address, or from the only member on the same host. */
     private static ServerReport atItsAddress(ServerReport server, Configuration configuration) {
         if (server.sid() != null || server.isStandalone()) {
             return server;
@@ -116,7 +116,7 @@ record EnsembleReport(List<ServerReport> servers, @Nullable Configuration config
         return here.size() == 1 ? server.withSid(here.get(0).sid().value()) : server;
     }
 
-    /** Gives the last server without an id the last id without a server. */
+    /** If exactly one server has no id and exactly one id is unassigned, assigns that id to the server. */
     private static List<ServerReport> named(List<ServerReport> servers, @Nullable Configuration configuration) {
         if (configuration == null) {
             return servers;
@@ -142,9 +142,9 @@ record EnsembleReport(List<ServerReport> servers, @Nullable Configuration config
                 .toList();
     }
 
-    // --- who is what -------------------------------------------------------------------------------------------------
+    // --- roles -----------------------------------------------------------------------------------------------------
 
-    /** The server that leads, of several the one in the newest epoch; null if none does. */
+    /** Returns the leader, or null. If several servers claim to lead, returns the one with the highest epoch. */
     @Nullable
     ServerReport leader() {
         return servers.stream()
@@ -153,12 +153,12 @@ record EnsembleReport(List<ServerReport> servers, @Nullable Configuration config
                 .orElse(null);
     }
 
-    /** Whether a server that was not reached leads, as one says that serves behind it. */
+    /** Returns whether the leader was not reached but a follower or observer is serving, which implies that a leader exists. */
     boolean isLedByAnother() {
         return leader() == null && servers.stream().anyMatch(ServerReport::isLed);
     }
 
-    /** Who leads, as those say that follow, the ones in the newest epoch; null if none tells. */
+    /** Returns the follower or observer with the highest epoch that reports its leader's id, or null. */
     @Nullable
     ServerReport followerThatTells() {
         return servers.stream()
@@ -167,19 +167,19 @@ record EnsembleReport(List<ServerReport> servers, @Nullable Configuration config
                 .orElse(null);
     }
 
-    /** Whether no server could be asked. */
+    /** Returns whether no server responded. */
     boolean isSilent() {
         return servers.stream().allMatch(server -> server.failure() != null);
     }
 
-    /** Whether all that answered are standalone servers, each of which serves by itself. */
+    /** Returns whether all servers that responded are standalone. */
     boolean isStandalone() {
         return !isSilent() && servers.stream().allMatch(server -> server.isStandalone() || server.failure() != null);
     }
 
     /**
-     * Members of which nothing is known because nobody knew where to ask them; by id. If servers that do not tell their ids are
-     * among them, so many of these were asked: see {@link #unaskedCount}.
+     * Returns the ids of the members that were not queried because their client addresses are unknown. The list is too long if some
+     * responding servers did not report their ids; {@link #unaskedCount} gives the exact number.
      */
     List<Long> unasked() {
         Configuration members = configuration;
@@ -192,7 +192,7 @@ record EnsembleReport(List<ServerReport> servers, @Nullable Configuration config
         return unasked.size() <= unnamedCount() ? List.of() : unasked;
     }
 
-    /** How many members were not asked. */
+    /** Returns the number of members that were not queried. */
     int unaskedCount() {
         List<Long> unasked = unasked();
         return unasked.isEmpty() ? 0 : unasked.size() - unnamedCount();
@@ -204,7 +204,7 @@ record EnsembleReport(List<ServerReport> servers, @Nullable Configuration config
                 .count();
     }
 
-    /** What to say of those that were not asked; empty if all were. */
+    /** Returns messages about the members that were not queried. Empty if all were queried. */
     List<String> unaskedInWords() {
         List<Long> unasked = unasked();
         return unasked.size() == unaskedCount()
@@ -216,15 +216,14 @@ record EnsembleReport(List<ServerReport> servers, @Nullable Configuration config
     }
 
     /**
-     * Whether servers that said nothing could be a quorum together with {@code these}: then what these say is not the whole
-     * truth.
+     * Returns whether {@code these} could form a quorum with the servers that were not queried. If so, the report may be incomplete.
      *
-     * @param isDown whether those that were asked, but did not answer, count as there too
+     * @param isDown whether to also count the servers that were queried but did not respond
      */
     boolean isPerhapsQuorum(List<ServerReport> these, boolean isDown) {
         Configuration members = configuration;
         if (members == null) {
-            // Only what was named is known. One server alone is no ensemble.
+            // Only the listed servers are known. A single listed server cannot be the whole ensemble.
             long silent =
                     servers.stream().filter(server -> server.failure() != null).count();
             return servers.size() == 1 || (isDown && these.size() + silent > voterCount() / 2);
@@ -240,7 +239,7 @@ record EnsembleReport(List<ServerReport> servers, @Nullable Configuration config
         });
     }
 
-    /** The server with this id; null if it was not found. */
+    /** Returns the server with this id, or null. */
     @Nullable
     ServerReport server(long sid) {
         return servers.stream()
@@ -249,7 +248,7 @@ record EnsembleReport(List<ServerReport> servers, @Nullable Configuration config
                 .orElse(null);
     }
 
-    /** Whether this server counts in elections, as far as is known. */
+    /** Returns whether the server is a voter according to the configuration or, without one, according to its role. */
     boolean isVoter(ServerReport server) {
         Configuration members = configuration;
         Long sid = server.sid();
@@ -258,14 +257,14 @@ record EnsembleReport(List<ServerReport> servers, @Nullable Configuration config
                 : server.role() != PeerState.OBSERVING && !server.isStandalone();
     }
 
-    /** How many servers vote. */
+    /** Returns the number of voters. */
     int voterCount() {
         return configuration != null
                 ? configuration.participants().size()
                 : (int) servers.stream().filter(this::isVoter).count();
     }
 
-    /** Voters that serve their clients, and so have the leader's history. */
+    /** Returns the voters that are serving clients, and are therefore synchronized with the leader. */
     List<ServerReport> servingVoters() {
         return servers.stream()
                 .filter(server -> server.isServing() && isVoter(server))
@@ -273,8 +272,8 @@ record EnsembleReport(List<ServerReport> servers, @Nullable Configuration config
     }
 
     /**
-     * Whether these could go on without the others. Groups and weights are asked where the members are known; else a majority
-     * of those that were named decides.
+     * Returns whether these servers form a quorum. Applies groups and weights if the membership is known. Otherwise requires a majority of
+     * the listed servers.
      */
     boolean isQuorum(List<ServerReport> these) {
         Configuration members = configuration;
@@ -288,7 +287,7 @@ record EnsembleReport(List<ServerReport> servers, @Nullable Configuration config
                 these.stream().anyMatch(server -> Long.valueOf(sid.value()).equals(server.sid())));
     }
 
-    /** The voters that serve, without this one. */
+    /** Returns the serving voters except {@code one}. */
     List<ServerReport> servingVotersWithout(ServerReport one) {
         return servingVoters().stream().filter(server -> !server.equals(one)).toList();
     }

@@ -9,23 +9,28 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What would happen if the leader died now.
+ * A prediction of what would happen if the leader failed now.
  *
- * @param successor who would be elected; null if nobody could
- * @param preferred whom that one would hand over to ({@code matriarch.leader.priority}, {@code matriarch.leader.stands}); null if it leads on
- * @param pastMicros how long past elections took from when the loss was noticed, the last {@value #MAX_PAST}, ascending
- * @param silenceMillis how long a leader that is silent, but whose connections are open, would go unnoticed at most
+ * @param successor the server that would be elected, or null if there would be no quorum
+ * @param preferred the server to which the successor would transfer leadership ({@code matriarch.leader.priority}, {@code
+ *     matriarch.leader.stands}), or null
+ * @param pastMicros the durations of the last {@value #MAX_PAST} elections, measured from failure detection, in ascending order
+ * @param silenceMillis the maximum time to detect a leader that stops responding but keeps its connections open
  */
 record Forecast(
         @Nullable ServerReport successor, @Nullable ServerReport preferred, List<Long> pastMicros, long silenceMillis) {
     private static final int MAX_PAST = 20;
 
-    /** As {@link #of(EnsembleReport, ServerReport, Collection)}; null if those that were asked do not know enough. */
+    /** Like {@link #of(EnsembleReport, ServerReport, Collection)}, but returns null if too few servers were queried. */
     static @Nullable Forecast ifKnown(EnsembleReport ensemble, Collection<String> journals) {
         return ensemble.leader() == null ? null : afterPast(ensemble, PastElections.tookMicros(journals));
     }
 
-    /** @param took how long past elections took, the oldest first, in microseconds */
+    /**
+     * Returns the forecast, or null if too few servers were queried.
+     *
+     * @param took the durations of past elections in microseconds, oldest first
+     */
     static @Nullable Forecast afterPast(EnsembleReport ensemble, List<Long> took) {
         ServerReport leader = ensemble.leader();
         if (leader == null) {
@@ -37,9 +42,9 @@ record Forecast(
     }
 
     /**
-     * Judges by the votes that the others would cast.
+     * Predicts the successor from the votes that the other servers would cast.
      *
-     * @param journals what servers of ours answered to {@code jrnl}
+     * @param journals the responses of the Matriarch servers to {@code jrnl}
      */
     static Forecast of(EnsembleReport ensemble, ServerReport leader, Collection<String> journals) {
         return judge(ensemble, leader, PastElections.tookMicros(journals));
@@ -56,7 +61,7 @@ record Forecast(
         return new Forecast(successor, preferredTo(successor, left), past, silenceMillis(left, leader));
     }
 
-    /** Of those that rank above the one that is elected, the best; Apache's servers know no order, and hand nothing over. */
+    /** Returns the best server that ranks above the elected one, or null. ZooKeeper servers have no rank and never transfer leadership. */
     private static @Nullable ServerReport preferredTo(@Nullable ServerReport elected, List<ServerReport> left) {
         PeerAnswer own = elected == null ? null : elected.standing();
         if (own == null) {
@@ -73,7 +78,7 @@ record Forecast(
         return standing == null ? Integer.MIN_VALUE : standing.rank();
     }
 
-    /** As long as the quickest quorum of the others waits; all are taken to be as slow as the slowest. */
+    /** Returns the longest failure detection timeout among the remaining voters, which is an upper bound for any quorum of them. */
     private static long silenceMillis(List<ServerReport> left, ServerReport leader) {
         long silence = 0;
         for (ServerReport server : left) {
@@ -84,7 +89,7 @@ record Forecast(
         return silence;
     }
 
-    /** In sentences. */
+    /** Formats the forecast as text. */
     String text(ServerReport leader) {
         ServerReport next = successor;
         if (next == null) {
@@ -102,7 +107,7 @@ record Forecast(
         return "If " + leader.name() + " failed now, " + next.name() + " would lead" + how + then + silent;
     }
 
-    /** Whoever stands keeps the lead until the preferred server has followed it for 10 ticks. */
+    /** A server that is willing to lead keeps leadership until the preferred server has followed it for 10 ticks. */
     private static String handOver(ServerReport elected, ServerReport preferred) {
         PeerAnswer own = elected.standing();
         boolean isStanding = own == null || own.stands();

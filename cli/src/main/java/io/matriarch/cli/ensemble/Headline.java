@@ -3,7 +3,7 @@ package io.matriarch.cli.ensemble;
 import java.util.List;
 import java.util.Locale;
 
-/** The first line about an ensemble: who leads, and how many voters serve, as far as those that were asked know. */
+/** Formats the first line of the ensemble status: the leader and the number of serving voters. */
 final class Headline {
     private Headline() {}
 

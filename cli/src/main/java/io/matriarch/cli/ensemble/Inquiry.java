@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Asks one server: {@code peer}, which ours answer, or else {@code srvr} and whatever more it is allowed to tell. */
+/** Queries one server. Tries {@code peer}, which only Matriarch supports, and falls back to {@code srvr}, {@code mntr} and {@code conf}. */
 final class Inquiry {
     private static final String WARNING_PREFIX = "WARNING: ";
     private static final Map<String, PeerState> MODES =
@@ -36,7 +36,7 @@ final class Inquiry {
         this.network = network;
     }
 
-    /** Never fails: a server that cannot be asked is reported as such. */
+    /** Queries a server. Does not throw: a failure is recorded in the report. */
     ServerReport ask(Address address, @Nullable Long sid) {
         try {
             List<String> warnings = new ArrayList<>();
@@ -47,7 +47,7 @@ final class Inquiry {
         }
     }
 
-    /** The members as a server of Apache's shows them to clients; null if none does, as those before 3.5. */
+    /** Reads the membership from the configuration znode. Returns null if no server provides it, as before ZooKeeper 3.5. */
     @Nullable
     Configuration members(List<ServerReport> servers) {
         for (ServerReport server : servers) {
@@ -60,13 +60,13 @@ final class Inquiry {
                     return Configuration.parse(data.data().asUtf8());
                 }
             } catch (CannotVerifyException | MalformedException e) {
-                // The next one may tell.
+                // Try the next server.
             }
         }
         return null;
     }
 
-    /** Null if it does not know the word. Adds to {@code warnings} what the server reports, even if the result is null. */
+    /** Returns null if the server does not support {@code peer}. Adds the server's warnings to {@code warnings} in either case. */
     private @Nullable ServerReport askOurs(Address address, List<String> warnings) throws IOException {
         long beganNanos = System.nanoTime();
         String answer;
@@ -75,7 +75,8 @@ final class Inquiry {
         } catch (FourLetterWord.NotAllowedException e) {
             return null;
         } catch (IOException e) {
-            // Compat: Apache resets the connection when a word is unknown; whether it is there shows with the next one.
+            // Compat: ZooKeeper resets the connection on an unknown command. The next command shows whether the server
+            // is up.
             return null;
         }
         long tookMicros = (System.nanoTime() - beganNanos) / 1000;
@@ -90,7 +91,7 @@ final class Inquiry {
             answer.lines()
                     .filter(line -> line.startsWith(WARNING_PREFIX))
                     .forEach(line -> warnings.add(line.substring(WARNING_PREFIX.length())));
-            return null; // standalone, just begun, or of another release
+            return null; // standalone, still starting, or another release
         }
     }
 
@@ -145,11 +146,11 @@ final class Inquiry {
         try {
             return lines(FourLetterWord.ask(network, address, word), separator);
         } catch (IOException e) {
-            return Map.of(); // not allowed by default
+            return Map.of(); // not on the whitelist by default
         }
     }
 
-    /** Compat: Apache measures forces since 3.6, in whole milliseconds. */
+    /** Compat: ZooKeeper reports fsync latency since 3.6, in whole milliseconds. */
     private static ServerReport.@Nullable Force force(Map<String, String> figures) {
         String average = figures.get("zk_avg_fsynctime");
         Long max = number(figures.get("zk_max_fsynctime"));

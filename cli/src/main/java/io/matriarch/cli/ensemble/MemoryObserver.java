@@ -24,9 +24,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member that only listens: it joins the leader as an observer with an id that no member has, holds its tree in memory, and leaves by
- * closing the connection. It takes part in no election, promises no epoch (it reports none), acknowledges no transaction, and so counts
- * for nothing (ZAB-4, ZAB-7.2, ZAB-15).
+ * A passive observer that joins the leader under an unused server id and keeps the tree in memory. It leaves by closing the connection. It
+ * does not vote, accept an epoch or acknowledge transactions, so it never counts toward a quorum (ZAB-4, ZAB-7.2, ZAB-15).
  */
 final class MemoryObserver implements Closeable {
     private static final long MAX_BACKLOG_BYTES = 64L << 20;
@@ -53,9 +52,9 @@ final class MemoryObserver implements Closeable {
     }
 
     /**
-     * Finds the leader and takes over its tree. Only a leader listens on its quorum port, so that the one who answers is it.
+     * Finds the leader and synchronizes with it. Only the leader listens on its quorum port, so the server that responds is the leader.
      *
-     * @throws CannotVerifyException if nobody answers, or not as a leader does
+     * @throws CannotVerifyException if no server responds as a leader
      */
     static MemoryObserver join(EnsembleMembers members, long ownId, Network network, Progress progress)
             throws CannotVerifyException, InterruptedException {
@@ -93,7 +92,7 @@ final class MemoryObserver implements Closeable {
         return String.valueOf(e.getMessage());
     }
 
-    /** OBSERVERINFO, LEADERINFO, ACKEPOCH; returns the leader's epoch. */
+    /** Exchanges OBSERVERINFO, LEADERINFO and ACKEPOCH. Returns the leader's epoch. */
     private static long introduce(QuorumSocket socket, long ownId) throws IOException {
         LearnerInfo us = new LearnerInfo(new ServerId(ownId), LearnerInfo.PROTOCOL_VERSION, 0, Capabilities.NONE);
         socket.send(QuorumPacket.of(PacketType.OBSERVERINFO, 0, us.encode()));
@@ -101,7 +100,7 @@ final class MemoryObserver implements Closeable {
         if (answer.type() != PacketType.LEADERINFO) {
             throw new MalformedException("expected LEADERINFO but received " + PacketType.name(answer.type()));
         }
-        // zxid -1: nothing is known here, so that the whole tree is sent.
+        // Report zxid -1 (no history), so that the leader sends the whole tree.
         socket.send(
                 QuorumPacket.of(PacketType.ACKEPOCH, Zxid.NONE.value(), new AckEpoch(AckEpoch.DO_NOT_COUNT).encode()));
         return new Zxid(answer.zxid()).epoch();
@@ -135,7 +134,7 @@ final class MemoryObserver implements Closeable {
                     shadow.tree().advanceTo(Zxid.of(epoch, 0));
                     return;
                 }
-                default -> {} // Compat: anything else is ignored here (ZAB-3), PING above all
+                default -> {} // Compat: other packets, in particular PING, are ignored during synchronization (ZAB-3).
             }
         }
     }
@@ -190,7 +189,7 @@ final class MemoryObserver implements Closeable {
         }
     }
 
-    /** Applies what comes until {@code zxid} is in. */
+    /** Applies incoming transactions up to and including {@code zxid}. */
     void advanceTo(Zxid zxid) throws CannotVerifyException, InterruptedException {
         long deadlineNanos = deadlineNanos();
         while (zxid.isAfter(shadow.tree().lastApplied())) {
@@ -202,7 +201,7 @@ final class MemoryObserver implements Closeable {
         }
     }
 
-    /** Applies the next transaction; false if none came until then. */
+    /** Applies the next transaction. Returns false if none arrives before the deadline. */
     boolean applyNext(long deadlineNanos) throws CannotVerifyException, InterruptedException {
         UnappliedTransactions.Entry entry = backlog.take(deadlineNanos);
         if (entry == null) {
@@ -236,7 +235,7 @@ final class MemoryObserver implements Closeable {
         return epoch;
     }
 
-    /** How the tree came: by a snapshot, or by all transactions since the beginning. */
+    /** Describes how the tree was received: as a snapshot or as the full transaction history. */
     String method() {
         return method;
     }
@@ -253,7 +252,7 @@ final class MemoryObserver implements Closeable {
                 socket.close();
             }
         } catch (IOException e) {
-            // It is gone either way.
+            // The socket is being discarded anyway.
         }
     }
 }

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** An ensemble at one instant, as a page shows it: what {@code ensemble status} tells, and what it means. */
+/** The state of an ensemble at one instant, for the console: the data of {@code ensemble status} and a health summary. */
 public final class Outlook {
     private final EnsembleReport ensemble;
 
@@ -26,15 +26,15 @@ public final class Outlook {
     }
 
     /**
-     * Asks these servers, and those that they name; takes as long as the slowest.
+     * Queries the given servers and any other members that their configuration lists. Blocks until the slowest query completes.
      *
-     * @param servers with their ids, as far as these are known
+     * @param servers the client addresses, each with its server id if known
      */
     public static Outlook of(Network network, Map<Address, @Nullable Long> servers) {
         return new Outlook(EnsembleReport.of(network, servers));
     }
 
-    /** The id of the server at {@code address}, or else {@code before}: one that does not answer does not tell it. */
+    /** Returns the id of the server at {@code address}, or {@code before} if the id is unknown because the server did not respond. */
     public @Nullable Long idAt(Address address, @Nullable Long before) {
         return ensemble.servers().stream()
                 .filter(server -> server.address().equals(address) && server.sid() != null)
@@ -43,7 +43,7 @@ public final class Outlook {
                 .orElse(before);
     }
 
-    /** Where the servers that answered are. */
+    /** Returns the addresses of the servers that responded. */
     public List<Address> answering() {
         return ensemble.servers().stream()
                 .filter(server -> server.failure() == null)
@@ -51,7 +51,7 @@ public final class Outlook {
                 .toList();
     }
 
-    /** Where the servers are that keep an election journal. */
+    /** Returns the addresses of the servers that keep an election journal. */
     public List<Address> withJournal() {
         return ensemble.servers().stream()
                 .filter(server -> server.standing() != null)
@@ -59,12 +59,12 @@ public final class Outlook {
                 .toList();
     }
 
-    /** Whether somebody is known to lead, or there is nothing to be led. */
+    /** Returns whether a leader is known to exist or the servers are standalone. */
     public boolean isLed() {
         return ensemble.leader() != null || ensemble.isStandalone() || ensemble.isLedByAnother();
     }
 
-    /** Another text whenever there may be more to tell of elections. */
+    /** Returns a fingerprint of the election state. It changes whenever the journals may have new entries. */
     public String standing() {
         StringBuilder text = new StringBuilder();
         for (ServerReport server : ensemble.servers()) {
@@ -79,7 +79,7 @@ public final class Outlook {
         return text.toString();
     }
 
-    /** The newest zxid that a server knows: its lower half counts the writes of an epoch. */
+    /** Returns the highest zxid of any server. Its lower 32 bits count the writes in the epoch. */
     public long lastZxid() {
         return ensemble.servers().stream()
                 .mapToLong(server -> server.zxid().value())
@@ -87,7 +87,7 @@ public final class Outlook {
                 .orElse(0);
     }
 
-    /** Sessions that all servers know; or else connections, of Apache's servers. */
+    /** Returns the number of sessions in the ensemble or, if no server reports sessions (as with ZooKeeper), the number of connections. */
     public int sessions() {
         int known = ensemble.servers().stream()
                 .mapToInt(server ->
@@ -99,7 +99,7 @@ public final class Outlook {
                 : ensemble.servers().stream().mapToInt(ServerReport::clients).sum();
     }
 
-    /** What the leader's disk takes to force the log, in microseconds; -1 if it does not tell. */
+    /** Returns the leader's median fsync latency in microseconds, or -1 if it is not reported. */
     public long forceMicros() {
         ServerReport leader = ensemble.leader();
         ServerReport.Force force = leader == null ? null : leader.force();
@@ -107,9 +107,9 @@ public final class Outlook {
     }
 
     /**
-     * All of it, as one JSON object.
+     * Returns the full status as a JSON object.
      *
-     * @param took how long past elections took, the oldest first, in microseconds
+     * @param took the durations of past elections in microseconds, oldest first
      */
     public ObjectNode json(List<Long> took) {
         Forecast forecast = Forecast.afterPast(ensemble, took);
@@ -149,7 +149,7 @@ public final class Outlook {
 
     // --- members -----------------------------------------------------------------------------------------------------
 
-    /** The members, what a write needs of them, and what would become of that if each of them changed. */
+    /** Returns the members, the quorum size, and the effect on the quorum of removing or promoting each member. */
     public ObjectNode members() {
         Seats now = seats();
         String spare = Verdict.capital(Verdict.spare(now));
@@ -195,7 +195,9 @@ public final class Outlook {
         return new Member(member.sid(), true, member.addresses(), member.client(), member.secureClient());
     }
 
-    /** With {@code now} in the place of {@code before}, or nobody; null if then nobody could decide. */
+    /**
+     * Replaces {@code before} with {@code now}, or removes it if {@code now} is null. Returns null if the result is not a valid membership.
+     */
     private static @Nullable Configuration changed(Configuration members, Member before, @Nullable Member now) {
         List<Member> all = new ArrayList<>(members.members().values());
         all.remove(before);

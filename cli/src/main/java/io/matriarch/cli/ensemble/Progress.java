@@ -3,7 +3,7 @@ package io.matriarch.cli.ensemble;
 import java.io.PrintWriter;
 import java.util.function.Supplier;
 
-/** Says now and then how far long work has come: on a terminal in place, elsewhere a line every five seconds. */
+/** Reports the progress of a long operation. Redraws one line on a terminal, and otherwise prints a line every five seconds. */
 final class Progress {
     private static final long REPORT_EVERY_NANOS = 5_000_000_000L;
     private static final long REDRAW_EVERY_NANOS = 200_000_000L;
@@ -18,7 +18,7 @@ final class Progress {
         this.isTerminal = isTerminal;
     }
 
-    /** Shows this if it is time. */
+    /** Shows the text if the reporting interval has passed. */
     void show(Supplier<String> text) {
         long now = System.nanoTime();
         if (now - lastShownNanos < (isTerminal ? REDRAW_EVERY_NANOS : REPORT_EVERY_NANOS)) {
@@ -34,7 +34,7 @@ final class Progress {
         err.flush();
     }
 
-    /** Makes room for lines that stay. */
+    /** Erases the progress line before regular output is printed. */
     void clear() {
         if (isLineDrawn) {
             err.print("\r\u001b[K");

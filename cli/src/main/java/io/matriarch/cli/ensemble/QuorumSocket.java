@@ -18,7 +18,7 @@ import java.net.Socket;
 import java.util.Arrays;
 import java.util.function.LongConsumer;
 
-/** A learner's end of a connection to a quorum port: packets, and the one snapshot between them (ZAB-3, ZAB-9). Reading is for one thread. */
+/** The learner side of a connection to a quorum port. Carries packets and at most one snapshot (ZAB-3, ZAB-9). Only one thread may read. */
 final class QuorumSocket implements Closeable {
     private static final int CHUNK_BYTES = 1 << 16;
     private static final int MAX_IDS = 4096;
@@ -35,7 +35,7 @@ final class QuorumSocket implements Closeable {
         this.out = socket.getOutputStream();
     }
 
-    /** Sends one packet at once; any thread may. */
+    /** Sends and flushes one packet. Thread-safe. */
     void send(QuorumPacket packet) throws IOException {
         byte[] frame = packet.encode().toByteArray();
         synchronized (out) {
@@ -45,9 +45,9 @@ final class QuorumSocket implements Closeable {
     }
 
     /**
-     * The next packet.
+     * Reads the next packet.
      *
-     * @throws MalformedException if the bytes are none
+     * @throws MalformedException if the bytes are not a valid packet
      */
     QuorumPacket read() throws IOException {
         int type = in.readInt();
@@ -65,9 +65,9 @@ final class QuorumSocket implements Closeable {
     }
 
     /**
-     * Reads the stream behind SNAP.
+     * Reads the snapshot that follows a SNAP packet.
      *
-     * @param soFar told how many znodes were read
+     * @param soFar receives the number of znodes read so far
      */
     DataTree readSnapshot(Zxid label, LongConsumer soFar) throws IOException {
         SnapshotDecoder decoder = new SnapshotDecoder(SnapshotDecoder.Source.WIRE, Network.MAX_LENGTH_BYTES);
@@ -97,7 +97,7 @@ final class QuorumSocket implements Closeable {
         socket.close();
     }
 
-    /** Allocates as bytes arrive, so that a length which is a lie costs nothing. */
+    /** Allocates memory only as bytes arrive, so that a bogus length cannot cause a large allocation. */
     private byte[] readExactly(int length) throws IOException {
         if (length > Network.MAX_LENGTH_BYTES) {
             throw new MalformedException(

@@ -23,8 +23,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * A client's session with one server, for reading: requests may be sent ahead, answers come in their order (CLIENT-4). What a library
- * would hide is wanted here: the zxid in each answer.
+ * A minimal read-only client session with one server. Requests can be pipelined, and responses arrive in order (CLIENT-4). Unlike a client
+ * library, it exposes the zxid of each response.
  */
 final class ReadingSession implements Closeable {
     private static final int SESSION_TIMEOUT_MILLIS = 30_000;
@@ -37,9 +37,7 @@ final class ReadingSession implements Closeable {
     private final Deque<Integer> sentOpcodes = new ArrayDeque<>();
     private int nextXid = 1;
 
-    /**
-     * Connects, opens a session, which is a transaction, and presents the network's credentials.
-     */
+    /** Connects, opens a session (which creates a transaction) and authenticates with the credentials of {@code network}. */
     ReadingSession(Address server, Network network) throws CannotVerifyException {
         this.server = server;
         try {
@@ -96,7 +94,7 @@ final class ReadingSession implements Closeable {
         }
     }
 
-    /** The answer to the oldest request that has none yet. */
+    /** Returns the response to the oldest outstanding request. */
     Reply receive() throws CannotVerifyException {
         try {
             out.flush();
@@ -111,20 +109,20 @@ final class ReadingSession implements Closeable {
         }
     }
 
-    /** Sends one request and waits for its answer; nothing else may be outstanding. */
+    /** Sends one request and waits for its response. No other request may be outstanding. */
     Reply ask(Request request) throws CannotVerifyException {
         send(request);
         return receive();
     }
 
-    /** Ends the session, which is a transaction, if the server still listens. */
+    /** Closes the session (which creates a transaction) if the server is still reachable. */
     @Override
     public void close() {
         try {
             if (out != null) {
                 write(new ClientRequest(LAST_XID, OpCode.CLOSE_SESSION, Bytes.EMPTY).encode());
                 out.flush();
-                // The server closes when it is done; whatever it still says is of no interest.
+                // Wait until the server has processed the request. The response is ignored.
                 readFrame();
             }
         } catch (IOException | MalformedException e) {
@@ -133,7 +131,7 @@ final class ReadingSession implements Closeable {
         try {
             socket.close();
         } catch (IOException e) {
-            // It is gone either way.
+            // The socket is being discarded anyway.
         }
     }
 

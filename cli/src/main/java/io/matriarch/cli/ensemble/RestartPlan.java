@@ -8,17 +8,17 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 /**
- * The order in which an ensemble is restarted: observers, then followers, the leader last, so that leadership moves once
- * only, to a server that has been restarted already.
+ * The order of a rolling restart: observers, then followers, then the leader. Leadership therefore moves only once, to a server that has
+ * already been restarted.
  *
- * @param order server ids
+ * @param order the server ids
  */
 record RestartPlan(List<Long> order) {
 
     /**
-     * Plans it.
+     * Creates the plan.
      *
-     * @throws CannotVerifyException if not everybody is there and serves: a restart would then take more away
+     * @throws CannotVerifyException if any member is not serving, because a restart would reduce availability further
      */
     static RestartPlan of(EnsembleReport ensemble) throws CannotVerifyException {
         List<String> absent = new ArrayList<>();

@@ -10,11 +10,11 @@ import java.util.Objects;
 import java.util.function.Predicate;
 
 /**
- * Restarts one server after the other: none before the others can do without it, none before the one before serves again
- * and has what the leader has. Whatever goes wrong ends it, and leaves the rest alone.
+ * Restarts the servers one at a time. A server is stopped only if the others form a quorum and the previous server has caught up with the
+ * leader. Any failure aborts the restart and leaves the remaining servers running.
  */
 final class RollingRestart {
-    /** How answers to the four-letter word {@code lead} begin. */
+    /** The prefixes of the responses to the four-letter word {@code lead}. */
     private static final String DONE = "done: ";
 
     private static final String REFUSED = "refused: ";
@@ -22,18 +22,18 @@ final class RollingRestart {
     private final Surroundings around;
     private final PrintWriter out;
 
-    /** What the restart needs from outside. */
+    /** The external operations that a rolling restart needs. */
     interface Surroundings {
-        /** How the ensemble is now. */
+        /** Queries the current state of the ensemble. */
         EnsembleReport look();
 
-        /** Restarts a server; answers when it has been stopped and started, with the exit status of that. */
+        /** Restarts a server and returns the exit status of the restart command. */
         int restart(ServerReport server) throws IOException, InterruptedException;
 
-        /** Asks {@code leader} to hand over to {@code next}; answers what it said. */
+        /** Requests a leadership transfer from {@code leader} to {@code next}, and returns the response. */
         String handOver(ServerReport leader, ServerReport next) throws IOException;
 
-        /** Lets some time pass before the next look; false if the patience for {@code step} is over. */
+        /** Sleeps before the next poll. Returns false if the timeout has expired. */
         boolean await(int attempt) throws InterruptedException;
     }
 
@@ -42,7 +42,7 @@ final class RollingRestart {
         this.out = out;
     }
 
-    /** Does it all; false if it ended early. */
+    /** Executes the plan. Returns false if the restart was aborted. */
     boolean run(RestartPlan plan) throws IOException, InterruptedException {
         for (long sid : plan.order()) {
             if (!restart(sid)) {
@@ -88,8 +88,9 @@ final class RollingRestart {
     }
 
     /**
-     * Asks for the server with the newest history first. The leader may refuse one, for instance because it does not know it as
-     * a member yet; if it refuses all, nothing is lost: a leader of ours that is asked to stop hands over by itself.
+     * Tries to transfer leadership, starting with the server that has the newest history. The leader may refuse a target, for example one
+     * that it does not yet know as a member. It is safe to continue if all are refused, because a Matriarch leader transfers leadership
+     * when it shuts down.
      */
     private EnsembleReport handOver(EnsembleReport before, ServerReport leader)
             throws IOException, InterruptedException {
@@ -150,7 +151,7 @@ final class RollingRestart {
                 && SafeToStop.lag(leader, server) <= SafeToStop.MAX_LAG;
     }
 
-    /** Apache's servers do not tell; there the command's word is taken. */
+    /** ZooKeeper servers do not report their start time. For them, a successful restart command is trusted. */
     private static boolean isSameProcess(ServerReport server, ServerReport before) {
         PeerAnswer now = server.standing();
         PeerAnswer then = before.standing();

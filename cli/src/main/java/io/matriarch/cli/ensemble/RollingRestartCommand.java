@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code matriarch ensemble rolling-restart}: the plan, and with a command for each server its execution. */
+/** {@code matriarch ensemble rolling-restart}: prints the restart plan, and executes it if a restart command is given. */
 @Command(
         name = "rolling-restart",
         mixinStandardHelpOptions = true,
@@ -106,7 +106,7 @@ final class RollingRestartCommand implements Callable<Integer> {
         out.flush();
     }
 
-    /** {@code template} for one server. */
+    /** Substitutes the id, host and port of {@code server} into {@code template}. */
     static String commandFor(String template, ServerReport server) {
         return template.replace("{id}", String.valueOf(server.sid()))
                 .replace("{host}", server.address().host())

@@ -5,16 +5,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Whether one server may be stopped without ending the service.
+ * The result of checking whether a server can be stopped without an outage.
  *
- * @param isSafe whether the others go on
- * @param reason why, in a sentence
+ * @param isSafe whether the other servers can keep serving
+ * @param reason the explanation for the user
  */
 record SafeToStop(boolean isSafe, String reason) {
-    /** A follower that lacks more than what is on its way is not one to rely on. */
+    /** The maximum lag, in transactions, of a follower that counts as caught up. It allows for transactions in flight. */
     static final long MAX_LAG = 1000;
 
-    /** Judges it by what all servers say. */
+    /** Checks whether {@code server} is safe to stop. */
     static SafeToStop of(EnsembleReport ensemble, ServerReport server) {
         ServerReport leader = ensemble.leader();
         if (leader == null && ensemble.isLedByAnother()) {
@@ -71,10 +71,13 @@ record SafeToStop(boolean isSafe, String reason) {
         return isJoining ? "synchronizing" : "looking for a leader";
     }
 
-    /** Transactions that {@code server} lacks of what {@code leader} has; many, if it is in another epoch. */
+    /**
+     * Returns the number of transactions that {@code server} is behind {@code leader}, or {@code Long.MAX_VALUE} if it is in an older
+     * epoch.
+     */
     static long lag(ServerReport leader, ServerReport server) {
         if (leader.zxid().epoch() > server.zxid().epoch()) {
-            // Who is in the leader's epoch has all of those before it.
+            // A server that has joined the leader's epoch has all transactions of earlier epochs.
             return server.epoch() >= leader.epoch() ? leader.zxid().counter() : Long.MAX_VALUE;
         }
         return Math.max(0, leader.zxid().value() - server.zxid().value());

@@ -9,7 +9,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code matriarch ensemble safe-to-stop ID}: for scripts that stop a server only if the others go on. */
+/** {@code matriarch ensemble safe-to-stop ID}: lets a script check that the ensemble keeps its quorum before it stops a server. */
 @Command(
         name = "safe-to-stop",
         mixinStandardHelpOptions = true,

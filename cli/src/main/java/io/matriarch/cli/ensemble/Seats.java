@@ -9,23 +9,23 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * How many voters a write needs, and how many may be away: by number where a majority decides, else by the worst choice of those
- * that fail, because groups and weights make some servers count more than others.
+ * The quorum size and fault tolerance of an ensemble. With groups and weights, some servers count more than others, so the numbers assume
+ * the worst combination of failures.
  *
- * @param voters all that vote
- * @param needed so many are surely a quorum
- * @param mayFail so many of those that are there may fail, whichever they are; -1 if those are no quorum
+ * @param voters the number of voters
+ * @param needed the number of voters that always forms a quorum
+ * @param mayFail the number of further failures that are always tolerated, or -1 if the available voters are not a quorum
  */
 record Seats(int voters, int needed, int mayFail) {
-    /** All choices of more voters than these would take too long to try. */
+    /** The maximum number of voters for which all combinations are tried. The cost is exponential. */
     private static final int MAX_GROUPED = 16;
 
-    /** With all voters there. */
+    /** Computes the numbers with all voters available. */
     static Seats of(Configuration members) {
         return of(members, new HashSet<>(members.participants()));
     }
 
-    /** With only {@code there} of the voters. */
+    /** Computes the numbers with only the voters in {@code there} available. */
     static Seats of(Configuration members, Set<ServerId> there) {
         List<ServerId> voters = members.participants();
         if (members.groups() == null || voters.size() > MAX_GROUPED) {
@@ -36,13 +36,13 @@ record Seats(int voters, int needed, int mayFail) {
         return new Seats(voters.size(), voters.size() - spare, spare(quorum, List.copyOf(there)));
     }
 
-    /** Of {@code voters}, of which so many are there. */
+    /** Computes the numbers for a majority quorum, with {@code there} of {@code voters} available. */
     static Seats ofMajority(int voters, int there) {
         int needed = voters / 2 + 1;
         return new Seats(voters, needed, Math.max(-1, there - needed));
     }
 
-    /** One less than the smallest number of servers without which the rest is no quorum. */
+    /** Returns the size of the smallest set of failures that breaks the quorum, minus one. */
     private static int spare(QuorumVerifier quorum, List<ServerId> there) {
         int least = there.size();
         for (int gone = 0; gone < 1 << there.size(); gone++) {

@@ -24,18 +24,18 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares one server with the leader, znode by znode: data, every field of Stat, ACL, children. Writes may go on meanwhile: each answer
- * says as of which transaction it is, and it is compared with the leader's tree as of just that one. A difference counts if a second
- * reading shows it again.
+ * Compares every znode on one server with the leader's tree: data, all Stat fields, ACL and children. Writes can continue during the
+ * comparison. Each response carries a zxid and is compared with the leader's tree at exactly that zxid. A difference is reported only if a
+ * second read confirms it.
  *
- * <p>Not compared: {@code /zookeeper/config}, which every server writes for itself, and the usage that servers count below
- * {@code /zookeeper/quota} without transactions (DISK-8).
+ * <p>Two things are not compared: {@code /zookeeper/config}, which each server writes locally, and the usage statistics under {@code
+ * /zookeeper/quota}, which servers update without transactions (DISK-8).
  */
 final class ServerComparison {
-    /** Requests that are sent ahead. */
+    /** The maximum number of requests in flight. */
     private static final int WINDOW = 100;
 
-    /** Differences that are read a second time, and so the most that are reported for a server. */
+    /** The maximum number of differences that are read again, and therefore reported, per server. */
     static final int MAX_DIFFERENCES = 1_000;
 
     private static final String USAGE = "/zookeeper_stats";
@@ -74,7 +74,7 @@ final class ServerComparison {
         }
     }
 
-    /** Reads everything; returns what differs, by path. */
+    /** Reads the whole tree and returns the differences, one per path. */
     Collection<Difference> run() throws CannotVerifyException, InterruptedException {
         catchUp();
         probe("/");
@@ -91,17 +91,17 @@ final class ServerComparison {
         return differences.values();
     }
 
-    /** Znodes compared. */
+    /** Returns the number of znodes compared. */
     long comparedCount() {
         return comparedCount;
     }
 
-    /** Znodes whose data or ACL may not be read with the identities given; their Stat was compared. */
+    /** Returns the number of znodes whose data or ACL could not be read with the given credentials. Their Stat was compared. */
     int unreadableCount() {
         return unreadable.size();
     }
 
-    /** The server gets all that is committed by now, so that it is not behind the leader's tree as we have it (CLIENT-22, CLIENT-R8). */
+    /** Syncs the server, so that it is not behind the observer's copy of the leader's tree (CLIENT-22, CLIENT-R8). */
     private void catchUp() throws CannotVerifyException {
         Reply reply = session.ask(new Request.Sync("/"));
         if (reply.err() != ErrorCode.OK) {
@@ -209,12 +209,12 @@ final class ServerComparison {
         }
     }
 
-    /** The first difference found at a path stands for all of them. */
+    /** Records a difference. Only the first one per path is kept. */
     private void differ(String path, String what, String atLeader, String atServer) {
         differences.putIfAbsent(path, new Difference(path, what, atLeader, atServer));
     }
 
-    /** Compat: who may not administrate a znode sees no digests of passwords (CLIENT-6.8). */
+    /** Compat: the server masks password digests for clients without the ADMIN permission (CLIENT-6.8). */
     private static List<Acl> masked(List<Acl> acl) {
         return acl.stream().map(ServerComparison::masked).toList();
     }

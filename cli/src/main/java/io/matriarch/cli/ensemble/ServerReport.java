@@ -9,21 +9,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one server of an ensemble says of itself, ours or Apache's.
+ * The state that one Matriarch or ZooKeeper server reports.
  *
- * @param address where it was asked
- * @param sid its id; null if it does not tell, as Apache's do not by default
- * @param failure why it could not be asked; null if it could
- * @param version of its program; "" if it could not be asked
- * @param role what it is; null if it could not be asked, or is standalone, a member of no ensemble
- * @param isServing whether clients are served
- * @param epoch what it would vote with
- * @param zxid what it would vote with, and at Apache's servers what they applied
- * @param clients connections of clients
- * @param force latency of the log's disk; null if it does not tell
- * @param standing all that a server of ours tells; null for Apache's
- * @param aheadMicros how far its clock is ahead of the one here; 0 if it does not tell
- * @param errorMicros how far that may be off
+ * @param address the client address that was queried
+ * @param sid the server id, or null if it is unknown (ZooKeeper does not report it by default)
+ * @param failure the reason why the query failed, or null
+ * @param version the server version, or "" if the query failed
+ * @param role the role, or null if the query failed or the server is standalone
+ * @param isServing whether the server is serving clients
+ * @param epoch the epoch that the server would vote with
+ * @param zxid the zxid that the server would vote with; for ZooKeeper, the last applied zxid
+ * @param clients the number of client connections
+ * @param force the fsync latency of the transaction log, or null if it is not reported
+ * @param standing the full response to {@code peer}, or null for a ZooKeeper server
+ * @param aheadMicros how far the server's clock is ahead of the local clock, or 0 if unknown
+ * @param errorMicros the maximum error of {@code aheadMicros}
  * @param warnings conditions that the server itself reports, such as low disk space
  */
 record ServerReport(
@@ -41,12 +41,12 @@ record ServerReport(
         long aheadMicros,
         long errorMicros,
         List<String> warnings) {
-    /** Who would win an election among servers that all vote: the last one (ELECTION-3.3). */
+    /** Orders servers by their votes. The greatest server wins an election in which all of them vote (ELECTION-3.3). */
     static final Comparator<ServerReport> BY_VOTE = Comparator.comparingLong(ServerReport::epoch)
             .thenComparing(ServerReport::zxid)
             .thenComparingLong(server -> server.sid() == null ? Long.MIN_VALUE : server.sid());
 
-    /** How long a force of the log takes; at Apache's servers the average is taken for the median. */
+    /** The fsync latency of the transaction log. For ZooKeeper servers, the average is used as the median. */
     record Force(long medianMicros, long maxMicros) {}
 
     /** Creates a report without warnings. */
@@ -107,17 +107,17 @@ record ServerReport(
         return role == PeerState.LEADING && isServing;
     }
 
-    /** Whether it serves all by itself, and belongs to no ensemble. */
+    /** Returns whether the server runs standalone. */
     boolean isStandalone() {
         return role == null && failure == null;
     }
 
-    /** Whether it serves behind a leader. */
+    /** Returns whether the server is serving as a follower or observer. */
     boolean isLed() {
         return isServing && (role == PeerState.FOLLOWING || role == PeerState.OBSERVING);
     }
 
-    /** Whom it follows; null if it follows nobody or does not tell, as Apache's servers do not. */
+    /** Returns the id of this server's leader, or null if it has none or does not report it (ZooKeeper does not). */
     @Nullable
     Long leader() {
         return isLed() && standing != null && !standing.leader().equals(PeerAnswer.NOBODY)
@@ -125,7 +125,7 @@ record ServerReport(
                 : null;
     }
 
-    /** For people: its id, or where it is. */
+    /** Returns the display name: the server id if known, otherwise the address. */
     String name() {
         return sid == null ? address.toString() : "server " + sid;
     }

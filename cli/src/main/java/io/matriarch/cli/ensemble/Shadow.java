@@ -7,7 +7,7 @@ import io.matriarch.wire.txn.Txn;
 import io.matriarch.wire.txn.TxnDigest;
 import org.jspecify.annotations.Nullable;
 
-/** The leader's tree as we have it, and how its digest compares with the leader's, transaction by transaction (ZAB-6.2). */
+/** The observer's copy of the leader's tree. Compares its digest with the leader's after each transaction (ZAB-6.2). */
 final class Shadow {
     private final DataTree tree;
     private boolean isExact;
@@ -17,12 +17,12 @@ final class Shadow {
     private @Nullable Zxid lastEqual;
     private @Nullable Mismatch mismatch;
 
-    /** Of a tree that a leader sent, or an empty one. */
+    /** Starts from the leader's snapshot or from an empty tree. */
     Shadow(DataTree tree) {
         this.tree = tree;
     }
 
-    /** After {@code zxid} our digest was {@code ours}, the leader's {@code leaders}. */
+    /** A digest mismatch after {@code zxid}: {@code ours} was computed locally, and {@code leaders} was sent by the leader. */
     record Mismatch(Zxid zxid, long ours, long leaders) {}
 
     DataTree tree() {
@@ -30,15 +30,15 @@ final class Shadow {
     }
 
     /**
-     * The leader's history up to NEWLEADER is in. An Apache leader goes on changing its tree while it sends it, so that digests mean
-     * nothing before (DISK-7): what it changed meanwhile it has also told of by now.
+     * Starts comparing digests after NEWLEADER. A ZooKeeper leader sends a fuzzy snapshot, so digests are meaningless until the
+     * transactions that were committed during the snapshot have been applied (DISK-7).
      */
     void becomeExact() {
         tree.requireResolvedAcls();
         isExact = true;
     }
 
-    /** Digests differ, but the tree was sent while transactions changed it, which an Apache leader does not always get right. */
+    /** Returns whether a mismatch could come from a fuzzy snapshot, which a ZooKeeper leader does not always produce correctly. */
     boolean isDoubtful() {
         return mismatch != null && appliedBefore > 0;
     }
@@ -71,23 +71,23 @@ final class Shadow {
         }
     }
 
-    /** How many digests of the leader's were compared with ours. */
+    /** Returns the number of digests compared. */
     long comparedCount() {
         return comparedCount;
     }
 
-    /** How many transactions came that carry none. */
+    /** Returns the number of transactions that had no usable digest. */
     long withoutDigestCount() {
         return withoutDigestCount;
     }
 
-    /** The last transaction after which both were equal; null if there was none. */
+    /** Returns the last zxid at which the digests matched, or null. */
     @Nullable
     Zxid lastEqual() {
         return lastEqual;
     }
 
-    /** The first that was not equal; null if there was none. */
+    /** Returns the first mismatch, or null. */
     @Nullable
     Mismatch mismatch() {
         return mismatch;

@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Values on one line, without anything that a terminal would obey. */
+/** Formats values on one line, without control characters that a terminal would interpret. */
 final class Showing {
     private static final int MAX_DATA_BYTES = 60;
     private static final int LAST_ASCII = 0x7E;
 
     private Showing() {}
 
-    /** Data: as text if it is UTF-8 without control characters, else in hexadecimal; its first bytes, if it is long. */
+    /** Formats data as text if it is UTF-8 without control characters, and otherwise in hexadecimal. Long data is truncated. */
     static String data(@Nullable Bytes data) {
         if (data == null) {
             return "no data";
@@ -39,7 +39,7 @@ final class Showing {
         return "0x" + HexFormat.of().formatHex(start.toByteArray()) + rest;
     }
 
-    /** Every field of a Stat, shortest names. */
+    /** Formats all fields of a Stat. */
     static String stat(Stat stat) {
         return "czxid " + hex(stat.czxid()) + " mzxid " + hex(stat.mzxid()) + " pzxid " + hex(stat.pzxid()) + " ctime "
                 + stat.ctime() + " mtime " + stat.mtime() + " version " + stat.version() + " cversion "
@@ -48,7 +48,7 @@ final class Showing {
                 + stat.dataLength() + " children " + stat.numChildren();
     }
 
-    /** An access list. */
+    /** Formats an ACL. */
     static String acl(@Nullable List<Acl> acl) {
         return acl == null
                 ? "no ACL"
@@ -58,7 +58,7 @@ final class Showing {
                         .collect(Collectors.joining(", ", "[", "]"));
     }
 
-    /** Any text. */
+    /** Escapes the control characters in {@code text}. */
     static String text(String text) {
         StringBuilder line = new StringBuilder(text.length());
         text.chars().forEach(c -> {

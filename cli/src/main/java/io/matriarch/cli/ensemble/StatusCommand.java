@@ -15,7 +15,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code matriarch ensemble status}: asks every server once, and says what it means together. */
+/** {@code matriarch ensemble status}: queries each server once and summarizes the state of the ensemble. */
 @Command(
         name = "status",
         mixinStandardHelpOptions = true,
@@ -81,7 +81,7 @@ final class StatusCommand implements Callable<Integer> {
             try {
                 journals.add(FourLetterWord.ask(network, server.address(), "jrnl"));
             } catch (IOException e) {
-                // It does not hand it out: the forecast does without.
+                // The forecast can be made without this server's journal.
             }
         }
         return journals;

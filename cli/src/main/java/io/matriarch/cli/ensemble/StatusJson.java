@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The same as {@link StatusText}, as one JSON object. Zxids are text in hexadecimal. */
+/** Formats the content of {@link StatusText} as one JSON object. Zxids are hexadecimal strings. */
 final class StatusJson {
     private final JsonMapper mapper = new JsonMapper();
 
@@ -25,7 +25,7 @@ final class StatusJson {
     ObjectNode node(EnsembleReport ensemble, @Nullable Forecast forecast, List<String> concerns) {
         ObjectNode root = mapper.createObjectNode();
         ServerReport leader = ensemble.leader();
-        // Who was not reached may still be known to lead.
+        // A follower may report the id of a leader that was not reached.
         ServerReport follower = leader == null ? ensemble.followerThatTells() : null;
         root.put("leader", leader != null ? leader.sid() : follower != null ? follower.leader() : null);
         root.put("epoch", leader != null ? (Long) leader.epoch() : follower != null ? follower.epoch() : null);

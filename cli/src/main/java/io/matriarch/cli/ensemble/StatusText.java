@@ -13,10 +13,10 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** How an ensemble is, as a table within the terminal's width, a forecast, and what should be looked at. */
+/** Prints the ensemble status: a table that fits the terminal, the failover forecast and the warnings. */
 final class StatusText {
     private static final String OURS = "matriarch-";
-    /** What the columns take that are never left out. */
+    /** The total width of the mandatory columns, excluding the server name. */
     private static final int OTHER_COLUMNS = 59;
 
     private final PrintWriter out;
@@ -68,7 +68,7 @@ final class StatusText {
         }
     }
 
-    /** Ids, else addresses, of which the domains go if the table has no room for them and they make no difference. */
+    /** Returns each server's id or else its address. Drops the domain names if the table is too wide and the names stay unique. */
     private List<String> namesOf(List<ServerReport> servers) {
         List<String> names = each(
                 servers,
@@ -90,7 +90,7 @@ final class StatusText {
                 : isName ? address.host().substring(0, dot) + ":" + address.port() : address.toString();
     }
 
-    /** What the table has no room for. */
+    /** Prints the versions below the table when their column does not fit. */
     private void versions(List<ServerReport> servers) {
         Map<String, String> byVersion = new LinkedHashMap<>();
         servers.forEach(server ->
@@ -116,7 +116,7 @@ final class StatusText {
         return lag == Long.MAX_VALUE ? "epoch" : Long.toString(lag);
     }
 
-    /** Ours without the release of ZooKeeper that it stands for, Apache's without the hash that it appends. */
+    /** Shortens a version. Removes the ZooKeeper compatibility version from Matriarch's, and the commit hash from ZooKeeper's. */
     private static String shortVersion(String version) {
         int dash = version.indexOf('-');
         int ours = version.indexOf(OURS);

@@ -14,7 +14,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code matriarch ensemble transfer-leader}: has a chosen server lead, without an outage that clients notice. */
+/** {@code matriarch ensemble transfer-leader}: transfers leadership to a specific server without disconnecting clients. */
 @Command(
         name = "transfer-leader",
         mixinStandardHelpOptions = true,
@@ -88,7 +88,7 @@ final class TransferLeaderCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    /** The server that was asked serves again when it follows, or is, the next leader. */
+    /** Waits until the queried server is serving again, as the new leader or as its follower. */
     private static void awaitService(Network network, Address asked, long beganNanos) throws IOException {
         while (!FourLetterWord.ask(network, asked, "srvr").contains("\nMode: ")) {
             if (System.nanoTime() - beganNanos > TimeUnit.SECONDS.toNanos(SERVICE_SECONDS)) {

@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Transactions that the leader told of and that were not applied yet. One thread puts, one takes. Full, it lets the putting thread wait,
- * and so the leader.
+ * A bounded queue of transactions that were received from the leader but not yet applied. It has one producer and one consumer. When the
+ * queue is full, the producer blocks, which applies backpressure to the leader.
  */
 final class UnappliedTransactions {
     private final long maxBytes;
@@ -18,7 +18,7 @@ final class UnappliedTransactions {
     private @Nullable String end;
     private boolean isTakerGone;
 
-    /** One that takes more only while it holds less than so many bytes. */
+    /** Creates a queue that accepts entries while it holds fewer than {@code maxBytes} bytes. */
     UnappliedTransactions(long maxBytes) {
         this.maxBytes = maxBytes;
     }
@@ -26,12 +26,12 @@ final class UnappliedTransactions {
     /**
      * One transaction.
      *
-     * @param txn null if only {@code zxid} is known to be reached
-     * @param sizeBytes as it came
+     * @param txn the transaction, or null if the entry only advances the zxid
+     * @param sizeBytes the size on the wire
      */
     record Entry(Zxid zxid, @Nullable Txn txn, int sizeBytes) {}
 
-    /** Appends; waits while there is no room. Returns false if nobody takes any more. */
+    /** Appends an entry, blocking while the queue is full. Returns false if the consumer has left. */
     synchronized boolean put(Entry entry) throws InterruptedException {
         while (bytes >= maxBytes && !isTakerGone) {
             wait();
@@ -42,23 +42,23 @@ final class UnappliedTransactions {
         return !isTakerGone;
     }
 
-    /** Nothing more comes, for this reason. */
+    /** Marks the end of the stream and records the reason. */
     synchronized void end(String reason) {
         end = end == null ? reason : end;
         notifyAll();
     }
 
-    /** Nobody takes any more. */
+    /** Signals that the consumer has left. */
     synchronized void leave() {
         isTakerGone = true;
         notifyAll();
     }
 
     /**
-     * The oldest; null if none came until then.
+     * Removes and returns the oldest entry, or returns null at the deadline.
      *
-     * @param deadlineNanos of {@link System#nanoTime}
-     * @throws CannotVerifyException if none is left and the stream has ended
+     * @param deadlineNanos the deadline, as a value of {@link System#nanoTime}
+     * @throws CannotVerifyException if the queue is empty and the stream has ended
      */
     synchronized @Nullable Entry take(long deadlineNanos) throws CannotVerifyException, InterruptedException {
         while (entries.isEmpty()) {

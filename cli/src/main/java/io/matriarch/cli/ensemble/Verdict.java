@@ -6,11 +6,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first thing to know of an ensemble, for people.
+ * The health summary of an ensemble, shown at the top of a console page.
  *
- * @param say the answer in a sentence
- * @param means what follows from it, in another
- * @param level {@code warn} if somebody should look at it, {@code bad} if clients are not served; null if all is well
+ * @param say the headline
+ * @param means a sentence with details or consequences
+ * @param level {@code warn} if an operator should investigate, {@code bad} if clients are not served, null if healthy
  */
 record Verdict(String say, String means, @Nullable String level) {
     private static final List<String> NUMBERS = List.of(
@@ -69,7 +69,7 @@ record Verdict(String say, String means, @Nullable String level) {
                 concerns.isEmpty() ? null : "warn");
     }
 
-    /** Such as "any two of five servers may fail". */
+    /** Describes the fault tolerance, such as "the ensemble tolerates the failure of two of five voters". */
     static String spare(Seats seats) {
         int spare = seats.mayFail();
         if (spare <= 0) {

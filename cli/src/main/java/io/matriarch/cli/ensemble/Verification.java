@@ -6,9 +6,9 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The comparisons of one run, and what came of them together. */
+/** Runs the comparisons of one {@code verify} run and combines their results. */
 final class Verification {
-    /** Pauses in which nothing comes from the leader are no longer than this while it is followed. */
+    /** The maximum time to block on the next transaction before updating the progress and checking the deadline. */
     private static final long LOOK_EVERY_NANOS = 200_000_000L;
 
     private final MemoryObserver observer;
@@ -34,8 +34,8 @@ final class Verification {
     }
 
     /**
-     * Applies what the leader tells of: until a transaction has shown whether it gives digests, and at least for so long. A calm ensemble
-     * gets its transaction from the session that is opened for this.
+     * Applies the leader's transactions for at least {@code seconds}, and until one transaction has shown whether the leader sends digests.
+     * Opens and closes a session first, so that an idle ensemble also produces a transaction.
      */
     void followLeader(int seconds) throws CannotVerifyException, InterruptedException {
         long endNanos = System.nanoTime() + seconds * 1_000_000_000L;
@@ -63,7 +63,7 @@ final class Verification {
         }
     }
 
-    /** Reads all of every server. */
+    /** Compares the full tree of every server with the leader's. */
     void compareServers() throws CannotVerifyException, InterruptedException {
         for (Address address : clientAddresses) {
             ReadingSession session;
@@ -89,7 +89,7 @@ final class Verification {
         isDifferent |= observer.shadow().mismatch() != null;
     }
 
-    /** Whether all that was compared is equal; null if too little was. */
+    /** Returns whether everything compared was equal, or null if the comparison was incomplete. */
     @Nullable
     Boolean isEqual() {
         if (isDifferent) {

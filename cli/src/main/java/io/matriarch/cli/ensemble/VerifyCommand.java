@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code matriarch ensemble verify}: joins as an observer in memory, and compares what it has with what the servers have. */
+/** {@code matriarch ensemble verify}: joins as an in-memory observer and compares its tree with the servers' trees. */
 @Command(
         name = "verify",
         mixinStandardHelpOptions = true,
@@ -48,16 +48,18 @@ import picocli.CommandLine.Spec;
 final class VerifyCommand implements Callable<Integer> {
     private static final int DEFAULT_TIMEOUT_SECONDS = 10;
 
-    /** A tree that was sent while writes went on may be beyond repair by what was written (DISK-7); the next one need not be. */
+    /**
+     * Replaying transactions does not always repair a fuzzy snapshot (DISK-7). Another snapshot may be consistent, so the join is retried.
+     */
     private static final int MAX_JOINS = 3;
 
     @Spec
     private CommandSpec spec;
 
-    /** Without --config, the first that answers names the members. */
+    /** Without --config, the membership is read from the first server that responds. */
     @Mixin
     private ServersOption servers = new ServersOption(DEFAULT_TIMEOUT_SECONDS) {
-        /** Before there were sources for secrets, this command took them as they are. */
+        /** Accepts literal secrets, for compatibility with releases that had no secret sources. */
         @Override
         protected ClientAccess access(ClientOption options) {
             return options.access(true);
@@ -164,7 +166,7 @@ final class VerifyCommand implements Callable<Integer> {
         return isEqual ? ExitCode.OK : ExitCode.SOFTWARE;
     }
 
-    /** The members, from the znode that every server shows (ZAB-14). */
+    /** Reads the membership from the configuration znode (ZAB-14). */
     private EnsembleMembers membersFrom(List<Address> clientAddresses, Network network) throws CannotVerifyException {
         List<String> refusals = new ArrayList<>();
         for (Address address : clientAddresses) {

@@ -13,11 +13,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prints what was found: as text, or as JSON objects, one per line, each with a {@code kind}. Zxids and digests are text in hexadecimal,
- * because many readers of JSON have no 64-bit integers.
+ * Prints the results of {@code verify} as text, or as one JSON object per line with a {@code kind} field. Zxids and digests are hexadecimal
+ * strings, because many JSON parsers do not support 64-bit integers.
  */
 final class VerifyReport {
-    /** Differences that are printed for one server; all are counted. */
+    /** The maximum number of differences printed per server. The rest are only counted. */
     static final int MAX_SHOWN = 10;
 
     private final JsonMapper mapper = new JsonMapper();

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that say which servers an ensemble has. */
+/** The command-line options that identify the servers of an ensemble. */
 final class WhomToAsk extends ServersOption {
     @Option(
             names = "--config",
@@ -22,7 +22,7 @@ final class WhomToAsk extends ServersOption {
     }
 
     /**
-     * The addresses, with the server's id where it is known.
+     * Returns the client addresses, each with its server id if known.
      *
      * @throws CannotVerifyException if the configuration cannot be read
      */

@@ -6,13 +6,13 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * From whom the lead went to whom, and why, in the words of a page.
+ * A leader change and its cause, as shown in the console.
  *
- * @param before who led; null if nobody is known
- * @param how start, killed, silent, lost, stopped, handed over or gave up
+ * @param before the previous leader, or null if unknown
+ * @param how the cause: "start", "killed", "silent", "lost", "stopped", "handed over" or "gave up"
  */
 record Change(@Nullable Long before, @Nullable Long leader, String how) {
-    /** A connection that breaks sooner after the last word was closed by the death of a process. */
+    /** If a connection closes within this time of the last message, the leader's process is assumed to have died. */
     private static final long SUDDEN_MILLIS = 300;
 
     static Change of(Election election) {
@@ -40,12 +40,12 @@ record Change(@Nullable Long before, @Nullable Long leader, String how) {
         return !isSudden ? "silent" : isKnown ? "killed" : "lost";
     }
 
-    /** Whether the one before did not end by itself. */
+    /** Returns whether the previous leader failed, as opposed to stopping or stepping down. */
     boolean isBreak() {
         return how.equals("killed") || how.equals("silent") || how.equals("lost");
     }
 
-    /** The answer in a sentence. */
+    /** Returns a headline that names the leader and the cause of the change. */
     String say(Election election) {
         if (election.establishedMicros() == null) {
             return "No leader has been elected yet.";
@@ -62,7 +62,7 @@ record Change(@Nullable Long before, @Nullable Long leader, String how) {
                         + ".";
     }
 
-    /** Why that one and no other. */
+    /** Returns a sentence that explains why this server won. */
     String means(Election election) {
         if (election.establishedMicros() == null) {
             return "The servers have been looking for a leader since "

@@ -10,9 +10,9 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** All elections that journals tell of, as a page lists and draws them. */
+/** The history of all elections in a set of journals, as JSON for the console. */
 public final class Chronicle {
-    /** The name of an election that goes on: it has no epoch yet. */
+    /** The id of an election in progress, which has no epoch yet. */
     public static final String NOW = "now";
 
     private final List<Journal> journals = new ArrayList<>();
@@ -28,7 +28,7 @@ public final class Chronicle {
                     journals.add(journal);
                 }
             } catch (IOException e) {
-                // It keeps none, and says so itself.
+                // The response is not a journal, so skip this server.
             }
         }
         elections = Elections.in(journals).stream()
@@ -36,17 +36,17 @@ public final class Chronicle {
                 .toList();
     }
 
-    /** From what servers answered to {@code jrnl}; what is no journal is left out. */
+    /** Parses the servers' responses to {@code jrnl}. Responses that are not journals are ignored. */
     public static Chronicle of(Collection<String> answers) {
         return new Chronicle(answers);
     }
 
-    /** How long those took that replaced a leader, the oldest first, in microseconds from when its loss was noticed. */
+    /** Returns the duration of each election that replaced a leader, oldest first, in microseconds from failure detection. */
     public List<Long> tookMicros() {
         return PastElections.tookMicros(elections);
     }
 
-    /** One line for each election, the newest first. */
+    /** Returns a summary of each election, newest first. */
     public ArrayNode list() {
         ArrayNode list = mapper.createArrayNode();
         for (int i = elections.size() - 1; i >= 0; i--) {
@@ -55,7 +55,7 @@ public final class Chronicle {
         return list;
     }
 
-    /** All about one election; null if there is none of this name: an epoch, or {@link #NOW}. */
+    /** Returns the details of one election, or null if there is none with this id. The id is an epoch or {@link #NOW}. */
     public @Nullable ObjectNode election(String id) {
         for (Election election : elections) {
             if (idOf(election).equals(id)) {
@@ -94,7 +94,7 @@ public final class Chronicle {
         return phases.isEmpty() ? election.firstLookMicros() : phases.get(0).fromMicros();
     }
 
-    /** Who led from when to when, the oldest first; the last one has no end if it leads still. */
+    /** Returns each leader's time in office, oldest first. The current leader's entry has no end time. */
     public ArrayNode reigns() {
         ArrayNode reigns = mapper.createArrayNode();
         for (int i = 0; i < elections.size(); i++) {
@@ -112,7 +112,7 @@ public final class Chronicle {
         return reigns;
     }
 
-    /** When each server was there, as far as its journal tells; a run without an end goes on. */
+    /** Returns the intervals during which each server was running, according to its journal. A current interval has no end time. */
     public ArrayNode runs() {
         ArrayNode runs = mapper.createArrayNode();
         for (Journal journal : journals) {
@@ -121,9 +121,7 @@ public final class Chronicle {
             for (int i = 1; i < moments.size(); i++) {
                 Moment before = moments.get(i - 1);
                 boolean isStart = moments.get(i).event() instanceof JournalEntry.Started;
-                // Only an end that was written down is known: a follower that was killed may have been there until it
-                // came
-                // back.
+                // Only a recorded shutdown ends an interval. The time at which a follower was killed is unknown.
                 if (isStart && before.event() instanceof JournalEntry.Stopped) {
                     run(runs, journal.sid(), from, before.micros());
                     from = moments.get(i).micros();

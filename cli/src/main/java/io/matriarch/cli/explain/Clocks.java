@@ -12,15 +12,14 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far the clocks of servers are apart, from the votes that they told each other.
+ * Estimates the clock offsets between servers from the timestamps of the votes that they exchanged.
  *
- * <p>A vote that A told at {@code a} on its clock and B heard at {@code b} on its own shows {@code b - a}: the time on the
- * way and the difference of the clocks. The least of those one way and of those the other way bound the difference from
- * both sides. Clocks that agree as far as these bounds show are left as they are; if they cannot agree, the middle of the
- * bounds is off by half of what both ways take together at most (as in NTP).
+ * <p>If A sends a vote at time {@code a} on its clock and B receives it at time {@code b} on its own clock, then {@code b - a} is the
+ * network delay plus the offset. The minimum in each direction bounds the offset from one side. If the bounds include zero, the clocks are
+ * not adjusted. Otherwise the offset is the midpoint, with an error of at most half the round-trip time, as in NTP.
  */
 final class Clocks {
-    /** A process takes its first instant from a clock of whole milliseconds. */
+    /** The clock resolution: a process reads its start time from a clock with millisecond precision. */
     private static final long GRAIN_MICROS = 1000;
 
     private final Map<Way, Long> least = new HashMap<>();
@@ -30,8 +29,10 @@ final class Clocks {
     private record Word(long from, long to, PeerState state, TraceEvent.Vote vote) {}
 
     /**
-     * @param aheadMicros how far a server's clock is ahead of the reference's
-     * @param errorMicros how far that may be off; -1 if nothing is known and the clock is taken as it is
+     * The estimated offset of one server's clock.
+     *
+     * @param aheadMicros how far the clock is ahead of the reference clock
+     * @param errorMicros the maximum error, or -1 if the offset is unknown and the clock is not adjusted
      */
     record Offset(long aheadMicros, long errorMicros) {
         static final Offset UNKNOWN = new Offset(0, -1);
@@ -40,11 +41,11 @@ final class Clocks {
     private Clocks() {}
 
     /**
-     * Compares the clocks of these terms' servers.
+     * Estimates the clock offsets of the servers in {@code terms}.
      *
-     * @param terms those of an election, and all others in which the same votes may have been told
-     * @param known what is known of them otherwise; one of these is taken where there is one
-     * @return an offset for each server of the terms, all from the same reference
+     * @param terms the terms of one election, and any others in which the same votes may have been sent
+     * @param known offsets from an earlier estimate, used for the reference server if available
+     * @return the offset of each server, all relative to the same reference
      */
     static Map<Long, Offset> compare(Collection<Term> terms, Map<Long, Offset> known) {
         Clocks clocks = new Clocks();
@@ -55,7 +56,8 @@ final class Clocks {
         while (found.size() < servers.size()) {
             Long next = clocks.nearest(servers, found);
             if (next == null) {
-                // Nobody is connected to those that are found: begin anew with the first that is left.
+                // No remaining server exchanged votes with an aligned server. Use the first remaining one as a new
+                // reference.
                 next = servers.stream()
                         .filter(sid -> !found.containsKey(sid))
                         .findFirst()
@@ -74,7 +76,8 @@ final class Clocks {
             for (Moment moment : term.moments()) {
                 if (moment.event() instanceof JournalEntry.Told word) {
                     Word key = new Word(moment.sid(), word.to().value(), word.state(), word.vote());
-                    // Which of several was heard is not known; none was heard before the first was told.
+                    // A vote may be sent several times. Use the first send time, because no copy was received before
+                    // it.
                     told.merge(key, moment.micros(), Math::min);
                 }
             }
@@ -92,7 +95,7 @@ final class Clocks {
         }
     }
 
-    /** The server whose clock can be told best by those that are found; null if by none. */
+    /** Returns the server whose clock can be aligned with the smallest error to a server in {@code found}, or null. */
     private @Nullable Long nearest(Set<Long> servers, Map<Long, Offset> found) {
         Long nearest = null;
         long error = Long.MAX_VALUE;

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What a picture of an election needs besides its story: what each server did when, and how votes went to and fro. */
+/** Adds the data for the console's election diagram to a JSON object: each server's states over time, and the votes exchanged. */
 final class Drawing {
-    /** More arrows say nothing any more. */
+    /** More arrows would make the diagram unreadable. */
     private static final int MAX_ARROWS = 600;
 
     private final Election election;
@@ -33,7 +33,7 @@ final class Drawing {
         List<Phase> phases = Timeline.shown(election);
         long zero = phases.get(0).fromMicros();
         long end = phases.get(phases.size() - 1).toMicros();
-        // One that goes on has no last phase yet.
+        // An election in progress has no final phase yet.
         long shown = election.establishedMicros() == null ? Math.max(end, election.endMicros()) : end;
         long span = Math.max(1000, shown - zero);
         root.put("zeroMicros", zero);
@@ -91,7 +91,7 @@ final class Drawing {
         }
     }
 
-    /** The votes side by side, the winner's first. */
+    /** Adds the table that compares the servers' votes, winner first. */
     private void compared() {
         ArrayNode compared = root.putArray("compared");
         TraceEvent.Vote winner = election.winner();

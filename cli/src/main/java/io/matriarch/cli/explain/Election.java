@@ -12,16 +12,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One election of an ensemble, as all its servers saw it, on one clock.
+ * One election, merged from the journals of all servers, with aligned clocks.
  *
- * @param epoch the epoch that it began; null if no leader was established
- * @param leader who leads it; null if nobody does
- * @param participants the servers that looked for a leader before it was established, by id; never empty
- * @param later those that joined it afterwards
- * @param before the terms of the epoch before, by id: how that ended
- * @param offsets how far each server's clock was ahead
- * @param roster the members, as far as known
- * @param establishedMicros when the leader was established, as it or the first that it served knew; null if it was not
+ * @param epoch the epoch that the election started, or null if no leader was established
+ * @param leader the elected leader, or null
+ * @param participants the terms of the servers that were looking before the leader was established, by server id; never empty
+ * @param later the terms of the servers that joined afterward
+ * @param before the terms of the previous epoch, which show how that epoch ended
+ * @param offsets the clock offset of each server
+ * @param roster the known members
+ * @param establishedMicros when the leader was established according to the leader or else its first learner; null if it never was
  */
 record Election(
         @Nullable Long epoch,
@@ -33,7 +33,7 @@ record Election(
         JournalEntry.Roster roster,
         @Nullable Long establishedMicros) {
 
-    /** With these servers too, of those that came afterwards. */
+    /** Returns a copy with the servers' current terms in {@code more} added to {@code later}. */
     Election withLater(List<Term> more) {
         List<Term> all = new ArrayList<>(later);
         more.stream().filter(Term::isLast).forEach(all::add);
@@ -41,8 +41,8 @@ record Election(
     }
 
     /**
-     * When the first server began to look; of those that served before, if there are any: one that has been starting since
-     * long before shows no outage.
+     * Returns when the first server started looking. Newly started servers are ignored if any participant was serving before, because a
+     * server that has been starting for a long time does not indicate an outage.
      */
     long firstLookMicros() {
         boolean hasServed = participants.stream().anyMatch(term -> !term.isStart());
@@ -53,7 +53,7 @@ record Election(
                 .orElseThrow();
     }
 
-    /** When it was over, or as long as it was seen. */
+    /** Returns when the leader was established, or the time of the last event if the election is unfinished. */
     long endMicros() {
         Long established = establishedMicros;
         return established != null
@@ -61,7 +61,7 @@ record Election(
                 : participants.stream().mapToLong(Term::servingMicros).max().orElseThrow();
     }
 
-    /** What the participants went through while they looked, in order of time; ties as in their journals. */
+    /** Returns the participants' events until they started serving, in time order. Ties keep their journal order. */
     List<Moment> moments() {
         return participants.stream()
                 .flatMap(term -> term.search().stream())
@@ -69,7 +69,7 @@ record Election(
                 .toList();
     }
 
-    /** All events of this kind in the search of the leader, or of anybody if the leader keeps no journal. */
+    /** Returns the election events of this kind from the leader's journal, or from all journals if the leader has none. */
     <E extends Record> Stream<Moment> ofDeciders(Class<E> kind) {
         List<Term> leaders = participants.stream()
                 .filter(term -> Long.valueOf(term.sid()).equals(leader))
@@ -82,8 +82,8 @@ record Election(
     }
 
     /**
-     * The decision that this election came to: the leader's last one, or where that keeps no journal the first for it. Null
-     * if there was none.
+     * Returns the decision that ended the election, or null. This is the leader's last decision or, if the leader has no journal, the first
+     * decision for that leader.
      */
     @Nullable
     Moment decision() {
@@ -95,7 +95,7 @@ record Election(
                 : decisions.findFirst().orElse(null);
     }
 
-    /** When the server that came to {@link #decision} saw a quorum for it; null if it saw none. */
+    /** Returns the event in which the server that made the {@link #decision} saw a quorum, or null. */
     @Nullable
     Moment quorum() {
         Moment decision = decision();
@@ -108,7 +108,7 @@ record Election(
                 .orElse(null);
     }
 
-    /** The vote that won. */
+    /** Returns the winning vote, or null. */
     TraceEvent.@Nullable Vote winner() {
         Moment decision = decision();
         return decision == null ? null : ((TraceEvent.LeaderDecided) decision.event()).vote();
@@ -123,7 +123,7 @@ record Election(
         return who != null && participant(who) != null;
     }
 
-    /** The term of this server among the participants; null if it took no part or keeps no journal. */
+    /** Returns this server's term, or null if it did not participate or has no journal. */
     @Nullable
     Term participant(long sid) {
         return participants.stream()
@@ -132,7 +132,7 @@ record Election(
                 .orElse(null);
     }
 
-    /** Everybody who was seen, and every member. */
+    /** Returns the ids of all members and participants. */
     Set<Long> servers() {
         Set<Long> servers = new TreeSet<>();
         roster.voters().forEach(sid -> servers.add(sid.value()));
@@ -145,14 +145,14 @@ record Election(
         return roster.voters().stream().anyMatch(voter -> voter.value() == sid);
     }
 
-    /** Whether the leader before named this one: nobody voted. */
+    /** Returns whether this was a leadership transfer, in which no server voted. */
     boolean isSuccession() {
         return establishedMicros != null
                 && participants.stream().allMatch(term -> term.search().stream()
                         .noneMatch(moment -> moment.event() instanceof TraceEvent.ElectionStarted));
     }
 
-    /** Whether the participants only joined a leader that was there: nobody was elected. */
+    /** Returns whether the participants only joined an existing leader. */
     boolean isJoinOnly() {
         return establishedMicros != null
                 && participants.stream().allMatch(term -> isJoin(term.last(Election::decided)));

@@ -13,18 +13,18 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** An election as text: a summary, the phases, what happened, the votes. Within the terminal's width. */
+/** Formats an election as text that fits the terminal: a summary, the phases, the events and the votes. */
 final class ElectionText {
-    /** Lines of each list that are printed; JSON has all. */
+    /** The maximum number of entries printed per list. The JSON output is complete. */
     static final int MAX_LINES = 60;
 
     private static final int LABEL_WIDTH = 11;
     private static final int BAR_WIDTH = 40;
 
-    /** Columns of the table of phases in front of the bars. */
+    /** The width of the phase table to the left of the bars. */
     private static final int BEFORE_BARS = 53;
 
-    /** Clients that were kept waiting write sooner than this after a leader is there. */
+    /** Clients that were waiting for a leader are expected to write within this time after the election. */
     private static final long SOON_MICROS = 1_000_000;
 
     private final int width = Columns.ofTerminal();
@@ -46,7 +46,7 @@ final class ElectionText {
                 phases.isEmpty() ? election.firstLookMicros() : phases.get(0).fromMicros();
     }
 
-    /** A first write that came long after the election: it says more about the clients; null if there is none such. */
+    /** Returns the "first write" phase if it is so long that the clients must have been idle, and null otherwise. */
     private static @Nullable Phase idleIn(List<Phase> phases) {
         Phase last = phases.isEmpty() ? null : phases.get(phases.size() - 1);
         if (last == null || !last.name().equals(Phase.FIRST_WRITE)) {
@@ -68,7 +68,7 @@ final class ElectionText {
         return text.lines;
     }
 
-    /** The election in one line. */
+    /** Returns a one-line summary of the election. */
     static String title(Election election) {
         Long established = election.establishedMicros();
         String leader = election.leader() == null ? "an unknown server" : "server " + election.leader();
@@ -157,7 +157,7 @@ final class ElectionText {
         }
     }
 
-    // --- what happened -----------------------------------------------------------------------------------------------
+    // --- events ----------------------------------------------------------------------------------------------------
 
     private void story() {
         lines.add("");
@@ -171,7 +171,7 @@ final class ElectionText {
         more(moments.size());
     }
 
-    /** What the story tells: the searches, how the leader before ended, and what followed up to the first write. */
+    /** Returns the events to show: the end of the previous leader, the election, synchronization and the first write. */
     static List<Moment> told(Election election) {
         List<Moment> moments = new ArrayList<>(election.moments());
         for (Term term : election.before()) {

@@ -11,15 +11,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the elections in the journals of an ensemble's servers, and lays each on one clock.
+ * Finds the elections in the journals of an ensemble and aligns the clocks for each.
  *
- * <p>Servers that came to serve in the same epoch belong together, whatever their clocks say; those that served none are
- * put to the election during which they looked.
+ * <p>Terms that reached the same epoch belong to the same election, regardless of their timestamps. A term that reached no epoch is
+ * assigned to the election that it overlaps.
  */
 final class Elections {
     private final JournalEntry.Roster roster;
     private final Map<Long, Clocks.Offset> overall;
-    /** By epoch, on one clock. */
+    /** The terms by epoch, with aligned clocks. */
     private final Map<Long, List<Term>> ofEpoch = new TreeMap<>();
 
     private final Map<Long, Map<Long, Clocks.Offset>> offsets = new TreeMap<>();
@@ -53,7 +53,7 @@ final class Elections {
         });
     }
 
-    /** All elections that the journals tell of, oldest first. */
+    /** Returns all elections in the journals, oldest first. */
     static List<Election> in(Collection<Journal> journals) {
         return journals.isEmpty() ? List.of() : new Elections(journals).find();
     }
@@ -120,7 +120,7 @@ final class Elections {
         return List.copyOf(last.values());
     }
 
-    /** Whether a server said nothing more after it began to serve, and so most likely serves still. */
+    /** Returns whether the server is probably still serving: this is its last term, and it recorded no shutdown. */
     private static boolean isServing(Term term) {
         return term.isLast()
                 && term.service().stream().noneMatch(moment -> moment.event() instanceof JournalEntry.Stopped);
@@ -132,7 +132,7 @@ final class Elections {
                 .toList();
     }
 
-    /** As the leader says, or a leader that came into the epoch without an election, or else the first who served. */
+    /** Returns when the leader was established according to its own journal, or else when the first server started serving. */
     private static long establishedMicros(List<Term> group) {
         return group.stream()
                 .filter(term ->

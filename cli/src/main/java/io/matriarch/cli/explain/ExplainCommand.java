@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code matriarch explain}: gets the journals, finds the elections in them, and shows the last ones. */
+/** {@code matriarch explain}: fetches the election journals and prints the most recent elections. */
 @Command(
         name = "explain",
         mixinStandardHelpOptions = true,

@@ -8,8 +8,8 @@ import io.matriarch.core.port.TraceEvent;
 import java.io.UncheckedIOException;
 
 /**
- * An election as one JSON object. Times are microseconds since 1970 on the common clock; zxids are text in hexadecimal,
- * because many readers of JSON have no 64-bit integers.
+ * Formats an election as one JSON object. Times are Unix time in microseconds, on the aligned clock. Zxids are hexadecimal strings, because
+ * many JSON parsers do not support 64-bit integers.
  */
 final class ExplainJson {
     private final JsonMapper mapper = new JsonMapper();
@@ -47,7 +47,7 @@ final class ExplainJson {
         return root;
     }
 
-    /** A note about a journal, or about a server that gave none. */
+    /** Formats a note about a journal, or about a server that returned none. */
     String note(String source, String text) {
         return text(mapper.createObjectNode()
                 .put("kind", "note")

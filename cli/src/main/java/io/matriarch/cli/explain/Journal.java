@@ -10,25 +10,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one server wrote down of its elections.
+ * The election journal of one server.
  *
- * @param sid whose it is
- * @param source where it was got, for people
- * @param roster the members as it knew them last
- * @param moments in order, on this server's own clock as it was when each process began
- * @param notes what a reader should know about this journal: clocks that were set, entries that are missing
+ * @param sid the server id
+ * @param source the address or directory that the journal was read from, for messages
+ * @param roster the last membership that the server recorded
+ * @param moments the entries in order, on the server's clock; clock adjustments during a process's lifetime are subtracted
+ * @param notes warnings for the reader, such as clock adjustments and missing entries
  */
 record Journal(long sid, String source, JournalEntry.Roster roster, List<Moment> moments, List<String> notes) {
     private static final String END = "{\"kind\":\"end\"}";
 
-    /** What a server with the default bounds writes at most. */
+    /** The maximum size of a journal file with the default limits. */
     private static final long MAX_FILE_BYTES = 16L << 20;
 
     /**
-     * Reads the files of a server's election journal.
+     * Reads a journal from a server's files.
      *
-     * @param directory dataDir, or the journal's directory in it
-     * @throws IOException if there is none
+     * @param directory the dataDir, or the journal directory inside it
+     * @throws IOException if there is no journal
      */
     static Journal inDirectory(Path directory) throws IOException {
         Path inside = directory.resolve("election-journal");
@@ -52,9 +52,9 @@ record Journal(long sid, String source, JournalEntry.Roster roster, List<Moment>
     }
 
     /**
-     * Reads lines as they are in the files and in the answer to {@code jrnl}.
+     * Parses the content of the journal files or a response to {@code jrnl}.
      *
-     * @throws IOException if they do not tell whose journal it is
+     * @throws IOException if the text does not identify the server that wrote it
      */
     static Journal read(String text, String source) throws IOException {
         return new Reading(source).read(text);

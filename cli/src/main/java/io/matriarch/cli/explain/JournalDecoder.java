@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one line of a journal back into the record that was written, by the names of its fields. */
+/** Decodes one journal line into its event record, matching JSON fields to record components by name. */
 final class JournalDecoder {
     private static final Map<String, Class<?>> KINDS = kinds();
 
     private final JsonMapper mapper = new JsonMapper();
 
-    /** A line in the right form, of a kind that this program knows. */
+    /** A well-formed entry of a known kind. */
     record Decoded(long atMicros, Record event) {}
 
     private static Map<String, Class<?>> kinds() {
@@ -38,7 +38,7 @@ final class JournalDecoder {
         }
     }
 
-    /** Null if the line is torn, no journal's, or of a kind or form that another release writes. */
+    /** Returns null if the line is incomplete, is not a journal entry, or has a format from another release. */
     @Nullable
     Decoded decode(String line) {
         try {

@@ -7,9 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What one server did during an election: a row of intervals, without gaps, from the first to the last instant shown. */
+/** The states of one server during an election, as consecutive intervals that cover the displayed time range. */
 final class Lane {
-    /** What a server does, with its colour and its words in the legend. */
+    /** A server state, with its color and legend label. */
     enum Doing {
         LOOKING("#f2b134", "looking for a leader"),
         DISCOVERY("#a9d6f5", "discovery"),

@@ -1,10 +1,10 @@
 package io.matriarch.cli.explain;
 
 /**
- * One entry of a journal.
+ * One journal entry.
  *
- * @param sid whose journal it is in
- * @param micros when, in microseconds since 1970; on that server's clock until {@link Elections} lays all on one
+ * @param sid the server that recorded the entry
+ * @param micros the Unix time in microseconds; on that server's clock until {@link Elections} aligns the clocks
  * @param event a {@code TraceEvent} or a {@code JournalEntry}
  */
 record Moment(long sid, long micros, Record event) {

@@ -5,14 +5,14 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** How long an ensemble was without a leader in the past, from when that was noticed. */
+/** Computes past failover times, from the detection of a leader failure until a new leader was established. */
 public final class PastElections {
     private PastElections() {}
 
     /**
-     * The elections that replaced a leader, oldest first, in microseconds each.
+     * Returns the duration in microseconds of each election that replaced a leader, oldest first.
      *
-     * @param answers what servers said to {@code jrnl}; what is no journal is left out
+     * @param answers the servers' responses to {@code jrnl}; responses that are not journals are ignored
      */
     public static List<Long> tookMicros(Collection<String> answers) {
         List<Journal> journals = new ArrayList<>();
@@ -20,7 +20,7 @@ public final class PastElections {
             try {
                 journals.add(Journal.read(answer, "a server"));
             } catch (IOException e) {
-                // It keeps none, and says so itself.
+                // The response is not a journal, so skip this server.
             }
         }
         return tookMicros(Elections.in(journals));

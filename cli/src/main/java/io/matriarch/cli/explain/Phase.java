@@ -11,10 +11,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One part of the time without a leader. The phases of an election follow one another without a gap.
+ * One phase of an election. The phases are consecutive, without gaps.
  *
- * @param name noticing (or starting), voting, discovery, synchronization, first write; before the voting gathering, if it
- *     took long until as many voters looked as have to agree
+ * @param name in order: noticing (or starting), gathering, voting, discovery, synchronization, first write. Gathering appears only if it
+ *     took long until a majority was looking.
  */
 record Phase(String name, long fromMicros, long toMicros) {
     static final String NOTICING = "noticing";
@@ -31,7 +31,7 @@ record Phase(String name, long fromMicros, long toMicros) {
         return toMicros - fromMicros;
     }
 
-    /** The phases of an election that came to an end; as far as it came, of one that did not. */
+    /** Returns the phases of an election. For an unfinished election, returns the completed phases. */
     static List<Phase> of(Election election) {
         Long zero = lastSignMicros(election);
         long from = zero == null ? election.firstLookMicros() : zero;
@@ -66,8 +66,8 @@ record Phase(String name, long fromMicros, long toMicros) {
     }
 
     /**
-     * The last instant at which the leader before was certainly there: when it stopped or gave up by itself, or when the last
-     * of those who lost it had last heard of it. Null if nobody knows of a leader before.
+     * Returns the last time at which the previous leader was known to be alive, or null if no previous leader is known. This is when it
+     * stopped or stepped down, or else the last time that any participant received a message from it.
      */
     static @Nullable Long lastSignMicros(Election election) {
         Long leader = previousLeader(election);
@@ -85,7 +85,7 @@ record Phase(String name, long fromMicros, long toMicros) {
         return heard.isPresent() ? Math.min(heard.getAsLong(), election.firstLookMicros()) : null;
     }
 
-    /** Whom the participants lost, or else who led the epoch before; null if nobody knows. */
+    /** Returns the leader that the participants lost, or else the leader of the previous epoch, or null if unknown. */
     static @Nullable Long previousLeader(Election election) {
         Long lost = losses(election)
                 .map(moment -> ((TraceEvent.LeaderLost) moment.event()).leader().value())
@@ -112,7 +112,7 @@ record Phase(String name, long fromMicros, long toMicros) {
                 .filter(moment -> moment.event() instanceof TraceEvent.LeaderLost);
     }
 
-    /** When the leader before stopped or gave up, as it says itself. */
+    /** Returns when the previous leader stopped or stepped down, according to its own journal. */
     static OptionalLong ownEndMicros(Election election, long leader) {
         Term participating = election.participant(leader);
         if (participating != null
@@ -139,7 +139,7 @@ record Phase(String name, long fromMicros, long toMicros) {
                 .min();
     }
 
-    /** When as many voters looked as a majority has: before that no vote can decide. */
+    /** Returns when a majority of the voters was looking. No decision is possible before then. */
     private static OptionalLong quorumLooksMicros(Election election) {
         int majority = election.roster().voters().size() / 2 + 1;
         return election.roster().voters().stream()

@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Answers why: what triggered an election, what was waited for, and why none of the others leads. */
+/** Explains an election: its trigger, what the decision waited for, and why each other voter did not win. */
 final class Reasons {
     private final Election election;
     private final long zeroMicros;
@@ -26,7 +26,7 @@ final class Reasons {
 
     // --- the trigger -------------------------------------------------------------------------------------------------
 
-    /** What made the servers look, in sentences. */
+    /** Returns sentences that describe the trigger of the election. */
     List<String> trigger() {
         List<String> sentences = new ArrayList<>();
         Long leader = Phase.previousLeader(election);
@@ -39,7 +39,7 @@ final class Reasons {
         return sentences;
     }
 
-    /** Whether the leader before says itself when it led no more; else the last sign of it is taken. */
+    /** Returns whether the previous leader recorded the end of its leadership. Otherwise the time of last contact is used. */
     boolean isEndKnown() {
         Long leader = Phase.previousLeader(election);
         return leader != null && Phase.ownEndMicros(election, leader).isPresent();
@@ -87,7 +87,7 @@ final class Reasons {
 
     // --- quorum and waits --------------------------------------------------------------------------------------------
 
-    /** When the quorum formed, in a sentence. */
+    /** Returns a sentence that says when the quorum formed. */
     String quorumSentence() {
         Moment seen = election.quorum();
         if (election.isSuccession()) {
@@ -102,7 +102,7 @@ final class Reasons {
                 + agreed.vote().leader() + " at " + offset(seen) + " ms.";
     }
 
-    /** What passed between the quorum and the decision, and for whom. */
+    /** Returns a sentence that says how long, and for which servers, the decision waited after the quorum formed. */
     String waitSentence() {
         Moment decided = election.decision();
         if (election.isSuccession()) {
@@ -127,7 +127,7 @@ final class Reasons {
         };
     }
 
-    /** Voters of whom the server that decided had heard no vote in that election when it did. */
+    /** Returns the voters from which the deciding server had received no vote at the time of its decision. */
     private Set<Long> unheard(Moment decided) {
         Set<Long> unheard = new TreeSet<>();
         election.roster().voters().forEach(voter -> unheard.add(voter.value()));
@@ -151,12 +151,12 @@ final class Reasons {
                         + servers.stream().map(String::valueOf).collect(Collectors.joining(", "));
     }
 
-    // --- why not the others ------------------------------------------------------------------------------------------
+    // --- the other voters ------------------------------------------------------------------------------------------
 
-    /** Why a voter does not lead. */
+    /** The reason why a voter did not become the leader. */
     record Other(long sid, String reason) {}
 
-    /** One reason for each voter but the leader. */
+    /** Returns one reason for each voter except the leader. */
     List<Other> others() {
         List<Other> others = new ArrayList<>();
         TraceEvent.Vote winner = election.winner();
@@ -191,7 +191,7 @@ final class Reasons {
         return "its vote " + Sentences.vote(vote) + " " + comparison(vote, winner, own);
     }
 
-    /** Whether others could not follow it, or it told so itself; null if nothing is known of that. */
+    /** Returns the reason if other servers could not follow this server or it withdrew as a candidate, and null otherwise. */
     private @Nullable String unreachable(long sid) {
         for (Moment moment : election.moments()) {
             Record event = moment.event();
@@ -234,7 +234,7 @@ final class Reasons {
                 : "is better, but was not counted: another leader was designated, or it was not a candidate";
     }
 
-    /** The vote for itself, from its own journal or as another heard it first. */
+    /** Returns the server's initial vote for itself, from its own journal or as first received by another server. */
     private @Nullable Moment ownVote(long sid) {
         Term term = election.participant(sid);
         if (term != null) {

@@ -7,11 +7,11 @@ import io.matriarch.wire.election.PeerState;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The words for what happened at a server; its name goes before them. */
+/** Formats journal events as text. The caller prefixes the server id. */
 final class Sentences {
     private Sentences() {}
 
-    /** The sentence for {@code event} at server {@code sid}; null for what the table of votes shows, or nobody needs. */
+    /** Returns the text for {@code event} on server {@code sid}, or null if the event is in the vote table or is not shown. */
     static @Nullable String of(long sid, Record event) {
         if (event instanceof JournalEntry e) {
             return of(e);
@@ -61,7 +61,7 @@ final class Sentences {
         } else if (event instanceof TraceEvent.Warning e) {
             return "warns: " + e.text();
         }
-        return "reports: " + event; // what a later release has more to tell
+        return "reports: " + event; // an event type added by a later release
     }
 
     private static @Nullable String of(JournalEntry entry) {
@@ -87,7 +87,7 @@ final class Sentences {
         return role + ": " + e.rule().words();
     }
 
-    /** The leader's word; the learner's own would say the same again. */
+    /** Only the leader's event is shown, because the learner reports the same synchronization. */
     private static @Nullable String synced(long sid, TraceEvent.LearnerSynced e) {
         return e.learner().value() == sid
                 ? null
@@ -95,7 +95,7 @@ final class Sentences {
                         + e.how().toUpperCase(Locale.ROOT) + ")";
     }
 
-    /** A vote as (epoch, zxid, sid). */
+    /** Formats a vote as (epoch, zxid, server id). */
     static String vote(TraceEvent.Vote vote) {
         return "(" + vote.peerEpoch() + ", " + zxid(vote.zxid()) + ", " + vote.leader() + ")";
     }

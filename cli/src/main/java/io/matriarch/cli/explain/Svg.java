@@ -2,7 +2,7 @@ package io.matriarch.cli.explain;
 
 import java.util.Locale;
 
-/** Writes the elements of a picture; lengths in its own units, colours as in CSS. */
+/** A minimal SVG writer. Lengths are in user units, and colors are CSS values. */
 final class Svg {
     private final StringBuilder text = new StringBuilder();
     private final int width;
@@ -23,7 +23,7 @@ final class Svg {
         add("<circle cx=\"%.1f\" cy=\"%.1f\" r=\"%.1f\" %s/>", x, y, radius, attributes);
     }
 
-    /** A square on its corner. */
+    /** Draws a square rotated by 45 degrees. */
     void diamond(double x, double y, double radius, String attributes) {
         add(
                 "<path d=\"M%.1f %.1fL%.1f %.1fL%.1f %.1fL%.1f %.1fZ\" %s/>",
@@ -34,7 +34,7 @@ final class Svg {
         add("<text x=\"%.1f\" y=\"%.1f\" %s>%s</text>", x, y, attributes, escaped(words));
     }
 
-    /** The whole picture, self-contained, on white. */
+    /** Returns the complete, self-contained document with a white background. */
     String document(double height, String title) {
         return String.format(Locale.ROOT, """
                         <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %d %.0f" width="%d" height="%.0f" \

@@ -9,14 +9,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One server from when it began to look for a leader until it began to look again: a search, and if that succeeded, the
- * service that followed.
+ * The part of a server's journal from the start of one election to the start of the next. It consists of the search for a leader and, if
+ * that succeeded, the time spent serving. This is not a Raft term.
  *
- * @param sid the server
- * @param moments all of both, in order; never empty
- * @param searchLength how many of them belong to the search
- * @param epoch the epoch that it came to serve in; null if the search did not succeed
- * @param isLast whether the journal says nothing more after this term
+ * @param sid the server id
+ * @param moments the entries of both parts, in order; never empty
+ * @param searchLength the number of entries that belong to the search
+ * @param epoch the epoch in which the server started serving, or null if the search did not succeed
+ * @param isLast whether this is the last term in the journal
  */
 record Term(
         long sid,
@@ -25,12 +25,12 @@ record Term(
         @Nullable Long epoch,
         boolean isLast) {
 
-    /** When it began to look. */
+    /** Returns when the server started looking. */
     long fromMicros() {
         return moments.get(0).micros();
     }
 
-    /** When it served, or if it never did, the last that is known of it. */
+    /** Returns when the server started serving, or the time of its last entry if it never did. */
     long servingMicros() {
         return moments.get(searchLength - 1).micros();
     }
@@ -43,12 +43,12 @@ record Term(
         return moments.subList(searchLength, moments.size());
     }
 
-    /** Whether a process began with this term. */
+    /** Returns whether this is the first term after a process start. */
     boolean isStart() {
         return moments.stream().limit(3).anyMatch(moment -> moment.event() instanceof JournalEntry.Started);
     }
 
-    /** The first event of this kind, or null. */
+    /** Returns the first event of this kind, or null. */
     <E extends Record> @Nullable Moment first(Class<E> kind) {
         return moments.stream()
                 .filter(moment -> kind.isInstance(moment.event()))
@@ -56,13 +56,15 @@ record Term(
                 .orElse(null);
     }
 
-    /** This term with all its times shifted. */
+    /** Returns a copy with all timestamps moved earlier by {@code micros}. */
     Term earlierBy(long micros) {
         return new Term(
                 sid, moments.stream().map(moment -> moment.earlierBy(micros)).toList(), searchLength, epoch, isLast);
     }
 
-    /** Cuts a journal into terms. What came before the first is left out: how it began was not kept. */
+    /**
+     * Splits a journal into terms. Entries before the first term are dropped, because the start of their term is no longer in the journal.
+     */
     static List<Term> of(Journal journal) {
         Cutting cutting = new Cutting(journal.sid());
         journal.moments().forEach(cutting::take);
@@ -104,7 +106,7 @@ record Term(
             }
         }
 
-        /** A process that starts, a leader that is lost, a role that ends: whichever comes first. */
+        /** A term starts with a process start, the loss of the leader or a change to LOOKING, whichever comes first. */
         private boolean begins(Record event) {
             boolean isSearching = isInTerm && epoch == null;
             if (event instanceof JournalEntry.Started) {
@@ -130,7 +132,7 @@ record Term(
                     || terms.isEmpty()
                     || current.stream().anyMatch(moment -> moment.event() instanceof TraceEvent.ElectionStarted);
             if (!current.isEmpty() && !isSearch) {
-                // A server that stops leaves its leader too, but looks for no other.
+                // A server that shuts down also leaves its leader, but does not start an election.
                 terms.add(terms.remove(terms.size() - 1).prolonged(current, isLast));
             } else if (!current.isEmpty()) {
                 int length = epoch == null ? current.size() : searchLength;
@@ -146,7 +148,7 @@ record Term(
         }
     }
 
-    /** What {@code look} finds in the last moment that has it, or null. */
+    /** Returns the last non-null result of applying {@code look} to the events, or null. */
     <T> @Nullable T last(Function<Record, @Nullable T> look) {
         T found = null;
         for (Moment moment : moments) {

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Where an instant is on a timeline: within each phase evenly, and in proportion over all of them, but that no phase gets
- * less than {@value #MIN_WIDTH} units, however short it is beside the others.
+ * Maps time to horizontal positions on a timeline. The scale is linear within each phase. A phase's width is proportional to its duration,
+ * but at least {@value #MIN_WIDTH} units.
  */
 final class TimeScale {
     private static final double MIN_WIDTH = 104;
@@ -15,9 +15,11 @@ final class TimeScale {
     private final boolean isEven;
 
     /**
-     * @param phases what is shown, one after the other
-     * @param leftWidth where the first begins
-     * @param width what all of them share
+     * Creates a scale.
+     *
+     * @param phases the consecutive phases to show
+     * @param leftWidth the position at which the first phase starts
+     * @param width the total width of all phases
      */
     TimeScale(List<Phase> phases, double leftWidth, double width) {
         long total = Math.max(
@@ -41,12 +43,12 @@ final class TimeScale {
         }
     }
 
-    /** Whether equal times have equal widths everywhere. */
+    /** Returns whether all phases have the same scale. */
     boolean isEven() {
         return isEven;
     }
 
-    /** The place of this instant; before the first phase and after the last as if these went on. */
+    /** Returns the position of a time. Extrapolates before the first phase and after the last. */
     double at(long micros) {
         int last = borders.size() - 1;
         int i = 1;
@@ -58,7 +60,7 @@ final class TimeScale {
         return places.get(i - 1) + (places.get(i) - places.get(i - 1)) * (micros - from) / span;
     }
 
-    /** The instant at this place. */
+    /** Returns the time at a position. */
     long microsAt(double place) {
         int last = places.size() - 1;
         int i = 1;

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** An election as a picture: a lane per server, the phases above, votes as arrows from who cast them to who heard them. */
+/** Draws an election as an SVG timeline: one lane per server, the phases above them, and each vote as an arrow from sender to receiver. */
 final class Timeline {
     private static final int WIDTH = 1100;
     private static final double LEFT = 110;
@@ -20,7 +20,7 @@ final class Timeline {
     private static final double LANE = 78;
     private static final double BAR = 20;
     private static final double MARK = 9;
-    /** Characters that surely fit into the width in the small font. */
+    /** The number of characters per line that safely fit in the small font. */
     private static final int NOTE_CHARS = 150;
 
     private final Election election;
@@ -46,12 +46,12 @@ final class Timeline {
         }
     }
 
-    /** The picture as an SVG document. */
+    /** Returns the timeline as an SVG document. */
     static String of(Election election) {
         return new Timeline(election).draw();
     }
 
-    /** Without a first write that came long after: it says more about the clients than about the election. */
+    /** Returns the phases to draw. Omits a long "first write" phase, which only shows that the clients were idle. */
     static List<Phase> shown(Election election) {
         List<Phase> all = new ArrayList<>(Phase.of(election));
         if (all.isEmpty()) {
@@ -196,7 +196,7 @@ final class Timeline {
         return vote.leader().value() < 0 ? "?" : vote.leader().toString();
     }
 
-    // --- votes on their way ------------------------------------------------------------------------------------------
+    // --- vote arrows -----------------------------------------------------------------------------------------------
 
     private void arrows() {
         for (Term term : election.participants()) {
@@ -210,7 +210,7 @@ final class Timeline {
         }
     }
 
-    /** Whether the vote is changed by this very word. */
+    /** Returns whether this notification made the receiver change its vote. */
     static boolean changesVote(List<Moment> moments, int heard, TraceEvent.VoteReceived word) {
         return heard + 1 < moments.size()
                 && moments.get(heard + 1).event() instanceof TraceEvent.VoteChanged changed
@@ -233,7 +233,7 @@ final class Timeline {
         svg.circle(x, to - edge, isTurning ? 3 : 2, isTurning ? "fill=\"#c77700\"" : "fill=\"#999\"");
     }
 
-    /** When the vote was told that was heard; null if its server keeps no journal. */
+    /** Returns the sender's entry for a received vote, or null if the sender has no journal. */
     static @Nullable Moment told(Election election, Moment heard, TraceEvent.VoteReceived word) {
         Term term = election.participant(word.from().value());
         if (term == null) {
@@ -251,7 +251,7 @@ final class Timeline {
         return told;
     }
 
-    // --- words -------------------------------------------------------------------------------------------------------
+    // --- legend and notes ------------------------------------------------------------------------------------------
 
     private double legend(double top) {
         double x = LEFT - 90;

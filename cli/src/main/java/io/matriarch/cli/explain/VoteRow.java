@@ -6,17 +6,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A line of the table of votes.
+ * A row of the vote table.
  *
- * @param micros when
- * @param sid at which server
- * @param what casts, hears, changes to
+ * @param micros the time of the event
+ * @param sid the server that recorded it
+ * @param what "casts", "hears N" or "changes to"
  * @param vote the vote
- * @param why the rule that changed it, or who said it; "" if nothing is to be said
+ * @param why the trigger of the election, the rule that changed the vote, or the state of a sender that is not looking; otherwise ""
  */
 record VoteRow(long micros, long sid, String what, TraceEvent.Vote vote, String why) {
 
-    /** Every vote that was cast, heard or changed in an election, in order. */
+    /** Returns every vote that was cast, received or changed in an election, in time order. */
     static List<VoteRow> of(Election election) {
         List<VoteRow> rows = new ArrayList<>();
         for (Moment moment : election.moments()) {

@@ -5,15 +5,15 @@ import java.util.Comparator;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Why a server leads, in one plain sentence; the details are {@link Reasons}'. */
+/** Explains in one sentence why a server leads. {@link Reasons} gives the details. */
 final class WhyLeads {
-    /** Epoch and history, without the id that decides between equals (ELECTION-3.3). */
+    /** Orders votes by epoch and zxid, without the server id that breaks ties (ELECTION-3.3). */
     private static final Comparator<TraceEvent.Vote> BY_HISTORY =
             Comparator.comparingLong(TraceEvent.Vote::peerEpoch).thenComparing(TraceEvent.Vote::zxid);
 
     private WhyLeads() {}
 
-    /** Empty if nobody was elected: then the title says all. */
+    /** Returns the sentence, or empty if no leader was elected. */
     static Optional<String> of(Election election) {
         Long leader = election.leader();
         if (leader == null || election.establishedMicros() == null || election.isJoinOnly()) {
@@ -40,7 +40,7 @@ final class WhyLeads {
             }
             int order = BY_HISTORY.compare(own, winner);
             if (order > 0 || (order == 0 && own.leader().compareTo(winner.leader()) > 0)) {
-                return "a quorum voted for it"; // and a better vote came late, or was for a server that cannot lead
+                return "a quorum voted for it"; // a better vote arrived late, or was for a server that cannot lead
             }
             older += order < 0 ? 1 : 0;
             equal += order == 0 ? 1 : 0;
@@ -55,7 +55,7 @@ final class WhyLeads {
                 : "it has the highest id among the servers that voted with the newest history";
     }
 
-    /** What a server voted first, as it says itself or as another heard it. */
+    /** Returns a server's initial vote for itself, as cast by that server or received by another, or null. */
     static TraceEvent.@Nullable Vote voteForItself(Election election, long sid) {
         return VoteRow.of(election).stream()
                 .filter(row -> row.vote().leader().value() == sid)

@@ -1,9 +1,8 @@
 /**
- * {@code matriarch explain}: why this server leads, from what all servers wrote into their election journals.
+ * {@code matriarch explain}: reconstructs elections from the election journals of all servers.
  *
- * <p>{@link io.matriarch.cli.explain.Journal} is what one server saw; {@link io.matriarch.cli.explain.Elections} lays
- * several on one clock and finds the elections in them; the rest shows one election as a story, a table, JSON or a
- * picture.
+ * <p>{@link io.matriarch.cli.explain.Journal} holds the entries of one server. {@link io.matriarch.cli.explain.Elections} aligns the clocks
+ * of several journals and finds the elections. The other classes format one election as text, JSON or SVG.
  *
  * <p>Source: docs/elections.md. May use: cli.contact, server.journal, core.port.
  */

@@ -6,11 +6,11 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** A time on the command line, a whole number of milliseconds, seconds, minutes or hours: {@code 90s}, {@code 30m}, {@code 2h}, {@code 500ms}. */
+/** Parses a command-line duration: an integer with a unit, such as {@code 500ms}, {@code 90s}, {@code 30m} or {@code 2h}. */
 public final class TimeSpan implements ITypeConverter<Long> {
     private static final Pattern FORM = Pattern.compile("([0-9]{1,7})(ms|[smh])");
 
-    /** Milliseconds. */
+    /** Returns the duration in milliseconds. */
     @Override
     public Long convert(String text) {
         Matcher form = FORM.matcher(text.toLowerCase(Locale.ROOT));

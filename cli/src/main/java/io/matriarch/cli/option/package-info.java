@@ -1,4 +1,4 @@
-/** Kinds of values that several commands take on their command lines. May use: nothing of the house. */
+/** Converters for option values that several commands share. May use: no other Matriarch package. */
 @NullMarked
 package io.matriarch.cli.option;
 

@@ -1,16 +1,16 @@
 package io.matriarch.cli.terminal;
 
-/** How wide output for people may be. */
+/** The line width of human-readable output. */
 public final class Columns {
-    /** Where output is no terminal, and at most: longer lines are hard to read. */
+    /** The maximum width, also used when the output is not a terminal. Longer lines are hard to read. */
     public static final int MOST = 100;
 
-    /** Tables have no room in less. */
+    /** The minimum width that the tables need. */
     public static final int FEWEST = 60;
 
     private Columns() {}
 
-    /** The width of the terminal as bin/matriarch found it, within the bounds. */
+    /** Returns the terminal width detected by bin/matriarch, clamped to the minimum and maximum. */
     public static int ofTerminal() {
         int columns = Integer.getInteger("matriarch.columns", MOST);
         return columns <= 0 ? MOST : Math.max(FEWEST, Math.min(MOST, columns));

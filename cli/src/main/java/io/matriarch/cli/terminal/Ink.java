@@ -1,6 +1,6 @@
 package io.matriarch.cli.terminal;
 
-/** Colours of a terminal, or none. */
+/** ANSI colors and styles for terminal output. */
 public enum Ink {
     NONE(""),
     BOLD("1"),
@@ -20,22 +20,25 @@ public enum Ink {
         this.codes = codes;
     }
 
-    /** The colour of a server's name. */
+    /** Returns the color for a server's name. */
     public static Ink ofServer(long sid) {
         return SERVERS[(int) Math.floorMod(sid - 1, (long) SERVERS.length)];
     }
 
-    /** {@code text} in this colour. */
+    /** Returns {@code text} in this color. */
     public String on(String text) {
         return this == NONE ? text : "\u001b[" + codes + "m" + text + "\u001b[0m";
     }
 
-    /** Whether standard output is a terminal; bin/matriarch tells, the JVM cannot tell it from standard input. */
+    /**
+     * Returns whether standard output is a terminal. bin/matriarch detects this, because the JVM cannot check it independently of standard
+     * input.
+     */
     public static boolean isTerminal() {
         return Boolean.getBoolean("matriarch.terminal");
     }
 
-    /** Whether standard output takes colours: a terminal whose user has not asked for none (NO_COLOR, TERM=dumb). */
+    /** Returns whether to use colors: standard output is a terminal, NO_COLOR is not set and TERM is not "dumb". */
     public static boolean isWanted() {
         return isTerminal() && System.getenv("NO_COLOR") == null && !"dumb".equals(System.getenv("TERM"));
     }

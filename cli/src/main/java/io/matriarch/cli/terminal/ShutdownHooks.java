@@ -1,10 +1,10 @@
 package io.matriarch.cli.terminal;
 
-/** The JVM's shutdown hooks, for commands that a signal may end at any moment, also while they come or go. */
+/** Adds and removes JVM shutdown hooks without throwing if a signal has already started the shutdown. */
 public final class ShutdownHooks {
     private ShutdownHooks() {}
 
-    /** Has {@code hook} run if a signal ends the process; false if one does already. */
+    /** Registers {@code hook}. Returns false if the JVM is already shutting down. */
     public static boolean add(Thread hook) {
         try {
             Runtime.getRuntime().addShutdownHook(hook);
@@ -14,7 +14,7 @@ public final class ShutdownHooks {
         }
     }
 
-    /** Takes {@code hook} back; false if a signal ends the process, and so has it run. */
+    /** Removes {@code hook}. Returns false if the JVM is already shutting down, in which case the hook runs. */
     public static boolean remove(Thread hook) {
         try {
             return Runtime.getRuntime().removeShutdownHook(hook);

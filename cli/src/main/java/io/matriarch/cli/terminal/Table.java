@@ -3,13 +3,13 @@ package io.matriarch.cli.terminal;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Columns as wide as what stands in them, indented by two blanks. */
+/** A text table whose columns are as wide as their content, indented by two spaces. */
 public final class Table {
     private static final String GAP = "  ";
 
     private final List<Column> columns = new ArrayList<>();
 
-    /** One column; numbers stand at its right side. */
+    /** One column. Numbers are right-aligned. */
     private record Column(String head, boolean isNumber, List<String> cells) {
         int width() {
             return Math.max(
@@ -23,17 +23,17 @@ public final class Table {
         }
     }
 
-    /** Adds a column of text to the right. */
+    /** Appends a left-aligned text column. */
     public void text(String head, List<String> cells) {
         columns.add(new Column(head, false, cells));
     }
 
-    /** Adds a column of numbers to the right. */
+    /** Appends a right-aligned number column. */
     public void numbers(String head, List<String> cells) {
         columns.add(new Column(head, true, cells));
     }
 
-    /** Leaves out this column if the table is wider than {@code columns}; answers whether it did. */
+    /** Removes the column {@code head} if the table is wider than {@code width}. Returns whether it was removed. */
     public boolean dropIfWiderThan(int width, String head) {
         int total = columns.stream()
                 .mapToInt(column -> GAP.length() + column.width())
@@ -41,7 +41,7 @@ public final class Table {
         return total > width && columns.removeIf(column -> column.head.equals(head));
     }
 
-    /** The heads, and a line for each row. */
+    /** Returns the header line and one line per row. */
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
         int rows = columns.isEmpty() ? 0 : columns.get(0).cells.size();

@@ -6,13 +6,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Text in lines of a certain width. */
+/** Word wrapping for terminal output. */
 public final class Wrapping {
     private static final int INDENT = 4;
 
     private Wrapping() {}
 
-    /** {@code text} in lines of {@code width} characters at most, unless a word is longer. */
+    /** Wraps {@code text} into lines of at most {@code width} characters. A longer word is not split. */
     public static List<String> of(String text, int width) {
         List<String> wrapped = new ArrayList<>();
         StringBuilder line = new StringBuilder();
@@ -28,8 +28,8 @@ public final class Wrapping {
     }
 
     /**
-     * {@code text} as it is where somebody may read it line by line, and at a terminal in lines that fit it, of which those that
-     * go on are indented.
+     * Wraps {@code text} to the terminal width and indents continuation lines. Returns it unchanged if the output is not a terminal,
+     * because a script may parse it line by line.
      */
     public static String atTerminal(String text) {
         if (Integer.getInteger("matriarch.columns") == null) {
@@ -50,7 +50,7 @@ public final class Wrapping {
                 .collect(Collectors.joining("\n"));
     }
 
-    /** The same behind {@code head}, which stands in the first line only; the width is that of head and text. */
+    /** Wraps {@code text} with {@code head} as the prefix of the first line and a hanging indent. {@code width} includes the prefix. */
     public static List<String> behind(String head, String text, int width) {
         List<String> lines = new ArrayList<>();
         String before = head;

@@ -1,4 +1,4 @@
-/** What commands share that write for people at a terminal. May use: the JDK. */
+/** Shared code for commands that print to a terminal. May use: the JDK. */
 @NullMarked
 package io.matriarch.cli.terminal;
 

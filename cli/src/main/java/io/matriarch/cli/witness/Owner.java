@@ -6,21 +6,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A process that left a will, if this one sees it: in another container it does not. A process may let go of its end of the connection and
- * live on, for instance because it has become another program.
+ * The process that registered a last will, if it is visible from here; a process in another container is not. A process can close its
+ * connection and keep running, for example after an exec.
  *
- * @param pid its number here
- * @param start when it started, in the kernel's count; it tells processes with one number apart
+ * @param pid the process id
+ * @param start the start time in kernel clock ticks, which detects a reused process id
  */
 record Owner(long pid, String start) {
-    /** Behind the name in /proc/PID/stat, counted from 0. */
+    /** Zero-based indexes of the fields after the command name in /proc/PID/stat. */
     private static final int STATE = 0;
 
     private static final int FLAGS = 6;
     private static final int START = 19;
     private static final long PF_EXITING = 4;
 
-    /** Whether it has neither ended nor begun to. */
+    /** Returns whether the process is running and not exiting. */
     boolean isAlive() {
         try {
             String stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"), StandardCharsets.ISO_8859_1);

@@ -20,7 +20,7 @@ import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.StaticHostProvider;
 
-/** Closes sessions whose processes have died: resumes each with its password, and closes it with the next request. */
+/** Closes the sessions of dead processes: resumes each session with its password, then sends closeSession. */
 final class SessionCloser {
     private static final int PATIENCE_MILLIS = 3000;
     private static final int PAUSE_MILLIS = 250;
@@ -34,13 +34,17 @@ final class SessionCloser {
     private final Executor threads;
     private final ClientAccess access;
 
-    /** @param access how the servers are spoken to, and as whom */
+    /** Creates a closer that connects with the TLS settings and credentials in {@code access}. */
     SessionCloser(Executor threads, ClientAccess access) {
         this.threads = threads;
         this.access = access;
     }
 
-    /** @throws IllegalArgumentException if this will cannot be carried out here, with what is missing */
+    /**
+     * Returns {@code will} if this witness can execute it.
+     *
+     * @throws IllegalArgumentException if the will requires TLS and this witness is not configured for it
+     */
     LastWill checked(LastWill will) {
         if (will.isSecure() && !access.isSecure()) {
             throw new IllegalArgumentException(
@@ -49,7 +53,7 @@ final class SessionCloser {
         return will;
     }
 
-    /** Does it for nothing, at a socket of this process's own: the first time takes ten times as long as the next. */
+    /** Warms up the closing code against a local dummy socket, because the first run takes ten times as long as later runs. */
     static void rehearse() throws IOException {
         try (ServerSocket own = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             own.setSoTimeout(PATIENCE_MILLIS);
@@ -72,15 +76,15 @@ final class SessionCloser {
                 }
             }
         } catch (IOException e) {
-            // It was only a rehearsal.
+            // A failed warm-up is harmless.
         }
     }
 
     /**
-     * Returns once a server has answered, or the session has ended by itself. All servers are asked at once: one may be dead, or
-     * without a leader.
+     * Closes the session. Blocks until a server responds or the session timeout has passed. Contacts all servers in parallel, because some
+     * may be down or have no leader.
      *
-     * @return whether a server has answered
+     * @return whether a server responded
      */
     boolean close(LastWill will) throws InterruptedException {
         long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(will.timeoutMillis());
@@ -108,7 +112,7 @@ final class SessionCloser {
         }
     }
 
-    /** Says whether the server answered: the session is closed, or was not there any more. */
+    /** Returns whether the server responded, which means that the session was closed or no longer existed. */
     private boolean closeAt(LastWill will, InetSocketAddress server) {
         try {
             if (!access.isAnybody() && will.isSecure() == access.isSecure()) {
@@ -136,7 +140,7 @@ final class SessionCloser {
         }
     }
 
-    /** With ZooKeeper's client, which knows how to authenticate; it takes some tenths of a second more. */
+    /** Closes the session with the ZooKeeper client, which supports authentication but takes a few hundred milliseconds longer. */
     private boolean closeAsSomebody(LastWill will, InetSocketAddress server) throws IOException {
         CompletableFuture<Boolean> isThere = new CompletableFuture<>();
         ZooKeeper client = new ZooKeeper(
@@ -155,11 +159,11 @@ final class SessionCloser {
         try {
             access.present(client);
             if (isThere.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)) {
-                client.exists("/", false); // fails for somebody whom the server does not serve
+                client.exists("/", false); // fails if the server rejects the credentials
             }
             return true;
         } catch (KeeperException.NoAuthException e) {
-            return true; // it is served
+            return true; // the server accepted the session
         } catch (KeeperException | ExecutionException | TimeoutException e) {
             return false;
         } catch (InterruptedException e) {
@@ -181,8 +185,8 @@ final class SessionCloser {
     private static byte[] frames(LastWill will) {
         return ByteBuffer.allocate(Integer.BYTES + CONNECT_BYTES + Integer.BYTES + REQUEST_BYTES)
                 .putInt(CONNECT_BYTES)
-                .putInt(0) // protocol
-                .putLong(0) // no transaction was seen
+                .putInt(0) // protocol version
+                .putLong(0) // last zxid seen
                 .putInt(will.timeoutMillis())
                 .putLong(will.sessionId())
                 .putInt(will.password().length)

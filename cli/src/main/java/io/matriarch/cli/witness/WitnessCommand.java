@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code matriarch witness}: see {@link WitnessService}. */
+/** {@code matriarch witness}: runs a {@link WitnessService}. */
 @Command(
         name = "witness",
         mixinStandardHelpOptions = true,
@@ -79,7 +79,7 @@ public final class WitnessCommand implements Callable<Integer> {
         try {
             service.close();
         } catch (IOException e) {
-            // The next one finds the socket without a listener, and takes its place.
+            // The next witness detects the stale socket file and replaces it.
         }
     }
 

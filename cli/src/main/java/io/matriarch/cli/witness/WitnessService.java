@@ -23,8 +23,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes wills over a Unix socket, and carries them out when the connection that brought them ends: the kernel closes it with the process.
- * Lines and answers are those of {@code witness.sh}; before them may come {@code owner PID START}, see {@link Owner}.
+ * Accepts last wills on a Unix socket and executes each when its connection closes. The kernel closes the connection when the owning
+ * process dies. The protocol is that of {@code witness.sh}, with an optional first line {@code owner PID START} (see {@link Owner}).
  */
 final class WitnessService implements AutoCloseable {
     private static final int MOST_CONNECTIONS = 4096;
@@ -47,17 +47,17 @@ final class WitnessService implements AutoCloseable {
         this.closer = new SessionCloser(threads, access);
     }
 
-    /** As {@link #start(Path, ClientAccess, Consumer)}, for servers that anybody may speak to. */
+    /** Like {@link #start(Path, ClientAccess, Consumer)}, for servers that require neither TLS nor authentication. */
     static WitnessService start(Path path, Consumer<String> words) throws IOException {
         return start(path, ClientAccess.plain(), words);
     }
 
     /**
-     * Listens from now on; every user of this host may leave a will.
+     * Starts listening. Every local user may register a last will.
      *
-     * @param access how the servers are spoken to, and as whom
-     * @param words takes what happens, a line each
-     * @throws IOException if the socket cannot be made, with the reason
+     * @param access the TLS settings and credentials for the servers
+     * @param words receives log messages, one line each
+     * @throws IOException if the socket cannot be created
      */
     static WitnessService start(Path path, ClientAccess access, Consumer<String> words) throws IOException {
         UnixDomainSocketAddress address = UnixDomainSocketAddress.of(path);
@@ -68,7 +68,7 @@ final class WitnessService implements AutoCloseable {
             if (isServed(address)) {
                 throw new IOException("another witness is already listening on it");
             }
-            Files.delete(path); // of one that was killed
+            Files.delete(path); // a stale socket of a killed witness
         }
         ServerSocketChannel socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         try {
@@ -145,7 +145,7 @@ final class WitnessService implements AutoCloseable {
             }
         }
         if (!socket.isOpen()) {
-            return; // it is this service that ends
+            return; // the witness is shutting down; the owner has not died
         }
         if (will != null && owner != null && owner.isAlive()) {
             words.accept("process " + owner.pid() + " closed its connection but is still running: " + will + " is void");
@@ -154,7 +154,7 @@ final class WitnessService implements AutoCloseable {
         }
     }
 
-    /** Null at the end; a connection that breaks ends, too. */
+    /** Reads a line. Returns null at the end of the stream or if the connection breaks. */
     private static @Nullable String read(BufferedReader lines) {
         try {
             return lines.readLine();
@@ -163,7 +163,7 @@ final class WitnessService implements AutoCloseable {
         }
     }
 
-    /** Null if this process does not see the same processes. */
+    /** Returns null if the owner is not visible, for example because it is in another PID namespace. */
     private static @Nullable Owner ownerIn(String line) {
         String[] words = line.split(" ", -1);
         try {
@@ -181,7 +181,7 @@ final class WitnessService implements AutoCloseable {
         }
     }
 
-    /** What processes have left is void: their sessions end by their timeouts. */
+    /** Stops the service and discards all last wills. Their sessions can then end only by timeout. */
     @Override
     public void close() throws IOException {
         socket.close();

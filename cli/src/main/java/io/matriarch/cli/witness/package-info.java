@@ -1,4 +1,4 @@
-/** {@code matriarch witness}: closes the sessions of this host's processes when they die, for all that leave a will at its socket. */
+/** {@code matriarch witness}: closes the session of a local process when it dies, if it has registered a last will. */
 @NullMarked
 package io.matriarch.cli.witness;
 
