@@ -244,7 +244,7 @@ public final class ElectCommand implements Callable<Integer> {
             throw wrong("--path: " + e.getMessage());
         }
         if (path.equals("/")) {
-            throw wrong("--path: an election cannot use /; specify a path such as /billing");
+            throw wrong("--path: the path cannot be /; specify a path such as /billing");
         }
         return new Service.Wishes(
                 command,

@@ -88,7 +88,7 @@ public final class LeaderCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--path: " + e.getMessage());
         }
         if (path.equals("/")) {
-            throw new ParameterException(spec.commandLine(), "--path: an election cannot use /; specify a path such"
+            throw new ParameterException(spec.commandLine(), "--path: the path cannot be /; specify a path such"
                     + " as /billing");
         }
         if (System.getProperty("matriarch.log.level") == null) {
