@@ -117,7 +117,7 @@ class ClientTlsChangesMatrix {
             }
         }
         if (flavour == Flavour.MATRIARCH) {
-            assertThat(Files.readString(server.log())).contains("a client at 127.0.0.1 speaks clear text; set");
+            assertThat(Files.readString(server.log())).contains("a client at 127.0.0.1 uses plaintext; set");
         }
         ensemble.close();
     }

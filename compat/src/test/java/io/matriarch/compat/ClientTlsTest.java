@@ -70,9 +70,9 @@ class ClientTlsTest {
         outcomes.addAll(refused(secure, alone.connectString()));
         if (flavour == Flavour.MATRIARCH) {
             assertThat(Files.readString(alone.server(1).log()))
-                    .contains("its certificate CN=late is not valid now", "signed by nobody in the trust store")
-                    .contains("it speaks clear text; set zookeeper.client.secure=true there")
-                    .contains("it refuses (Received fatal alert: certificate_unknown)");
+                    .contains("its certificate CN=late is expired or not yet valid", "not signed by a CA in the trust store")
+                    .contains("it uses plaintext; set zookeeper.client.secure=true")
+                    .contains("it rejected the handshake (Received fatal alert: certificate_unknown)");
         }
         alone.close();
         return outcomes;

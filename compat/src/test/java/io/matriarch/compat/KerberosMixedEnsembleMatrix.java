@@ -97,7 +97,7 @@ class KerberosMixedEnsembleMatrix {
             ensemble.startAll();
             ServerProcess ours = oursOf(ensemble);
             await("%s says whom it refuses".formatted(ours)).atMost(BOUND).until(() -> Files.readString(ours.log())
-                    .contains("whose host is no member's"));
+                    .contains("whose host is not an ensemble member"));
             await("nobody finds a second server")
                     .during(Duration.ofSeconds(3))
                     .atMost(Duration.ofSeconds(20))

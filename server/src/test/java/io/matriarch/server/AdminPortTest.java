@@ -81,7 +81,7 @@ class AdminPortTest {
         assertThat(started.adminPort()).isEqualTo(-1);
         assertThat(started.config().warnings())
                 .anyMatch(line -> line.contains("ssl.quorum.keyStore.location: is missing")
-                        && line.endsWith("there is no admin port without it"));
+                        && line.endsWith("the admin port is disabled"));
     }
 
     @Test

@@ -133,11 +133,12 @@ class ClientTlsTest {
         assertThatThrownBy(() -> new BlockingClient(tls(server.secureClientPort(), stranger), TIMEOUT_MILLIS))
                 .isInstanceOf(IOException.class);
         assertThat(warning())
-                .startsWith("no TLS with a client at 127.0.0.1: it has no certificate signed by somebody in the trust")
-                .endsWith("; add its issuer there, or give it ssl.keyStore.location");
+                .startsWith("no TLS with a client at 127.0.0.1: it presented no certificate signed by a CA in the"
+                        + " trust")
+                .endsWith("; add its issuer to the trust store, or configure it with ssl.keyStore.location");
         assertThatThrownBy(() -> new BlockingClient(clear(server.secureClientPort()), TIMEOUT_MILLIS))
                 .isInstanceOf(IOException.class);
-        assertThat(warning()).contains("it speaks clear text; set zookeeper.client.secure=true there");
+        assertThat(warning()).contains("it uses plaintext; set zookeeper.client.secure=true");
     }
 
     private static ClientTlsSettings with(QuorumTls.ClientAuth clientAuth, boolean verifiesClients) {
@@ -213,8 +214,8 @@ class ClientTlsTest {
         assertThat(warnings).isEmpty();
         new BlockingClient(clear(port), TIMEOUT_MILLIS).ping();
         assertThat(warning())
-                .isEqualTo("a client at 127.0.0.1 speaks clear text; set zookeeper.client.secure=true there before"
-                        + " client.portUnification goes");
+                .isEqualTo("a client at 127.0.0.1 uses plaintext; set zookeeper.client.secure=true on the client"
+                        + " before you disable client.portUnification");
     }
 
     private static String asked(Socket socket) throws IOException {
@@ -233,7 +234,7 @@ class ClientTlsTest {
         slow.getOutputStream().write(new byte[] {22, 3, 1});
         assertThatThrownBy(() -> new BlockingClient(tls(port, alice), TIMEOUT_MILLIS))
                 .isInstanceOf(IOException.class);
-        assertThat(warning()).startsWith("1 clients begin to speak TLS already");
+        assertThat(warning()).startsWith("1 client TLS handshakes are in progress");
         slow.close();
         // Sooner than a handshake may take: that of whoever hangs up is over at once.
         long endNanos = System.nanoTime() + Duration.ofSeconds(5).toNanos();

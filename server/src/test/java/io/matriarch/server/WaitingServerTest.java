@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A server that waits says for what: each reason that keeps an ensemble from having a leader, on real sockets. */
 @Timeout(120)
 class WaitingServerTest {
-    private static final String SAME_LINES = "; give all servers the same server lines";
+    private static final String SAME_LINES = "; use the same server lines on all servers";
 
     @TempDir
     Path dir;
@@ -132,7 +132,8 @@ class WaitingServerTest {
         Told first = start(1, members);
         assertThat(first.report())
                 .isEqualTo(
-                        "no leader: 2 of 3 voters are needed, and only server 1 is there. This is normal while the others start. About server 2: "
+                        "no leader: 2 of 3 voters are needed, and only server 1 is available. This is normal while"
+                                + " the other servers start. About server 2: "
                                 + address(members.get(1))
                                 + " refuses connections; start it, or correct its server line. About server 3: "
                                 + address(members.get(2))
@@ -141,7 +142,7 @@ class WaitingServerTest {
         Told second = start(2, members);
         assertThat(second.server().awaitServing(Duration.ofSeconds(60))).isTrue();
         assertThat(first.next(TraceEvent.Notice.class, "over"))
-                .matches("the wait is over after \\d+ s: server 2 leads");
+                .matches("the wait is over after \\d+ s: server 2 is the leader");
     }
 
     @Test
@@ -151,7 +152,8 @@ class WaitingServerTest {
         start(2, members);
         assertThat(one.reportWith("1, 2"))
                 .startsWith(
-                        "no leader: 3 of 4 voters are needed, and servers 1, 2 are there. This is normal while the others start. About server 3: ")
+                        "no leader: 3 of 4 voters are needed, and servers 1, 2 are available. This is normal while"
+                                + " the other servers start. About server 3: ")
                 .contains(". About server 4: ")
                 .doesNotContain("server 2: ");
     }
@@ -169,7 +171,7 @@ class WaitingServerTest {
         MemberConfig silent = at(2, ports.next(), full.getLocalPort());
         assertThat(start(1, List.of(ports.voter(1), silent)).report())
                 .endsWith(". About server 2: " + address(silent)
-                        + " does not answer; look at that machine, the network and its firewall");
+                        + " does not answer; check that machine, the network and the firewall");
     }
 
     @Test
@@ -207,7 +209,7 @@ class WaitingServerTest {
         assertThat(start(1, List.of(ports.voter(1), MemberConfig.participant(2, name, ports.next(), ports.next())))
                         .report())
                 .endsWith(". About server 2: host " + name
-                        + " is not known; correct its server line, or the name service");
+                        + " is not known; correct its server line or the DNS record");
     }
 
     // --- server lists and ids ----------------------------------------------------------------------------------------
@@ -218,7 +220,7 @@ class WaitingServerTest {
         MemberConfig two = ports.voter(2);
         start(2, List.of(two, ports.voter(3), ports.voter(4)));
         assertThat(start(1, List.of(one, two, ports.voter(3))).reportWith("server 2: "))
-                .contains("server 2: its server list does not name server 1" + SAME_LINES);
+                .contains("server 2: its server list does not include server 1" + SAME_LINES);
     }
 
     @Test
@@ -229,7 +231,7 @@ class WaitingServerTest {
         Told more = start(1, List.of(one, two, three, ports.voter(4), ports.voter(5)));
         Told less = start(2, List.of(one, two, three));
         assertThat(more.reportWith("server 2: "))
-                .contains("server 2: by its server list the voters are 1, 2, 3, and by this server's 1, 2, 3, 4, 5"
+                .contains("server 2: its server list has the voters 1, 2, 3, but this server's list has 1, 2, 3, 4, 5"
                         + SAME_LINES);
         assertThat(less.server()).isNotNull();
     }
@@ -240,19 +242,19 @@ class WaitingServerTest {
         MemberConfig two = ports.voter(2);
         start(2, List.of(one, two, ports.voter(3), ports.voter(4)));
         assertThat(start(1, List.of(one, turned(two), ports.voter(3), ports.voter(4)))
-                        .reportWith("server 2: its"))
-                .contains("server 2: its own election port is " + two.electionPort() + ", and " + two.quorumPort()
-                        + " by this server's list: the two ports are the other way round" + SAME_LINES);
+                        .reportWith("server 2: it reports"))
+                .contains("server 2: it reports election port " + two.electionPort() + ", but this server's list has " + two.quorumPort()
+                        + ": the quorum and election ports are swapped" + SAME_LINES);
     }
 
     @Test
     void portsThatAreTheOtherWayRoundInAWholeFileAreNoticedByAKnockAtTheOther() throws Exception {
         List<MemberConfig> members = List.of(ports.voter(1), ports.voter(2));
         start(2, members.stream().map(WaitingServerTest::turned).toList());
-        assertThat(start(1, members).reportWith("other way round"))
+        assertThat(start(1, members).reportWith("swapped"))
                 .contains("server 2: " + address(members.get(1))
-                        + " refuses connections, and its quorum port accepts them; the"
-                        + " two ports are the other way round in one of the files");
+                        + " refuses connections, but its quorum port accepts them; the two ports are swapped in one"
+                                + " of the configuration files");
     }
 
     @Test
@@ -262,10 +264,10 @@ class WaitingServerTest {
         start(3, List.of(one, ports.voter(2), other));
         MemberConfig two = at(2, other.quorumPort(), other.electionPort());
         assertThat(start(1, List.of(one, two, ports.voter(3), ports.voter(4), ports.voter(5)))
-                        .reportWith("own word"))
+                        .reportWith("identifies itself"))
                 .contains("server 2: " + address(two)
-                        + " accepts connections but sends nothing, and is server 3 by its own"
-                        + " word; correct the server lines, or dataDir/myid there");
+                        + " accepts connections but sends nothing, and the server at that address identifies itself"
+                                + " as server 3; correct the server lines");
     }
 
     @Test
@@ -291,9 +293,9 @@ class WaitingServerTest {
         List<MemberConfig> members = List.of(ports.voter(1), ports.voter(2));
         Told secured = start(1, members, config -> config.quorumTls(Certificates.tls(key, trust, true, false)));
         Told clear = start(2, members);
-        assertThat(secured.reportWith("clear text"))
+        assertThat(secured.reportWith("plaintext"))
                 .contains("server 2: no TLS with ")
-                .contains("it speaks clear text; ");
+                .contains("it uses plaintext; ");
         assertThat(clear.reportWith("TLS"))
                 .endsWith(
                         "server 1: the server at 127.0.0.1 uses TLS, but this server uses plaintext; set"
@@ -308,9 +310,9 @@ class WaitingServerTest {
                 1, members, config -> config.quorumSasl(QuorumSasl.digest(true, true, "zoe", "right-secret", known)));
         Told two = start(
                 2, members, config -> config.quorumSasl(QuorumSasl.digest(true, true, "zoe", "wrong-secret", known)));
-        assertThat(one.reportWith("its password"))
+        assertThat(one.reportWith("the password"))
                 .contains("server 2: no SASL with ")
-                .contains(": user zoe: its password is not the one that this server's JAAS file has for it")
+                .contains(": user zoe: the password does not match the one in this server's JAAS file")
                 .doesNotContain("secret");
         assertThat(two.reportWith("SASL")).contains("server 1: no SASL with ").doesNotContain("secret");
     }
@@ -329,11 +331,12 @@ class WaitingServerTest {
         start(2, members);
         assertThat(start(3, members).server().awaitServing(Duration.ofSeconds(60)))
                 .isTrue();
-        assertThat(start(1, members, config -> {}, route, new RealFileSystem()).reportWith("it leads"))
+        assertThat(start(1, members, config -> {}, route, new RealFileSystem()).reportWith("it is the leader"))
                 .matches(
-                        "no leader: server [23] leads, and this server cannot join it\\. .*About server [23]: it leads, and"
-                                + " cannot be followed: on its quorum port, 127\\.0\\.0\\.1:\\d+ refuses connections; free that port"
-                                + " there, and open it in the firewall.*");
+                        "no leader: server [23] is the leader, but this server cannot join it\\. .*About server"
+                                + " [23]: it is the leader, but this server cannot follow it: on its quorum port,"
+                                + " 127\\.0\\.0\\.1:\\d+ refuses connections; free that port on that server, and"
+                                + " open it in the firewall.*");
     }
 
     @Test
@@ -342,7 +345,8 @@ class WaitingServerTest {
         List<MemberConfig> members = List.of(ports.voter(1), ports.voter(2), observer);
         assertThat(start(3, members).report())
                 .startsWith(
-                        "no leader: this server only observes, and no voter answers. This is normal while the others start. About server 1: ")
+                        "no leader: this server is an observer, and no voter responds. This is normal while the"
+                                + " other servers start. About server 1: ")
                 .contains(". About server 2: ");
     }
 
@@ -354,9 +358,9 @@ class WaitingServerTest {
         start(2, members, careful);
         assertThat(start(1, members, careful).reportWith("server 2: it has"))
                 .startsWith(
-                        "no leader: 2 of 2 voters are needed, and none is there that has a database. About this server: it has no"
-                                + " database, and so no vote (db.autocreate=false); ")
-                .contains(". About server 2: it has no database, and so no vote (db.autocreate=false); ");
+                        "no leader: 2 of 2 voters are needed, and no reachable voter has a database. About this"
+                                + " server: it has no database and cannot vote (db.autocreate=false); ")
+                .contains(". About server 2: it has no database and cannot vote (db.autocreate=false); ");
     }
 
     @Test
@@ -369,7 +373,7 @@ class WaitingServerTest {
         start(2, members);
         start(3, members);
         assertThat(follower.reportWith("not up to date"))
-                .matches("not up to date: server [23] leads, and this server has not taken over all that it has .*");
+                .matches("not up to date: server [23] is the leader, and this server is still synchronizing .*");
         files.letGo();
     }
 }

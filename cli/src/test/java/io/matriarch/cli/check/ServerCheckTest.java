@@ -94,7 +94,7 @@ class ServerCheckTest {
                 .containsExactly("127.0.0.1:" + port, "127.0.0.1:" + adminPort, "127.0.0.1:" + metricsPort);
         assertThat(text(check))
                 .contains(
-                        "a server that stands alone",
+                        "a standalone server",
                         dir.resolve("data/version-2").toString(),
                         dir.resolve("logs/version-2").toString());
 
@@ -132,10 +132,10 @@ class ServerCheckTest {
         assertThat(check.ports())
                 .containsExactly(
                         new ServerCheck.Port("127.0.0.1:" + ports[4], "clients"),
-                        new ServerCheck.Port("127.0.0.1:" + ports[3], "elections"),
-                        new ServerCheck.Port("127.0.0.1:" + ports[2], "other servers, while this one leads"));
+                        new ServerCheck.Port("127.0.0.1:" + ports[3], "leader election"),
+                        new ServerCheck.Port("127.0.0.1:" + ports[2], "quorum port, while this server is the leader"));
         assertThat(text(check))
-                .contains("server 2 of an ensemble of 3", "this server, as myid says", "30 s for a server");
+                .contains("server 2 of an ensemble of 3", "this server, according to myid", "30 s for a server");
         try (MatriarchServer server = MatriarchServer.start(ServerConfig.load(file))) {
             assertThat(server.clientPort()).isEqualTo(ports[4]);
             requireListening(ports[3]);
@@ -182,7 +182,7 @@ class ServerCheckTest {
                     .isEqualTo(key));
         }
         assertThat(text(check))
-                .contains("No server would start with", "Stops the start:")
+                .contains("The server would not start with", "Errors:")
                 .doesNotContain("hunter22");
         assertThat(CheckJson.of(check)).contains("\"starts\":false").doesNotContain("hunter22");
     }

@@ -116,7 +116,7 @@ class KerberosLoginTest {
             await().atMost(Duration.ofSeconds(20)).untilAsserted(() -> assertThat(
                             Files.readString(ours.server(1).log()))
                     .containsOnlyOnce("a client at 127.0.0.1 did not prove who it is: ")
-                    .contains("the ticket is for another principal than those of the keyTab here"));
+                    .contains("the ticket is for a principal that is not in this server's keytab"));
         }
     }
 

@@ -71,7 +71,7 @@ class ApacheKeysTest {
         Path file = dir.resolve("zoo.cfg");
         for (String key : keys) {
             Files.writeString(file, "dataDir=" + dir + "\nclientPort=2181\n" + key + "=x\n");
-            assertThat(told(file)).noneMatch(line -> line.contains("unknown") || line.contains("perhaps"));
+            assertThat(told(file)).noneMatch(line -> line.contains("unknown") || line.contains("did you mean"));
         }
         assertThat(keys).hasSizeGreaterThan(120);
     }

@@ -74,7 +74,7 @@ class AuthenticationReaderTest {
                 .isNotNull();
         assertRefused("Server {", "", "cannot be read");
         assertRefused("", "sasl.serverconfig=Clients\n", "section Clients is missing");
-        assertRefused(USERS, "security.auth_to_local=default\n", "security.auth_to_local", "is no rule");
+        assertRefused(USERS, "security.auth_to_local=default\n", "security.auth_to_local", "is not a valid rule");
     }
 
     /** Such as that of an installation that is to move. */
@@ -107,12 +107,12 @@ class AuthenticationReaderTest {
 
     @Test
     void classesForApachesServer_areRefusedWithTheWayOut() {
-        assertRefused("", "authProvider.1=com.example.Missing\n", "authProvider.1", "no such class");
+        assertRefused("", "authProvider.1=com.example.Missing\n", "authProvider.1", "class not found");
         assertRefused("", "authProvider.1=java.lang.String\n", "AuthenticationScheme");
         assertRefused(
                 "",
                 "authProvider.1=" + Tokens.class.getName() + "\nauthProvider.2=" + Tokens.class.getName() + "\n",
-                "token is there already");
+                "token is already registered");
     }
 
     @Test
@@ -136,7 +136,7 @@ class AuthenticationReaderTest {
         assertRefused("", enforced, "needs enforce.auth.schemes");
         assertRefused("", enforced + "enforce.auth.schemes=digest,kerberos\n", "by kerberos");
         assertRefused(USERS, "sessionRequireClientSASLAuth=true\n", "add authProvider.sasl=");
-        assertRefused("", SASL + "sessionRequireClientSASLAuth=true\n", "section Server");
+        assertRefused("", SASL + "sessionRequireClientSASLAuth=true\n", "a Server section");
         assertRefused("", "enforce.auth.enabled=yes\n", "must be true or false");
     }
 
@@ -147,6 +147,6 @@ class AuthenticationReaderTest {
                         .rules()
                         .digestAlgorithm())
                 .isEqualTo("SHA-512");
-        assertRefused("", "DigestAuthenticationProvider.digestAlg=SHA9\n", "no such digest");
+        assertRefused("", "DigestAuthenticationProvider.digestAlg=SHA9\n", "does not support that digest");
     }
 }

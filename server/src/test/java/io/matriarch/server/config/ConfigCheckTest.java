@@ -63,8 +63,8 @@ class ConfigCheckTest {
                         Effect.REFUSED,
                         Effect.REFUSED);
         assertThat(line(check, 3).meaning()).isEqualTo("overrides line 2");
-        assertThat(line(check, 7).meaning()).isEqualTo("is what the server does anyway");
-        assertThat(line(check, 8).meaning()).contains("perhaps maxClientCnxns was meant");
+        assertThat(line(check, 7).meaning()).isEqualTo("matches the server's built-in behavior");
+        assertThat(line(check, 8).meaning()).contains("did you mean maxClientCnxns?");
         assertThat(line(check, 11).value()).isEqualTo("***");
         assertThat(check.toString()).doesNotContain("geheim");
     }
@@ -121,7 +121,7 @@ class ConfigCheckTest {
     void whatNoReleaseHeeds_isWithoutEffect() throws IOException {
         ConfigCheck check = ConfigCheck.of(file("requireClientAuthScheme=sasl\n"), Map.of(), Map.of());
         assertThat(line(check, 2).effect()).isEqualTo(Effect.IGNORED);
-        assertThat(line(check, 2).meaning()).isEqualTo("has no effect in any release of ZooKeeper either");
+        assertThat(line(check, 2).meaning()).isEqualTo("has no effect, as in every ZooKeeper release");
     }
 
     @Test

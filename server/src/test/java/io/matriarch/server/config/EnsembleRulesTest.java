@@ -28,13 +28,13 @@ class EnsembleRulesTest {
         build(1, FIRST, SECOND);
         assertThatThrownBy(() -> build(1, FIRST, SECOND, MemberConfig.participant(1, "c", 2888, 3888)))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("server.1: this id is taken by another line; ids must be unique");
+                .hasMessageContaining("server.1: another line already uses this id; ids must be unique");
     }
 
     @Test
     void theServerItselfIsAMember() {
         assertThatThrownBy(() -> build(3, FIRST, SECOND))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("myid: own id 3 has no server.3 line");
+                .hasMessageContaining("myid: this server's id 3 has no server.3 line");
     }
 }

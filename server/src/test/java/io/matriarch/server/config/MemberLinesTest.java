@@ -40,7 +40,7 @@ class MemberLinesTest {
     @Test
     void aColonAtTheEndOfAGroupIsOneTooMany() {
         assertThatThrownBy(() -> read(MEMBERS + "clientPort=2181\ngroup.1=1:2:3:\n"))
-                .hasMessageContaining("group.1=1:2:3:: must list server ids with colons between");
+                .hasMessageContaining("group.1=1:2:3:: must be a colon-separated list of server ids");
     }
 
     @Test
@@ -56,6 +56,7 @@ class MemberLinesTest {
                 .contains(new HostPort("127.0.0.1", 2181));
         assertThatThrownBy(() -> read(own + "server.1=a:2888:3888;127.0.0.2:2181\n"))
                 .hasMessageContaining(
-                        "server.1=a:2888:3888;127.0.0.2:2181: its client part contradicts clientPort and clientPortAddress, 127.0.0.1:2181");
+                        "server.1=a:2888:3888;127.0.0.2:2181: its client address conflicts with clientPort and"
+                                + " clientPortAddress, 127.0.0.1:2181");
     }
 }

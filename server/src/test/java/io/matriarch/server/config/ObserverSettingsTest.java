@@ -73,7 +73,7 @@ class ObserverSettingsTest {
                 .hasMessageContaining("65535");
         assertThat(refused("observerMasterPort=3888"))
                 .hasMessageContaining("zoo.cfg:9")
-                .hasMessageContaining("3888 is the election port of server.1 on a");
+                .hasMessageContaining("3888 is already the election port of server.1 on a");
     }
 
     @Test

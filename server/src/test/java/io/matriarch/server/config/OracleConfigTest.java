@@ -46,6 +46,6 @@ class OracleConfigTest {
     void groupsBesideItAreRefusedWithLineAndRemedy() {
         ConfigException refusal =
                 catchThrowableOfType(ConfigException.class, () -> read(TWO + "group.1=1:2\nweight.1=1\nweight.2=1\n"));
-        assertThat(refusal).hasMessageContaining("zoo.cfg:5").hasMessageContaining("exclude each other; remove one");
+        assertThat(refusal).hasMessageContaining("zoo.cfg:5").hasMessageContaining("cannot be combined with groups");
     }
 }

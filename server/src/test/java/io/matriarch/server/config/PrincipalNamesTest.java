@@ -43,11 +43,11 @@ class PrincipalNamesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "default, is no rule",
-        "DEFAULT RULE, is no rule",
+        "default, is not a valid rule",
+        "DEFAULT RULE, is not a valid rule",
         "RULE:[1:$2], names $2",
-        "RULE:[1:$1](*), no valid pattern",
-        "RULE:[1:$1]s/a/$1/, no valid replacement"
+        "RULE:[1:$1](*), invalid pattern",
+        "RULE:[1:$1]s/a/$1/, invalid replacement"
     })
     void wrongRulesAreNamed(String rules, String why) {
         assertThatThrownBy(() -> PrincipalNames.of(rules, true, true))

@@ -121,9 +121,9 @@ class QuorumSecurityConfigTest {
     @Test
     void whatWeDoNotHaveIsRefused() throws IOException {
         String on = "sslQuorum=true\n" + stores();
-        assertRefused(on + "ssl.quorum.context.supplier.class=x.Y\n", "is not supported; must be absent");
+        assertRefused(on + "ssl.quorum.context.supplier.class=x.Y\n", "is not supported; remove this key");
         assertRefused(on + "ssl.quorum.keyStore.type=DKS\n", "must be JKS, PKCS12 or PEM; others are not supported");
-        assertRefused(on + "ssl.quorum.keyStore.type=BCFKS\n", "convert it with keytool -importkeystore");
+        assertRefused(on + "ssl.quorum.keyStore.type=BCFKS\n", "convert the store with keytool -importkeystore");
         assertRefused(on + "ssl.quorum.clientAuth=maybe\n", "must be need, want or none");
         assertRefused(on + "ssl.quorum.keyStore.passwordPath=/no/such\n", "passwordPath=/no/such: cannot be read");
         assertRefused("sslQuorum=true\n", "ssl.quorum.keyStore.location: is missing; TLS between servers needs");
@@ -132,7 +132,7 @@ class QuorumSecurityConfigTest {
         Files.writeString(dir.resolve("key.bin"), "");
         assertRefused(
                 on + "ssl.quorum.keyStore.location=" + dir.resolve("key.bin") + "\n",
-                "ssl.quorum.keyStore.type: is missing, and the name");
+                "ssl.quorum.keyStore.type: is missing, and the file name");
         assertRefused("sslQuorum=yes\n", "sslQuorum=yes: must be true or false");
     }
 
@@ -168,12 +168,12 @@ class QuorumSecurityConfigTest {
         assertRefused(on + "fips-mode=true\n", "DIGEST-MD5 is not allowed with fips-mode=true");
         assertRefused("quorum.auth.serverRequireSasl=true\n", "serverRequireSasl=true: needs quorum.auth.enableSasl");
         assertRefused("quorum.auth.learnerRequireSasl=true\n", "learnerRequireSasl=true: needs quorum.auth.enableSasl");
-        assertRefused(on + "quorum.auth.serverRequireSasl=true\n", "or the servers refuse each other");
-        assertRefused(on + "quorum.auth.server.saslLoginContext=No\n", "section No is missing in the JAAS file");
+        assertRefused(on + "quorum.auth.serverRequireSasl=true\n", "or the servers reject each other");
+        assertRefused(on + "quorum.auth.server.saslLoginContext=No\n", "section No is missing from the JAAS file");
         section("QuorumLearner", DIGEST, Map.of("username", "zoe"));
-        assertRefused(on, "the learner's section of the JAAS file needs username and password");
+        assertRefused(on, "the learner section of the JAAS file needs username and password options");
         section("QuorumServer", DIGEST, Map.of("zoe", "secret"));
-        assertRefused(on, "names no user_NAME=\"password\"");
+        assertRefused(on, "has no user_NAME=\"password\"");
     }
 
     @Test
@@ -202,7 +202,7 @@ class QuorumSecurityConfigTest {
         section("QuorumServer", KERBEROS, Map.of("useKeyTab", "true", "keyTab", "/no/such", "storeKey", "true"));
         assertRefused(on, "keyTab /no/such of section QuorumServer of the JAAS file cannot be read");
         section("QuorumServer", KERBEROS, Map.of());
-        assertRefused(on, "section QuorumServer of the JAAS file needs storeKey=true, to answer who dials");
+        assertRefused(on, "section QuorumServer of the JAAS file needs storeKey=true to accept incoming connections");
         section("QuorumLearner", KERBEROS, Map.of());
         for (String bad : List.of("zkquorum", "/host", "zk/", "a/b/c")) {
             assertRefused(on + "quorum.auth.kerberos.servicePrincipal=" + bad + "\n", "must be name/host, such as");
@@ -218,8 +218,8 @@ class QuorumSecurityConfigTest {
         for (int algorithm = 0; algorithm <= 2; algorithm++) {
             String on = members + "electionAlg=" + algorithm + "\n";
             assertThat(read(on).quorumSasl()).isEmpty();
-            assertRefused(on + "quorum.auth.enableSasl=true\n", "votes in datagrams are not authenticated");
-            assertRefused(on + "sslQuorum=true\n" + stores(), "votes in datagrams are not encrypted");
+            assertRefused(on + "quorum.auth.enableSasl=true\n", "UDP votes are not authenticated");
+            assertRefused(on + "sslQuorum=true\n" + stores(), "UDP votes are not encrypted");
         }
         assertThat(read(members + "electionAlg=3\nsslQuorum=true\n" + stores()).quorumTls())
                 .isPresent();

@@ -43,6 +43,6 @@ class ReconfigReaderTest {
     void aSuperDigestThatNamesNobodyIsRefused() {
         assertThatThrownBy(() -> read("DigestAuthenticationProvider.superDigest=secret\n"))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("must read user:hash");
+                .hasMessageContaining("must have the form user:hash");
     }
 }

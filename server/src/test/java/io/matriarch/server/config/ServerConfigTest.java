@@ -151,20 +151,21 @@ class ServerConfigTest {
     void groupsThatCannotDecideAreRefusedWithLineAndRemedy() throws IOException {
         assertThat(problemsOf("group.1=1:2\ngroup.2=2:3:4:5\nweight.1=-1\nweight.x=1\nweight.9=1\ngroup.3=a\n"))
                 .containsExactlyInAnyOrder(
-                        cfg(11) + "group.2=2:3:4:5: server 2 stands in group.1 on line 10 already; it must be in one"
-                                + " group only",
-                        cfg(11) + "group.2=2:3:4:5: server 4 is an observer and is not counted; take it out",
-                        cfg(11) + "group.2=2:3:4:5: there is no line server.5; add it or take 5 out",
+                        cfg(11) + "group.2=2:3:4:5: server 2 is already in group.1 on line 10; a server can be in"
+                                + " only one group",
+                        cfg(11) + "group.2=2:3:4:5: server 4 is an observer and does not vote; remove it from this"
+                                + " group",
+                        cfg(11) + "group.2=2:3:4:5: there is no line server.5; add it, or remove 5 out",
                         cfg(12) + "weight.1=-1: must be a whole number from 0 to 1000000",
-                        cfg(13) + "weight.x=1: the part behind 'weight.' must be a number",
+                        cfg(13) + "weight.x=1: the suffix after 'weight.' must be a number",
                         cfg(14) + "weight.9=1: there is no line server.9; add it or remove this line",
-                        cfg(15) + "group.3=a: must list server ids with colons between, as in 1:2:3");
+                        cfg(15) + "group.3=a: must be a colon-separated list of server ids, such as 1:2:3");
         assertThat(problemsOf("group.1=1:2\n"))
-                .containsExactly(cfg(10) + "group.1=1:2: server 3 is in no group; name every participant in one, with"
-                        + " weight 0 if it shall not decide");
+                .containsExactly(cfg(10) + "group.1=1:2: server 3 is in no group; put every participant in a group,"
+                        + " with weight 0 if its vote should not count");
         assertThat(problemsOf("group.1=1:2:3\nweight.1=0\nweight.2=0\nweight.3=0\n"))
-                .containsExactly(cfg(10) + "group.1=1:2:3: no group weighs anything, so nothing can ever be decided;"
-                        + " give at least one participant a weight above 0");
+                .containsExactly(cfg(10) + "group.1=1:2:3: every group has weight 0, so no quorum is possible; give"
+                        + " at least one participant a weight above 0");
     }
 
     private List<String> problemsOf(String groupLines) throws IOException {
@@ -220,7 +221,8 @@ class ServerConfigTest {
                         new HostPort("zk1-b", 2888), new HostPort("fe80::1", 2889), new HostPort("zk1-a", 2890));
         assertThat(config.configText())
                 .startsWith("server.1=[fe80:0:0:0:0:0:0:1]:2889:3889|zk1-a:2890:3890|zk1-b:2888:3888:participant\n");
-        assertThatThrownBy(() -> read(text)).hasMessageContaining("several addresses, joined by |, need multiAddress");
+        assertThatThrownBy(() -> read(text)).hasMessageContaining("multiple addresses separated by | require"
+                + " multiAddress");
     }
 
     @Test
@@ -231,7 +233,7 @@ class ServerConfigTest {
         assertThatThrownBy(() -> read(text + "a:11:12:observer|b:11:12:participant\n"))
                 .hasMessageContaining("all addresses of a server must have the same role");
         assertThatThrownBy(() -> read(text + "a:11:12|zk2:13:3888\n"))
-                .hasMessageContaining("election port 3888 is the election port of server.2 on zk2 already");
+                .hasMessageContaining("election port 3888 is already the election port of server.2 on zk2");
         String host = "h".repeat(1020);
         assertThat(read(text + host + "1:5:6|" + host + "23:5:6\n").members()).hasSize(2);
         assertThatThrownBy(() -> read(text + host + "1:5:6|" + host + "234:5:6\n"))
@@ -267,9 +269,9 @@ class ServerConfigTest {
 
         assertThat(config.warnings())
                 .containsExactly(
-                        cfg(3) + "flushDelay=5: has no effect: the log is forced as soon as the disk is free, in"
-                                + " batches of what waits",
-                        cfg(4) + "tickTme=9: is unknown and has no effect; perhaps tickTime was meant",
+                        cfg(3) + "flushDelay=5: has no effect: pending writes are batched and fsynced as soon as the"
+                                + " disk is idle",
+                        cfg(4) + "tickTme=9: is unknown and has no effect; did you mean tickTime?",
                         cfg(5) + "clientPort=2: overrides line 2");
     }
 
@@ -300,34 +302,34 @@ class ServerConfigTest {
         assertThat(refused.problems())
                 .containsExactlyInAnyOrder(
                         cfg(2) + "tickTime=fast: must be a whole number",
-                        cfg(3) + "initLimit=0: must be from 1 to 715827, a number of ticks of 3000 ms",
+                        cfg(3) + "initLimit=0: must be from 1 to 715827, in ticks of 3000 ms",
                         cfg(5) + "maxSessionTimeout=8000: maxSessionTimeout is 8000 ms and must not be less than"
                                 + " minSessionTimeout, 9000 ms (defaults: 20 and 2 times tickTime)",
-                        cfg(6) + "clientPort=70000: must be from 0 to 65535; 0 takes any free port",
-                        cfg(7) + "electionAlg=4: must be from 0 to 3; 3 is fast leader election, which servers use",
+                        cfg(6) + "clientPort=70000: must be from 0 to 65535; 0 selects any free port",
+                        cfg(7) + "electionAlg=4: must be from 0 to 3; the default is 3, fast leader election",
                         cfg(8) + "quorumListenOnAllIPs=yes: must be true or false",
                         dir.resolve("zoo.cfg")
                                 + ": ssl.keyStore.location: is missing; TLS for clients needs this server's key"
                                 + " and certificate",
                         dir.resolve("zoo.cfg") + ": ssl.trustStore.location: is missing; TLS for clients needs the"
-                                + " certificates to be trusted, or ssl.clientAuth=none",
+                                + " trusted certificates, or ssl.clientAuth=none",
                         cfg(10) + "server.1=a:2888:2888: quorum and election port must differ",
                         cfg(11) + "server.2=b:2888: must read"
                                 + " host:quorumPort:electionPort[:participant|observer][;[host:]clientPort]",
                         cfg(13) + "server.4=c:2888:3889:voter: role must be participant or observer",
-                        cfg(14) + "server.5=c:3888:3890: quorum port 3888 is the election port of server.3 on"
-                                + " c already; ports of one machine must differ",
-                        cfg(15) + "server.5=e:1:2: this key stands on line 14 already; ids must be unique",
+                        cfg(14) + "server.5=c:3888:3890: quorum port 3888 is already the election port of server.3"
+                                + " on c; ports on the same machine must differ",
+                        cfg(15) + "server.5=e:1:2: this key is already set on line 14; ids must be unique",
                         cfg(16)
-                                + "weight.1=2: has no effect without groups; add group lines that name every"
-                                + " participant, or remove it",
-                        dir.resolve("zoo.cfg") + ": syncLimit is missing; servers of an ensemble need it, in ticks,"
-                                + " at least 1",
+                                + "weight.1=2: has no effect without groups; add group lines that list every"
+                                        + " participant, or remove this line",
+                        dir.resolve("zoo.cfg") + ": syncLimit is missing; an ensemble requires it, as a number of"
+                                + " ticks of at least 1",
                         dir.resolve("myid")
-                                + ":1: there is no line server.7; must be the id of a line, one of 1, 2, 3, 4,"
-                                + " 5, or add that line on every server");
+                                + ":1: there is no line server.7; use the id of a server line, one of 1, 2, 3, 4, 5,"
+                                        + " or add that line on every server");
         assertThat(refused)
-                .hasMessageStartingWith(file + " cannot be used, 16 problems:" + System.lineSeparator() + "  ");
+                .hasMessageStartingWith(file + " is invalid, 16 problems:" + System.lineSeparator() + "  ");
     }
 
     @Test
@@ -337,7 +339,7 @@ class ServerConfigTest {
 
         assertThatThrownBy(() -> new ConfigReader(file, key -> null).read())
                 .hasMessageEndingWith("1 problem:" + System.lineSeparator() + "  " + dir.resolve("myid")
-                        + ": is missing; must hold this server's id, one of 1, 2, 3");
+                        + ": is missing; must contain this server's id, one of 1, 2, 3");
     }
 
     @Test
@@ -345,7 +347,8 @@ class ServerConfigTest {
         Path file = dir.resolve("zoo.cfg");
         Files.writeString(file, "clientPort=1\n");
         assertThatThrownBy(() -> new ConfigReader(file, key -> null).read())
-                .hasMessageContaining("dataDir: is missing; must name the directory of snapshots and logs");
+                .hasMessageContaining("dataDir: is missing; set it to the directory for snapshots and transaction"
+                        + " logs");
         assertThatThrownBy(() -> ServerConfig.load(dir.resolve("nothing.cfg")))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("nothing.cfg: cannot be read");
@@ -382,10 +385,11 @@ class ServerConfigTest {
 
         assertThat(told)
                 .containsExactly(
-                        "dataDir: cannot be created, because this process may not write " + dir,
-                        "dataLogDir: this process may not read and write it; give it to the user that runs the server",
-                        "dataLogDir: this process may not read and write " + dir.resolve("log/version-2")
-                                + "; give it to the user that runs the server");
+                        "dataDir: cannot be created, because this process has no write permission for " + dir,
+                        "dataLogDir: is not readable and writable by this process; change its owner to the user that"
+                                + " runs the server",
+                        "dataLogDir: this process has no read and write permission for " + dir.resolve("log/version-2")
+                                + "; change its owner to the user that runs the server");
     }
 
     @Test

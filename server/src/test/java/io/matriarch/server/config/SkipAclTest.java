@@ -29,7 +29,7 @@ class SkipAclTest {
         assertThat(config.warnings())
                 .singleElement()
                 .asString()
-                .contains("zoo.cfg:3", "must be yes or no; access lists are enforced");
+                .contains("zoo.cfg:3", "must be yes or no; using no, so ACLs are enforced");
     }
 
     @Test
@@ -39,6 +39,6 @@ class SkipAclTest {
         assertThat(config.warnings())
                 .singleElement()
                 .asString()
-                .contains("zoo.cfg:3", "access lists are not enforced", "every client may read, change and delete");
+                .contains("zoo.cfg:3", "ACLs are not enforced", "every client can read, change and delete");
     }
 }

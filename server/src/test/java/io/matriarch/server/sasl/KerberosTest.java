@@ -100,9 +100,9 @@ class KerberosTest {
     void principalMustBeOfAMembersHost() throws Exception {
         connect(ticket("learner/elsewhere.example", "zkquorum", "_HOST"), keys("zkquorum/localhost"));
         assertThat(atSmaller.nextTrace().toString())
-                .contains("principal learner/elsewhere.example@EXAMPLE.COM, whose host is no member's");
+                .contains("principal learner/elsewhere.example@EXAMPLE.COM, whose host is not an ensemble member");
         assertThat(atLarger.next(Event.LinkDown.class).reason())
-                .contains("it refused our ticket for zkquorum/localhost");
+                .contains("it rejected this server's ticket for zkquorum/localhost");
         assertThat(atSmaller.isEmpty()).isTrue();
     }
 
@@ -118,8 +118,8 @@ class KerberosTest {
     void keyThatIsMissingIsNamed() throws Exception {
         connect(ticket("stranger/localhost", "zkquorum", "_HOST"), keys("zkquorum/localhost"));
         assertThat(atLarger.next(Event.LinkDown.class).reason())
-                .contains("no login to Kerberos as section stranger-localhost of the JAAS file says: ")
-                .contains("the keyTab has no key of that principal; export it anew");
+                .contains("Kerberos login failed for section stranger-localhost of the JAAS file: ")
+                .contains("the keytab has no key for that principal; export the keytab again");
     }
 
     @Test
@@ -149,11 +149,11 @@ class KerberosTest {
 
         keys.stop();
         assertThat(login.subject()).isSameAs(second);
-        assertThat(warnings).singleElement().asString().contains("the ticket at hand is good until ");
+        assertThat(warnings).singleElement().asString().contains("the current ticket is valid until ");
         watch.now = start.plus(life.multipliedBy(2));
         assertThatThrownBy(login::subject)
                 .isInstanceOf(SaslException.class)
-                .hasMessageContaining("no login to Kerberos as section learner-localhost");
+                .hasMessageContaining("Kerberos login failed for section learner-localhost");
     }
 
     /** A clock that a test sets. */

@@ -98,7 +98,7 @@ class PeerTlsTest {
             assertThat(isHungUpOn(learner)).isTrue();
         }
         assertThat(events.nextTrace().toString())
-                .contains("no TLS with a server at 127.0.0.1: it speaks clear text; set sslQuorum=true there");
+                .contains("no TLS with a server at 127.0.0.1: it uses plaintext; set sslQuorum=true on that server");
         assertThat(events.isEmpty()).isTrue();
     }
 
@@ -149,7 +149,7 @@ class PeerTlsTest {
             heardPacket();
             assertThat(events.nextTrace().toString())
                     .contains(
-                            "accepted a connection in clear text from a server at 127.0.0.1; leave portUnification on");
+                            "accepted a plaintext connection from a server at 127.0.0.1; keep portUnification enabled");
         }
         events.next(Event.LinkDown.class);
         try (Socket silent = clearSocket()) {
@@ -208,7 +208,7 @@ class PeerTlsTest {
                 isHungUpOn(learner);
             }
             assertThat(events.next(Event.LinkDown.class).reason())
-                    .contains("its certificate CN=unknown is signed by nobody in the trust store " + trust.location());
+                    .contains("its certificate CN=unknown is not signed by a CA in the trust store " + trust.location());
         }
     }
 
@@ -220,13 +220,13 @@ class PeerTlsTest {
             assertThat(isHungUpOn(learner)).isTrue();
         }
         assertThat(events.nextTrace().toString())
-                .contains("certificate of the server that dialled from 127.0.0.1 is for elsewhere.example, 192.0.2.9,"
-                        + " which is no configured member nor that address");
+                .contains("certificate of the server that connected from 127.0.0.1 is for elsewhere.example,"
+                        + " 192.0.2.9, which matches neither a configured member nor that address");
         try (Socket learner = tlsSocket(unknown)) {
             assertThat(isHungUpOn(learner)).isTrue();
         }
         assertThat(events.nextTrace().toString())
-                .contains("it has no certificate signed by somebody in the trust store " + trust.location());
+                .contains("it presented no certificate signed by a CA in the trust store " + trust.location());
         assertThat(events.isEmpty()).isTrue();
     }
 
@@ -327,9 +327,9 @@ class PeerTlsTest {
         assertThatThrownBy(() -> new TlsContext(Certificates.tls(
                         new KeyStoreFile(good.location(), "wrong-1", KeyStoreFile.Type.PKCS12), trust, true, false)))
                 .hasMessageContaining("zk1.p12 cannot be used")
-                .hasMessageContaining("check file, type and password");
+                .hasMessageContaining("check the file, its type and its password");
         assertThatThrownBy(() -> new TlsContext(Certificates.tls(trust, trust, true, false)))
-                .hasMessageContaining("trust.p12 holds no private key");
+                .hasMessageContaining("trust.p12 contains no private key");
     }
 
     private void listen(QuorumTls tls) throws IOException {

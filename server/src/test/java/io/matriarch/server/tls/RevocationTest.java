@@ -85,7 +85,7 @@ class RevocationTest {
         assertThat(objection(good, Revocation.CRL)).isNull();
         assertThat(objection(bad, Revocation.CRL))
                 .startsWith("its certificate was revoked by CN=authority at ")
-                .endsWith("(KEY_COMPROMISE); issue a new one");
+                .endsWith("(KEY_COMPROMISE); issue a new certificate");
     }
 
     @Test
@@ -96,7 +96,8 @@ class RevocationTest {
         assertThat(objection(good, Revocation.OCSP)).isNull();
         assertThat(objection(bad, Revocation.OCSP)).startsWith("its certificate was revoked by CN=authority");
         // Only lists are wanted, and there is none.
-        assertThat(objection(asked, Revocation.CRL)).startsWith("whether its certificate is revoked cannot be found");
+        assertThat(objection(asked, Revocation.CRL)).startsWith("cannot determine the revocation status of its"
+                + " certificate");
     }
 
     @Test
@@ -104,8 +105,8 @@ class RevocationTest {
         KeyStoreFile mute = authority.issue("mute", Authority.Place.NONE);
         for (Revocation each : List.of(Revocation.CRL, Revocation.OCSP)) {
             assertThat(objection(mute, each))
-                    .startsWith("whether its certificate is revoked cannot be found out")
-                    .contains("must be reachable from here");
+                    .startsWith("cannot determine the revocation status of its certificate")
+                    .contains("reachable from this server");
         }
     }
 
