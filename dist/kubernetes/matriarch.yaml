@@ -56,9 +56,9 @@ data:
     initLimit=10
     syncLimit=5
     4lw.commands.whitelist=srvr,ruok,mntr,conf,isro,jrnl
-    # One server alone is an ensemble, too, so that another one can join it.
+    # Run even a single server as an ensemble, so that others can join it.
     standaloneEnabled=false
-    # A pod's own name may be known only after its start.
+    # A pod's own DNS name might not resolve until after it starts.
     quorumListenOnAllIPs=true
     server.1=matriarch-0.matriarch-servers.default.svc:2888:3888;2181
     server.2=matriarch-1.matriarch-servers.default.svc:2888:3888;2181

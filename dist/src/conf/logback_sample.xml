@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!--
-  Without a logback.xml a server that zkServer.sh starts logs to a file below logs/ that rolls, and one in the foreground to the console.
-  To have it otherwise, copy this file to logback.xml. A running server takes up what changes there within seconds.
+  Without a logback.xml, a server started by zkServer.sh logs to a rolling file in logs/, or to the console if it runs in the foreground.
+  To change this, copy this file to logback.xml. A running server applies changes to that file within seconds.
 -->
 <configuration>
   <appender name="FILE" class="ch.qos.logback.core.rolling.RollingFileAppender">
@@ -18,7 +18,7 @@
   <logger name="io.netty" level="WARN"/>
   <logger name="org.apache.zookeeper" level="WARN"/>
 
-  <!-- Who changed what, with audit.enable=true in zoo.cfg. -->
+  <!-- The audit log. Enable it with audit.enable=true in zoo.cfg. -->
   <appender name="RFAAUDIT" class="ch.qos.logback.core.rolling.RollingFileAppender">
     <file>${zookeeper.log.dir:-.}/zookeeper_audit.log</file>
     <rollingPolicy class="ch.qos.logback.core.rolling.FixedWindowRollingPolicy">

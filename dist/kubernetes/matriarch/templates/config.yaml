@@ -29,9 +29,9 @@ data:
     initLimit=10
     syncLimit=5
     4lw.commands.whitelist=srvr,ruok,mntr,conf,isro,jrnl
-    # One server alone is an ensemble, too, so that another one can join it.
+    # Run even a single server as an ensemble, so that others can join it.
     standaloneEnabled=false
-    # A pod's own name may be known only after its start.
+    # A pod's own DNS name might not resolve until after it starts.
     quorumListenOnAllIPs=true
     {{- range $i := until $replicas }}
     server.{{ add1 $i }}={{ $.Release.Name }}-{{ $i }}.{{ $.Release.Name }}-servers.{{ $.Release.Namespace }}.svc:2888:3888;2181
@@ -42,7 +42,7 @@ data:
     ssl.keyStore.type=PEM
     ssl.trustStore.location=/tls/ca.crt
     ssl.trustStore.type=PEM
-    # A renewed certificate needs no restart.
+    # Reload renewed certificates without a restart.
     client.certReload=true
     {{- end }}
     {{- if .Values.login.secret }}
