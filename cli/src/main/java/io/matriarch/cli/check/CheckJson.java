@@ -11,20 +11,20 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** The same as {@link CheckText}, as one JSON object. */
+/** Formats a {@link ServerCheck} as one JSON object, with the same content as {@link CheckText}. */
 public final class CheckJson {
     private static final JsonMapper MAPPER = new JsonMapper();
 
     private CheckJson() {}
 
-    /** One line. */
+    /** Returns the check as one line of JSON. */
     public static String of(ServerCheck check) {
         ObjectNode root = MAPPER.createObjectNode();
         write(root, check);
         return text(root);
     }
 
-    /** {@code node} on one line. */
+    /** Serializes {@code node} as one line. */
     public static String text(ObjectNode node) {
         try {
             return MAPPER.writeValueAsString(node);
@@ -33,12 +33,12 @@ public final class CheckJson {
         }
     }
 
-    /** An object without fields. */
+    /** Returns an empty JSON object. */
     public static ObjectNode object() {
         return MAPPER.createObjectNode();
     }
 
-    /** Puts all fields of {@code check} into {@code root}. */
+    /** Adds all fields of {@code check} to {@code root}. */
     public static void write(ObjectNode root, ServerCheck check) {
         root.put("file", check.config().file().toString());
         root.put("starts", check.exitCode() == 0);
@@ -75,7 +75,7 @@ public final class CheckJson {
         }
     }
 
-    /** Appends all of {@code texts}. */
+    /** Appends {@code texts} to {@code array}. */
     public static void strings(ArrayNode array, List<String> texts) {
         texts.forEach(array::add);
     }

@@ -11,10 +11,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A {@link ServerCheck} for people: first whether a server would start, then what to look at, then everything else. */
+/** Prints a {@link ServerCheck} as text: first whether the server would start, then errors and warnings, then the other settings. */
 public final class CheckText {
     private static final int MOST_COLUMNS = 80;
-    /** Where meanings begin beside settings, and descriptions beside names. */
+    /** The column in which the explanation of a setting starts. The next constant is the same for ports and directories. */
     private static final int MEANING_COLUMN = 38;
 
     private static final int DESCRIPTION_COLUMN = 24;
@@ -25,12 +25,12 @@ public final class CheckText {
     private final PrintWriter out;
     private final int width = Math.min(MOST_COLUMNS, Columns.ofTerminal());
 
-    /** Prints to {@code out}. */
+    /** Creates a printer that writes to {@code out}. */
     public CheckText(PrintWriter out) {
         this.out = out;
     }
 
-    /** Everything. */
+    /** Prints the full report. */
     public void print(ServerCheck check) {
         headline(check);
         findings(check);
@@ -99,7 +99,7 @@ public final class CheckText {
         }
     }
 
-    /** A database in words. */
+    /** Describes a database in one line: its size, last zxid and snapshot. */
     public static String sizeOf(DryStart.Database database) {
         if (database.last().equals(NO_TRANSACTION)) {
             return "empty: no transactions yet";
@@ -123,19 +123,19 @@ public final class CheckText {
         }
     }
 
-    /** A heading, with an empty line before. */
+    /** Prints a blank line and a heading. */
     public void title(String title) {
         out.println();
         out.println(title);
     }
 
-    /** A setting, and below it what it comes to. */
+    /** Prints a setting, with its explanation on the following lines. */
     public void finding(ConfigLine line) {
         wrapped(INDENT, settingOf(line));
         wrapped(INDENT.repeat(3), line.meaning());
     }
 
-    /** A sentence of its own below a heading. */
+    /** Prints an indented, wrapped sentence under a heading. */
     public void sentence(String text) {
         List<String> lines = Wrapping.of(text, width - 2 * INDENT.length());
         for (int i = 0; i < lines.size(); i++) {
@@ -143,12 +143,12 @@ public final class CheckText {
         }
     }
 
-    /** {@code head} and, in a column of their own, some words about it. */
+    /** Prints {@code head} and {@code text} in two columns. */
     public void beside(String head, String text) {
         beside(head, text, DESCRIPTION_COLUMN);
     }
 
-    /** The words go below a head that is too long, or if one of them is. */
+    /** Prints the text below the head if the head or a word of the text does not fit its column. */
     private void beside(String head, String text, int column) {
         int longestWord =
                 Stream.of(text.split(" ")).mapToInt(String::length).max().orElse(0);
@@ -161,7 +161,7 @@ public final class CheckText {
         }
     }
 
-    /** {@code text} in as many lines as it takes, each behind {@code indent}. */
+    /** Prints {@code text} wrapped to the terminal width, with {@code indent} before each line. */
     public void wrapped(String indent, String text) {
         Wrapping.of(text, width - indent.length()).forEach(line -> out.println(indent + line));
     }

@@ -16,36 +16,34 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that can be known of a start before it happens.
- *
- * @param config how the configuration is read
- * @param start what certificates and database come to; null if the configuration stops the start already
+ * The result of checking whether a server would start, without starting it.
+ * @param config the result of reading the configuration
+ * @param start the result of loading the certificates and the database; null if the configuration is invalid
  */
 public record ServerCheck(ConfigCheck config, @Nullable DryStart start) {
     /**
      * A port that the server listens on.
-     *
-     * @param address host and port; the host is 0.0.0.0 for all addresses of the machine
-     * @param purpose who connects there
+     * @param address the host and port; the host is 0.0.0.0 for all addresses
+     * @param purpose what the port is used for
      */
     public record Port(String address, String purpose) {}
 
-    /** For a server that this process would start. */
+    /** Checks {@code zooCfg} with the system properties and environment of this process. */
     public static ServerCheck of(Path zooCfg) {
         return of(ConfigCheck.of(zooCfg));
     }
 
-    /** The same for a configuration that was read already. */
+    /** Checks a configuration that has already been read. */
     public static ServerCheck of(ConfigCheck config) {
         return new ServerCheck(config, config.config().map(DryStart::of).orElse(null));
     }
 
-    /** What the process would end with if it were started; 0 if it would go on. */
+    /** Returns the exit code with which startup would fail, or 0 if it would succeed. */
     public int exitCode() {
         return start == null ? config.exitCode() : start.exitCode();
     }
 
-    /** Everything that stops the start, with its place. */
+    /** Returns every error that prevents startup, with its file and line if it has one. */
     public List<String> obstacles() {
         List<String> obstacles = new ArrayList<>(config.problems());
         settings(Effect.REFUSED).forEach(line -> obstacles.add(placeOf(line) + line.key() + ": " + line.meaning()));
@@ -59,14 +57,14 @@ public record ServerCheck(ConfigCheck config, @Nullable DryStart start) {
         return line.file() == null ? "" : line.file() + ":" + line.number() + ": ";
     }
 
-    /** Lines of the files, then options of the JVM, that have this effect. */
+    /** Returns the settings that have the given effect: file lines first, then JVM options. */
     public List<ConfigLine> settings(Effect effect) {
         return Stream.concat(config.lines().stream(), config.options().stream())
                 .filter(line -> line.effect() == effect)
                 .toList();
     }
 
-    /** Where the server would listen; empty if it would not start. */
+    /** Returns the ports that the server would listen on; empty if the configuration is invalid. */
     public List<Port> ports() {
         List<Port> ports = new ArrayList<>();
         ServerConfig would = config.config().orElse(null);

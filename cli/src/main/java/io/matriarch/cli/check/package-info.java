@@ -1,5 +1,5 @@
 /**
- * {@code server --check}: what a server would make of a zoo.cfg, told without starting it.
+ * Implements {@code server --check}, which explains how a server would interpret a zoo.cfg without starting it.
  *
  * <p>May use: server with its config, cli.terminal.
  */

@@ -4,26 +4,26 @@ import io.matriarch.core.request.AclScheme;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A way of one's own for clients to prove who they are. Name the class in zoo.cfg as {@code authProvider.N=}, with any number
- * that is free; it needs a public constructor without parameters. Clients use it with {@code addAuth(scheme, proof)}, and
- * access lists name its users as {@code scheme:id}.
+ * A custom authentication scheme for clients. Register the class in zoo.cfg as {@code authProvider.N=}, with any unused number N. The class
+ * needs a public no-argument constructor. Clients authenticate with {@code addAuth(scheme, credentials)}, and ACLs refer to its users as
+ * {@code scheme:id}.
  */
 public interface AuthenticationScheme {
-    /** How clients and access lists call it, such as {@code token}; always the same. */
+    /** Returns the scheme name that clients and ACLs use, such as {@code token}. It must never change. */
     String name();
 
     /**
-     * Finds out who a client is. May take its time and ask others: it runs on threads that serve nobody else, for several clients
-     * at once. What the client sends meanwhile waits.
+     * Authenticates a client. This method may block, for example to call another service. It runs on dedicated threads and is called
+     * concurrently for different clients. The client's later requests wait until it returns.
      *
-     * @param proof what the client said, any bytes; empty if it said nothing
-     * @param address of the client, without port
-     * @return who it is; null refuses it, and ends its connection
+     * @param proof the credentials that the client sent; empty if it sent none
+     * @param address the client's IP address, without the port
+     * @return the client's id, or null to reject the client and close its connection
      */
     @Nullable
     String identify(byte[] proof, String address);
 
-    /** How access lists name its users: by exactly their id, unless this is overridden. */
+    /** Returns the rules for this scheme's ids in ACLs. By default, any non-empty id is valid and must match exactly. */
     default AclScheme acl() {
         return id -> !id.isEmpty();
     }

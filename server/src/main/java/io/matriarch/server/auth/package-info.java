@@ -1,5 +1,5 @@
 /**
- * For those who write a way of their own for clients to prove who they are: {@link io.matriarch.server.auth.AuthenticationScheme}.
+ * The extension point for custom client authentication: {@link io.matriarch.server.auth.AuthenticationScheme}.
  *
  * <p>May use: core.request.
  */

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/** What the keys come to that say how clients authenticate, and who must. */
+/** Describes the effect of the authentication keys, for {@link KeyMeanings}. */
 final class AccessMeanings {
     private AccessMeanings() {}
 

@@ -10,8 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of the admin port. Nothing that is wrong with them stops a start, as in Apache's server: clients do not need the
- * port. What cannot be meant is told, with what happens instead.
+ * Reads the admin port's keys. As in ZooKeeper, an invalid value does not prevent startup, because clients do not need this port. It causes
+ * a warning that states the fallback.
  */
 final class AdminReader {
     private static final String PORT = "admin.serverPort";
@@ -70,7 +70,9 @@ final class AdminReader {
         return AdminSettings.Console.NONE;
     }
 
-    /** Compat: the keys of the links between servers. Without them there is no port: it must not speak clear text instead. */
+    /**
+     * Compat: the admin port uses the quorum TLS stores. If they are unusable, the port is disabled; it must not fall back to plaintext.
+     */
     private @Nullable QuorumTls tls() {
         boolean isForced = isOn("admin.forceHttps", false);
         int before = settings.problems().size();
@@ -106,7 +108,7 @@ final class AdminReader {
         return otherwise;
     }
 
-    /** From 0 on. */
+    /** Reads an integer from 0 to {@code most}. */
     private int number(String key, int otherwise, int most) {
         String text = settings.textOr(key, "").strip();
         try {
@@ -115,7 +117,7 @@ final class AdminReader {
                 return value;
             }
         } catch (NumberFormatException e) {
-            // Told below.
+            // Reported below.
         }
         settings.warn(key, "must be a whole number from 0 to " + most + "; using " + otherwise);
         return otherwise;

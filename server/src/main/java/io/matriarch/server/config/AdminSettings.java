@@ -3,18 +3,18 @@ package io.matriarch.server.config;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The admin port, as the keys {@code admin.*} describe it.
+ * The settings of the admin port, from the {@code admin.*} keys.
  *
- * @param isEnabled whether there is one
- * @param host a name or address; 0.0.0.0 for all of this machine
- * @param port 0 takes any free one
- * @param isChosen whether host or port were configured, and so are expected to work
- * @param commandUrl the path above the commands; begins with a slash and does not end in one
- * @param idleMillis how long a connection may be silent
- * @param tls keys and who must show a certificate; null if only clear text is spoken
- * @param limits of the commands that copy and replace the database
- * @param console the page for people
- * @param isForwardedTrusted whether the header X-Forwarded-For tells the address of whoever asks
+ * @param isEnabled whether the port is opened
+ * @param host a host name or IP address; 0.0.0.0 for all addresses
+ * @param port the port; 0 selects a free one
+ * @param isChosen whether the host or port was configured explicitly, so that the operator expects it to work
+ * @param commandUrl the path prefix of the commands; starts with a slash and does not end with one
+ * @param idleMillis the idle timeout of a connection
+ * @param tls the TLS settings; null for plaintext only
+ * @param limits the limits of the snapshot and restore commands
+ * @param console the settings of the web console
+ * @param isForwardedTrusted whether the client address is taken from the X-Forwarded-For header
  */
 public record AdminSettings(
         boolean isEnabled,
@@ -27,13 +27,13 @@ public record AdminSettings(
         Limits limits,
         Console console,
         boolean isForwardedTrusted) {
-    /** Compat: the port that probes and scripts know. */
+    /** Compat: ZooKeeper's default, which existing probes and scripts use. */
     public static final int DEFAULT_PORT = 8080;
 
     static final int DEFAULT_IDLE_MILLIS = 30_000;
     static final String DEFAULT_URL = "/commands";
 
-    /** Of a server inside another program: that one decides about its ports. */
+    /** No admin port. This is the default for an embedded server, whose application decides which ports to open. */
     public static final AdminSettings NONE = new AdminSettings(
             false,
             ClientReader.ANY_HOST,
@@ -45,7 +45,7 @@ public record AdminSettings(
             Limits.DEFAULT,
             false);
 
-    /** Without a console. */
+    /** Creates settings with the console disabled. */
     public AdminSettings(
             boolean isEnabled,
             String host,
@@ -60,33 +60,32 @@ public record AdminSettings(
     }
 
     /**
-     * Limits of the commands snapshot and restore.
+     * The limits of the snapshot and restore commands.
      *
-     * @param intervalMillis time between two restores; between two snapshots it is a thousandth of that
+     * @param intervalMillis the minimum time between two restores; for snapshots it is one thousandth of this
      */
     public record Limits(boolean isSnapshotAllowed, boolean isRestoreAllowed, int intervalMillis) {
         static final Limits DEFAULT = new Limits(true, true, 300_000);
     }
 
     /**
-     * The page for people, and its API (docs/console.md).
+     * The settings of the web console and its API (docs/console.md).
      *
-     * @param mayWrite whether znodes may be changed through it
-     * @param password what everybody must know who asks for it; null for nothing, and then only this machine is answered in clear
-     *     text
+     * @param mayWrite whether users can change znodes through it
+     * @param password the password that every user must give; if null, plaintext requests are accepted only from this machine
      */
     public record Console(
             boolean isEnabled, boolean mayWrite, @Nullable String password) {
         static final Console NONE = new Console(false, false, null);
 
-        /** Without the password. */
+        /** Omits the password. */
         @Override
         public String toString() {
             return isEnabled ? "console" : "no console";
         }
     }
 
-    /** A port in clear text at this address, with the usual paths and limits. */
+    /** Returns settings for a plaintext port at this address, with the default paths and limits. */
     public static AdminSettings at(String host, int port) {
         return new AdminSettings(
                 true, host, port, true, DEFAULT_URL, DEFAULT_IDLE_MILLIS, null, Limits.DEFAULT, Console.NONE, false);

@@ -11,14 +11,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Options of the JVM that the scripts of Apache's server would have given it, and that this server's does not read: those in
- * {@code java.env} and {@code zookeeper-env.sh} beside zoo.cfg, and in the variable SERVER_JVMFLAGS.
- * What is set in JVMFLAGS as well is no matter here.
+ * Checks JVM options that ZooKeeper's scripts would apply but Matriarch's launcher does not read. They come from {@code java.env} and
+ * {@code zookeeper-env.sh} next to zoo.cfg, and from SERVER_JVMFLAGS. Options that are also set in JVMFLAGS are not reported.
  */
 final class ApacheFlags {
     private static final List<String> FILES = List.of("java.env", "zookeeper-env.sh");
     private static final Pattern OPTION = Pattern.compile("-D([\\w.-]+)=(\"[^\"]*\"|'[^']*'|[^\\s\"']*)");
-    /** Options without the usual prefix that have an effect here. */
+    /** Supported options that lack the {@code zookeeper.} prefix. */
     private static final Pattern PLAIN =
             Pattern.compile("jute\\.maxbuffer|readonlymode\\.enabled|znode\\.container\\..*|java\\.security\\..*");
 
@@ -28,7 +27,11 @@ final class ApacheFlags {
         this.settings = settings;
     }
 
-    /** @param serverFlags the variable SERVER_JVMFLAGS; null if it is not set */
+    /**
+     * Reports the options that would be ignored.
+     *
+     * @param serverFlags the value of SERVER_JVMFLAGS; null if it is not set
+     */
     void check(@Nullable String serverFlags) {
         for (String name : FILES) {
             Path file = settings.file().toAbsolutePath().resolveSibling(name);

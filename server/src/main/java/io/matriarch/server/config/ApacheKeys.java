@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The keys that have an effect in Apache's server and none here, each with what this server does instead (SURFACE-1). */
+/** The ZooKeeper keys that have no effect in Matriarch, each with a description of what Matriarch does instead (SURFACE-1). */
 final class ApacheKeys {
-    /** Keys, then what they mean here; a key that ends in {@code *} stands for all that begin so. */
+    /** Each line lists keys and then their explanation. A key that ends in {@code *} is a prefix. */
     private static final String TABLE = """
             client.secure sasl.client sasl.client.* sasl.clientconfig clientCnxnSocket disableAutoWatchReset request.timeout server.principal server.realm = it is a client setting
             flushDelay maxWriteQueuePollTime maxBatchSize = pending writes are batched and fsynced as soon as the disk is idle
@@ -68,7 +68,7 @@ final class ApacheKeys {
 
     private ApacheKeys() {}
 
-    /** What happens here whatever {@code key} says; null if Apache's server does not know it either. */
+    /** Returns what Matriarch does regardless of {@code key}, or null if ZooKeeper does not know the key either. */
     static @Nullable String meaningOf(String key) {
         String exact = EXACT.get(key);
         if (exact != null) {
@@ -82,12 +82,12 @@ final class ApacheKeys {
         return null;
     }
 
-    /** Whether clients in the same process may be meant by {@code -Dzookeeper.key}. */
+    /** Returns whether {@code -Dzookeeper.key} could be intended for a client in the same process. */
     static boolean isForClientsToo(String key) {
         return FOR_CLIENTS_TOO.stream().anyMatch(key::startsWith);
     }
 
-    /** All that are known by their whole name. */
+    /** Returns the keys that are listed by full name, not by prefix. */
     static Set<String> names() {
         return EXACT.keySet();
     }

@@ -2,11 +2,11 @@ package io.matriarch.server.config;
 
 import java.util.Set;
 
-/** Whether there is an audit log (SURFACE-7). */
+/** Reads the audit log settings (SURFACE-7). */
 final class AuditReader {
     private static final String LOGGER_KEY = "audit.impl.class";
 
-    /** What these do is done here by the server itself. */
+    /** ZooKeeper's built-in audit loggers, whose behavior Matriarch implements itself. */
     private static final Set<String> APACHES_LOGGERS =
             Set.of("org.apache.zookeeper.audit.Slf4jAuditLogger", "org.apache.zookeeper.audit.Log4jAuditLogger");
 

@@ -10,14 +10,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** By which schemes clients prove who they are, of which access lists may be, and who must (SURFACE-8, CLIENT-11.7). */
+/** Reads which authentication schemes are available to clients and ACLs, and which are required (SURFACE-8, CLIENT-11.7). */
 final class AuthenticationReader {
     static final String PROVIDER = "authProvider.";
     private static final String APACHE_CLASSES = "org.apache.zookeeper.server.auth.";
     private static final String DIGEST = "digest";
     private static final String SASL = AuthenticationRules.SASL;
     private static final String ALGORITHM = "DigestAuthenticationProvider.digestAlg";
-    /** The digest that every Java knows, and the one of ZooKeeper. */
+    /** ZooKeeper's default digest algorithm, which every JVM supports. */
     private static final String EVERYWHERE = "SHA1";
 
     private static final String ENFORCED = "enforce.auth.enabled";
@@ -44,7 +44,7 @@ final class AuthenticationReader {
         boolean hasDigest = settings.isTrue("DigestAuthenticationProvider.enabled", true);
         for (String key : settings.keysFrom(PROVIDER)) {
             String provider = settings.textOr(key, "").strip();
-            // Compat: named so, it is there though it is switched off.
+            // Compat: listing the provider explicitly enables it even if it is disabled.
             hasDigest |= provider.equals(APACHE_CLASSES + "DigestAuthenticationProvider");
             addProvider(key, provider);
         }
@@ -94,7 +94,7 @@ final class AuthenticationReader {
     private @Nullable String algorithm() {
         String name = settings.textOr(ALGORITHM, EVERYWHERE).strip();
         if (name.equals(EVERYWHERE)) {
-            // To ask would load what knows all algorithms, while the server starts.
+            // Skip the lookup, which would load the security providers and slow down startup.
             return name;
         }
         try {
@@ -107,7 +107,7 @@ final class AuthenticationReader {
         }
     }
 
-    /** Compat: the older setting comes first. */
+    /** Compat: sessionRequireClientSASLAuth takes precedence over enforce.auth.*. */
     private Set<String> required() {
         if (settings.isTrue(SASL_REQUIRED, false)) {
             checkRequired(SASL_REQUIRED, SASL);

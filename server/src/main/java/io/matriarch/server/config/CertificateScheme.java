@@ -3,9 +3,9 @@ package io.matriarch.server.config;
 import io.matriarch.core.request.AclScheme;
 import javax.security.auth.x500.X500Principal;
 
-/** How access lists name clients that showed a certificate (CLIENT-11.4). */
+/** The ACL scheme for clients that authenticate with a certificate (CLIENT-11.4). */
 enum CertificateScheme implements AclScheme {
-    /** By its subject, to the letter. */
+    /** Matches the certificate's subject exactly. */
     SUBJECT {
         @Override
         public boolean isWellFormed(String id) {

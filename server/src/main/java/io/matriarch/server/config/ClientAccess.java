@@ -6,15 +6,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How clients prove who they are, and who must.
+ * The client authentication settings.
  *
- * @param rules what the core knows of it
- * @param sasl how they log in by SASL; null if they cannot
- * @param ownSchemes those that somebody wrote, beside the ones that are there
+ * @param rules the part of the settings that the core needs
+ * @param sasl the SASL settings; null if SASL is disabled for clients
+ * @param ownSchemes the custom schemes, in addition to the built-in ones
  */
 public record ClientAccess(
         AuthenticationRules rules, @Nullable ClientSasl sasl, List<AuthenticationScheme> ownSchemes) {
-    /** Takes a copy of the list. */
+    /** Copies the list. */
     public ClientAccess {
         ownSchemes = List.copyOf(ownSchemes);
     }

@@ -6,7 +6,7 @@ import java.net.InetAddress;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** What concerns clients and their sessions: the port, how many, how long, how large, which four-letter words. */
+/** Reads the keys for clients and sessions: ports, connection limits, timeouts, request size and four-letter words. */
 final class ClientReader {
     static final String ANY_HOST = "0.0.0.0";
     private static final String WORDS = "4lw.commands.whitelist";
@@ -17,7 +17,7 @@ final class ClientReader {
     private final Settings settings;
     private final ConfigValues values;
 
-    /** Every read shows all that was committed when it was asked for. */
+    /** The key that makes all reads linearizable. */
     static final String FRESH_READS = "matriarch.reads.linearizable";
 
     ClientReader(Settings settings, ConfigValues values) {
@@ -29,12 +29,12 @@ final class ClientReader {
         values.clientAddress = address("clientPort", "clientPortAddress");
         values.clientTls = readTls(address("secureClientPort", "secureClientPortAddress"));
         values.clientPortListenBacklog = settings.number("clientPortListenBacklog", -1);
-        // Compat: less than none is no limit, like 0.
+        // Compat: a negative value means no limit, like 0.
         values.maxClientConnections = Math.max(0, settings.number("maxClientCnxns", values.maxClientConnections));
         values.maxConnections = Math.max(0, settings.number("maxCnxns", 0));
         values.minSessionTimeoutMillis = settings.number("minSessionTimeout", -1);
         values.maxSessionTimeoutMillis = settings.number("maxSessionTimeout", -1);
-        // Compat: read-only mode is an option of the JVM and cannot be set in the file.
+        // Compat: read-only mode is a JVM option and cannot be set in the file.
         values.sessionRules = new SessionRules(
                 settings.isTrue("localSessionsEnabled", false),
                 settings.isTrue("localSessionsUpgradingEnabled", false),
@@ -44,7 +44,7 @@ final class ClientReader {
         readJuteMaxBuffer();
     }
 
-    /** Compat: what is no such word allows nothing, and an empty list only srvr, which is always answered. */
+    /** Compat: an invalid word is ignored. An empty list leaves only srvr, which is always enabled. */
     private void readFourLetterWords() {
         values.fourLetterWords = new TreeSet<>();
         String listed = settings.textOr(WORDS, "srvr, jrnl, peer");
@@ -73,7 +73,7 @@ final class ClientReader {
         return null;
     }
 
-    /** Null if no port for clients takes TLS, or if something is wrong. */
+    /** Returns null if no client port accepts TLS or if the settings are invalid. */
     private @Nullable ClientTlsSettings readTls(@Nullable HostPort secure) {
         boolean isUnified = settings.isOn("client.portUnification", false);
         if (secure == null && !isUnified) {
@@ -83,7 +83,7 @@ final class ClientReader {
             settings.add("ssl.authProvider", "must be x509 or unset: certificates are validated only against"
                     + " ssl.trustStore");
         }
-        // Compat: Apache's server reads the files for each connection, whatever client.certReload says.
+        // Compat: ZooKeeper reads the files for each connection, regardless of client.certReload.
         QuorumTls keys = new TlsReader(settings, QuorumTls.Use.CLIENTS).read(true, isUnified, true);
         String superUser = settings.textOr(X509_SUPER_USER, "").strip();
         int handshakes = settings.number(HANDSHAKES, -1);
@@ -92,7 +92,7 @@ final class ClientReader {
                 : new ClientTlsSettings(secure, isUnified, keys, handshakes, superUser.isEmpty() ? null : superUser);
     }
 
-    /** Compat: the address without a name is this machine alone, not all of its addresses. */
+    /** Compat: an empty address means localhost, not all addresses. */
     private String hostIn(Setting setting) {
         if (!setting.value().isEmpty()) {
             String fault = HostName.faultOf(setting.value());
@@ -109,7 +109,7 @@ final class ClientReader {
     }
 
     private void readJuteMaxBuffer() {
-        // Compat: this one is no zookeeper. property and cannot be set in the file.
+        // Compat: this system property has no "zookeeper." prefix and cannot be set in the file.
         String text = settings.systemProperty("jute.maxbuffer");
         if (text == null) {
             return;

@@ -9,8 +9,8 @@ import javax.security.auth.login.AppConfigurationEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * SASL on the client port: the JAAS file's section for it, and what its users are called (SURFACE-8.2). Compat: it is there as soon as
- * the file has the section.
+ * Reads the SASL settings of the client port: its JAAS section and the mapping of user names (SURFACE-8.2). Compat: SASL is enabled
+ * whenever the JAAS file has that section.
  */
 final class ClientSaslReader {
     private static final String SECTION = "sasl.serverconfig";
@@ -25,7 +25,7 @@ final class ClientSaslReader {
         this.settings = settings;
     }
 
-    /** Null if clients cannot log in by SASL, or if something is wrong. */
+    /** Returns null if SASL is disabled for clients or if the settings are invalid. */
     @Nullable
     ClientSasl read() {
         AppConfigurationEntry entry = entry();
@@ -65,7 +65,7 @@ final class ClientSaslReader {
         }
     }
 
-    /** Compat: the setting replaces a password of the file, and adds no user. */
+    /** Compat: superPassword overrides a password in the JAAS file but does not add the user. */
     private Map<String, String> passwords(AppConfigurationEntry entry) {
         Map<String, String> passwords = new TreeMap<>(JaasFile.passwords(entry));
         String password = settings.textOr(SUPER_PASSWORD, "");

@@ -4,13 +4,13 @@ import io.matriarch.wire.election.HostPort;
 import org.jspecify.annotations.Nullable;
 
 /**
- * TLS for clients, as secureClientPort, client.portUnification and ssl.* describe it (SURFACE-9).
+ * The TLS settings for clients, from secureClientPort, client.portUnification and ssl.* (SURFACE-9).
  *
- * @param address where clients connect with TLS only, port 0 taking any free one; null if only the client port takes TLS
- * @param isUnified whether the client port takes TLS beside clear text
- * @param keys of this server, and which certificates clients need
- * @param handshakes how many clients may shake hands at a time; less than 1 for as many as the heap allows
- * @param superUser subject of the certificate whose owner may do everything; null if there is none
+ * @param address the TLS-only address, where port 0 selects a free port; null if only the regular client port accepts TLS
+ * @param isUnified whether the regular client port accepts both TLS and plaintext
+ * @param keys this server's key and the requirements for client certificates
+ * @param handshakes the maximum number of concurrent handshakes; less than 1 for as many as the heap allows
+ * @param superUser the certificate subject of the superuser; null if there is none
  */
 public record ClientTlsSettings(
         @Nullable HostPort address,
@@ -18,7 +18,7 @@ public record ClientTlsSettings(
         QuorumTls keys,
         int handshakes,
         @Nullable String superUser) {
-    /** For a port of its own without further rules. */
+    /** Returns settings for a TLS-only port, with the default handshake limit and no superuser. */
     public static ClientTlsSettings at(String host, int port, QuorumTls keys) {
         return new ClientTlsSettings(new HostPort(host, port), false, keys, -1, null);
     }

@@ -1,12 +1,12 @@
 package io.matriarch.server.config;
 
-/** Takes what is wrong with a configuration. */
+/** Collects configuration errors. */
 @FunctionalInterface
 interface Complaints {
-    /** Blames {@code key}, spelt as in zoo.cfg; {@code text} says what is allowed. */
+    /** Reports an error for {@code key}, spelled as in zoo.cfg. {@code text} says what is allowed. */
     void add(String key, String text);
 
-    /** The same about the state of a directory, which a process tells with an exit code of its own. */
+    /** Reports an error in the state of a directory. Such errors have their own exit code. */
     default void addDirectory(String key, String text) {
         add(key, text);
     }

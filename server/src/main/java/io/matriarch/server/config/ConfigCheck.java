@@ -6,16 +6,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a server makes of a configuration, setting by setting. It is the very reading of a start, told instead of used;
- * nothing is opened but the files that are read, and nothing is created.
+ * A report of how a server interprets each setting of a configuration. It is produced by the same code that reads the configuration at
+ * startup. It only reads files; it opens no ports and creates nothing.
  *
- * @param lines of zoo.cfg and the dynamic file, in their order
- * @param options of the JVM that concern the server, by name
- * @param defaults of a few keys that operators should know of, where they are not set
- * @param problems what makes a start impossible and stands at no line, such as a missing key
- * @param warnings what the operator should know and stands at no line
- * @param config what a server would start with; empty if none would
- * @param exitCode 0, or what a process would end with that was started so
+ * @param lines the lines of zoo.cfg and the dynamic configuration file, in order
+ * @param options the JVM options that affect the server, sorted by name
+ * @param defaults the defaults of a few important keys that are not set
+ * @param problems the errors that belong to no line, such as a missing key
+ * @param warnings the warnings that belong to no line
+ * @param config the resulting configuration; empty if it is invalid
+ * @param exitCode the exit code with which startup would fail, or 0
  */
 public record ConfigCheck(
         Path file,
@@ -26,7 +26,7 @@ public record ConfigCheck(
         List<String> warnings,
         Optional<ServerConfig> config,
         int exitCode) {
-    /** Takes copies of the lists. */
+    /** Copies the lists. */
     public ConfigCheck {
         lines = List.copyOf(lines);
         options = List.copyOf(options);
@@ -35,15 +35,15 @@ public record ConfigCheck(
         warnings = List.copyOf(warnings);
     }
 
-    /** As {@link ServerConfig#load} in this process would read it. */
+    /** Checks the file as {@link ServerConfig#load} would read it in this process. */
     public static ConfigCheck of(Path zooCfg) {
         return ConfigReader.ofThisProcess(zooCfg).check();
     }
 
     /**
-     * The same for a process with these system properties, and no other settings from outside the files.
+     * Checks the file for a process that has these system properties and no other external settings.
      *
-     * @param unwritten files that are still to be written before the start, by path, with their text
+     * @param unwritten the paths and contents of files that will be written before the server starts
      */
     public static ConfigCheck of(Path zooCfg, Map<String, String> systemProperties, Map<Path, String> unwritten) {
         return ConfigReader.ofProcess(zooCfg, systemProperties)

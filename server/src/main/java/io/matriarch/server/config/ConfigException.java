@@ -2,7 +2,7 @@ package io.matriarch.server.config;
 
 import java.util.List;
 
-/** A configuration that no server can be started with. Names every problem found, not only the first. */
+/** Thrown when a configuration is invalid. It lists every error found, not only the first. */
 public final class ConfigException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -12,19 +12,23 @@ public final class ConfigException extends RuntimeException {
     private final List<String> problems;
     private final int exitCode;
 
-    /** @param isOnlyDirectories whether all else was right and only directories cannot be used */
+    /**
+     * Creates the exception.
+     *
+     * @param isOnlyDirectories whether unusable directories are the only errors
+     */
     ConfigException(String what, List<String> problems, boolean isOnlyDirectories) {
         super(textOf(what, problems));
         this.problems = List.copyOf(problems);
         this.exitCode = isOnlyDirectories ? EXIT_DATA_DIRECTORY : EXIT_INVALID;
     }
 
-    /** Each problem as one line: file, line, key, value, and what is allowed there. Never empty. */
+    /** Returns one line per error, with the file, line, key, value and what is allowed. The list is never empty. */
     public List<String> problems() {
         return problems;
     }
 
-    /** What a process should end with (SURFACE-1.1). */
+    /** Returns the exit code for the process (SURFACE-1.1). */
     public int exitCode() {
         return exitCode;
     }

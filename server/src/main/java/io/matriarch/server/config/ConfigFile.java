@@ -12,19 +12,19 @@ import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Java properties file that remembers where each setting stands. The text of one setting is left to
- * {@link Properties}, so that escapes and separators mean what they mean to Apache.
+ * Parses a Java properties file and records the line number of each setting. Each setting is parsed by {@link Properties}, so escapes and
+ * separators have the same meaning as in ZooKeeper.
  */
 final class ConfigFile {
-    /** Key of a line that is no properties text, such as one with a bad unicode escape. */
+    /** The placeholder key for a line that cannot be parsed, such as one with an invalid Unicode escape. */
     static final String MALFORMED = "\\u";
 
     private ConfigFile() {}
 
-    /** The settings in {@code content} of {@code file}, in their order; a key may occur more than once. */
+    /** Returns the settings in {@code content}, in order. A key can occur more than once. */
     static List<Setting> read(Path file, byte[] content) {
-        // Compat: Apache loads the bytes of the file, and so Latin-1 with \\u escapes; only marked files are nothing to
-        // it.
+        // Compat: ZooKeeper reads the file as Latin-1 with Unicode escapes. Only files with a byte order mark, which it
+        // cannot read, are decoded differently.
         return parse(file.toString(), SavedText.decode(content, StandardCharsets.ISO_8859_1));
     }
 

@@ -7,13 +7,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The keys that Apache's users write, told apart by what this server does with them (SURFACE-1.2 and SURFACE-1.3). */
+/** Classifies ZooKeeper's configuration keys by how Matriarch handles them (SURFACE-1.2 and SURFACE-1.3). */
 final class ConfigKeys {
     private ConfigKeys() {}
 
-    /** By families, each on lines of its own. */
+    /** The supported keys, grouped by topic. */
     private static final Set<String> SUPPORTED = words(
-            // files
+            // storage
             "dataDir dataLogDir snapCount preAllocSize forceSync snapSizeLimitInKb txnLogSizeLimitInKb",
             "snapshot.compression.method fsync.warningthresholdms datadir.autocreate db.autocreate",
             "snapshot.trust.empty autopurge.snapRetainCount autopurge.purgeInterval",
@@ -27,7 +27,7 @@ final class ConfigKeys {
             "ssl.ciphersuites ssl.clientAuth ssl.hostnameVerification ssl.clientHostnameVerification ssl.crl ssl.ocsp",
             "ssl.allowReverseDnsLookup ssl.context.supplier.class ssl.handshakeDetectionTimeoutMillis ssl.authProvider",
             "X509AuthenticationProvider.superUser netty.server.outstandingHandshake.limit",
-            // floods
+            // throttling
             "globalOutstandingLimit request_throttle_max_requests request_throttle_drop_stale",
             "request_stale_latency_check throttled_op_wait_time largeRequestThreshold largeRequestMaxBytes",
             "connection_throttle_tokens connection_throttle_fill_time connection_throttle_fill_count",
@@ -40,10 +40,10 @@ final class ConfigKeys {
             // observers
             "observerMasterPort observerMaster.sizeLimit observer.reconnectDelayMs observer.election.DelayMs",
             "leader.maxConcurrentSnapSyncs leader.maxConcurrentDiffSyncs syncEnabled observer.syncEnabled",
-            // links between servers
+            // connections between servers
             "tickTime electionPortBindRetry electionAlg quorumListenOnAllIPs cnxTimeout quorumCnxnTimeoutMs",
             "multiAddress.enabled",
-            // security of these links
+            // TLS and SASL between servers
             "sslQuorum portUnification sslQuorumReloadCertFiles fips-mode ssl.quorum.keyStore.location",
             "ssl.quorum.keyStore.password ssl.quorum.keyStore.passwordPath ssl.quorum.keyStore.type",
             "ssl.quorum.trustStore.location ssl.quorum.trustStore.password ssl.quorum.trustStore.passwordPath",
@@ -58,18 +58,18 @@ final class ConfigKeys {
             // the ensemble
             "initLimit syncLimit peerType standaloneEnabled dynamicConfigFile reconfigEnabled oraclePath",
             "DigestAuthenticationProvider.superDigest audit.enable audit.impl.class",
-            // how clients authenticate, and who must
+            // client authentication
             "DigestAuthenticationProvider.enabled DigestAuthenticationProvider.digestAlg ensembleAuthName",
             "sasl.serverconfig SASLAuthenticationProvider.superPassword superUser allowSaslFailedClients",
             "letAnySaslUserDoX kerberos.removeHostFromPrincipal kerberos.removeRealmFromPrincipal",
             "security.auth_to_local enforce.auth.enabled enforce.auth.schemes sessionRequireClientSASLAuth",
-            // the port for Prometheus
+            // the Prometheus port
             "metricsProvider.className metricsProvider.httpHost metricsProvider.httpPort metricsProvider.exportJvmInfo",
             // the admin port
             "admin.enableServer admin.serverAddress admin.serverPort admin.commandURL admin.idleTimeout",
             "admin.forceHttps admin.portUnification admin.needClientAuth admin.snapshot.enabled",
             "admin.restore.enabled admin.rateLimiterIntervalInMS IPAuthenticationProvider.usexforwardedfor",
-            // ours alone
+            // Matriarch only
             ClientReader.FRESH_READS,
             "console.enabled console.allowWrites console.passwordPath",
             LeadershipSettings.MIN_KEY,
@@ -77,10 +77,10 @@ final class ConfigKeys {
             LeadershipSettings.PRIORITY_KEY,
             LeadershipSettings.STANDS_KEY);
 
-    /** With a number or a name behind them, as often as wanted. */
+    /** Prefixes of keys that take any suffix and can be repeated. */
     private static final List<String> NUMBERED = List.of(AuthenticationReader.PROVIDER, "superUser.");
 
-    /** Settings that say what this server does anyway, and so need no warning. */
+    /** Settings that match Matriarch's built-in behavior and therefore need no warning. */
     private static final Set<String> HARMLESS = words(
             "admin.httpVersion=11 serializeLastProcessedZxid.enabled=true",
             "flushDelay=0 forceSnapshotSync=false",
@@ -95,40 +95,40 @@ final class ConfigKeys {
             "serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory",
             "authProvider.x509=org.apache.zookeeper.server.auth.X509AuthenticationProvider");
 
-    /** In many old files, and without effect in every release of Apache's server too (SURFACE-8.2). */
+    /** Keys that are common in old files but have no effect in any ZooKeeper release (SURFACE-8.2). */
     private static final Set<String> OBSOLETE = words("requireClientAuthScheme jaasLoginRenew");
 
-    /** Options of the JVM that no key of the file can set (SURFACE-1.1). */
+    /** JVM options that cannot be set in the file (SURFACE-1.1). */
     private static final Set<String> JVM_ONLY = words("jute.maxbuffer readonlymode.enabled");
 
-    /** All that have an effect here, in no order. */
+    /** Returns all supported keys. */
     static Set<String> supported() {
         return SUPPORTED;
     }
 
-    /** Has an effect here. */
+    /** Returns whether the key has an effect in Matriarch. */
     static boolean isSupported(String key) {
         return SUPPORTED.contains(key) || NUMBERED.stream().anyMatch(key::startsWith);
     }
 
-    /** Asks for nothing that this server would not do anyway. */
+    /** Returns whether the setting is obsolete or matches the built-in behavior. */
     static boolean isHarmless(String key, String value) {
         return OBSOLETE.contains(key)
                 || HARMLESS.contains(key + "=" + value.toLowerCase(Locale.ROOT))
                 || HARMLESS.contains(key + "=" + value);
     }
 
-    /** Has had no effect in any release of Apache's server either. */
+    /** Returns whether the key has no effect in any ZooKeeper release either. */
     static boolean isObsolete(String key) {
         return OBSOLETE.contains(key);
     }
 
-    /** Has an effect as an option of the JVM, {@code -Dkey=value}, but not in a file. */
+    /** Returns whether the key works only as a JVM option, {@code -Dkey=value}, and not in the file. */
     static boolean isJvmOption(String key) {
         return JVM_ONLY.contains(key) || key.startsWith("znode.container.") || key.startsWith("java.");
     }
 
-    /** The key that was perhaps meant; null if none is near. */
+    /** Returns the known key that is most similar to {@code key}, or null if none is similar. */
     static @Nullable String nearest(String key) {
         int dot = key.indexOf('.');
         if (dot > 0 && key.substring(dot + 1).matches("\\d+")) {
@@ -156,7 +156,7 @@ final class ConfigKeys {
         return nearest;
     }
 
-    /** How many letters must be put in, taken out or changed to make one text the other. */
+    /** Returns the Levenshtein distance between two strings. */
     private static int distance(String from, String to) {
         int[] row = new int[to.length() + 1];
         for (int j = 0; j <= to.length(); j++) {
@@ -174,7 +174,7 @@ final class ConfigKeys {
         return row[to.length()];
     }
 
-    /** Describes the members, and so may stand in a dynamic configuration file. */
+    /** Returns whether the key describes the membership and is therefore allowed in a dynamic configuration file. */
     static boolean isMembership(String key) {
         return key.startsWith("server.") || key.startsWith("group") || key.startsWith("weight");
     }

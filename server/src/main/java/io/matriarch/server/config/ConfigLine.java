@@ -3,26 +3,26 @@ package io.matriarch.server.config;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one setting comes to here.
+ * The effect of one setting.
  *
- * @param file where it stands, as the user named it; null if it is an option of the JVM, or stands nowhere
- * @param number of the line there, from 1; 0 if it stands in no file
- * @param key as in zoo.cfg; an option of the JVM by its whole name
- * @param value as it may be shown: passwords are hidden; empty for a default
- * @param meaning what the server makes of it, why it has no effect, or what is wrong and what to do
+ * @param file the file that contains it, as the user named it; null for a JVM option or a default
+ * @param number the line number, starting at 1; 0 if the setting is not in a file
+ * @param key the key as in zoo.cfg, or the full name of a JVM option
+ * @param value the value, with passwords masked; empty for a default
+ * @param meaning what the setting does, why it has no effect, or what is wrong and how to fix it
  */
 public record ConfigLine(@Nullable String file, int number, String key, String value, Effect effect, String meaning) {
-    /** What a setting does to a start. */
+    /** How a setting affects the server. */
     public enum Effect {
-        /** No server starts with it. */
+        /** The setting is invalid and prevents startup. */
         REFUSED,
-        /** It has an effect, though perhaps not the one that was meant. */
+        /** The setting has an effect, but possibly not the intended one. */
         DOUBTFUL,
-        /** It changes nothing here. */
+        /** The setting has no effect. */
         IGNORED,
-        /** The server does as it says. */
+        /** The setting is applied. */
         USED,
-        /** It is not set; this is what the server does then. */
+        /** The key is not set, and its default applies. */
         DEFAULT
     }
 }

@@ -8,11 +8,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts what a reading found beside the settings that it is about: every complaint begins with its setting as text, and so
- * each belongs to one line, one option, or none.
+ * Matches errors and warnings to the settings that caused them. A message about a setting starts with that setting's text, so each message
+ * belongs to one line, to one JVM option, or to neither.
  */
 final class ConfigLines {
-    /** Told also where they are not set: what surprises who does not know them. */
+    /** Keys that are reported even when unset, because their defaults can surprise operators. */
     private static final List<String> WORTH_KNOWING = List.of(
             "dataLogDir",
             "tickTime",
@@ -29,7 +29,11 @@ final class ConfigLines {
     private final List<String> problems;
     private final List<String> warnings;
 
-    /** @param config what was read; not to be started if there are problems */
+    /**
+     * Creates the matcher.
+     *
+     * @param config the parsed configuration, which must not be used to start a server if there are errors
+     */
     ConfigLines(Settings settings, ServerConfig config, Collection<String> options) {
         this.settings = settings;
         this.config = config;
@@ -96,7 +100,7 @@ final class ConfigLines {
                 setting.file(), setting.line(), key, Secrets.shown(key, setting.value()), effect, meaning);
     }
 
-    /** Null for an option that does not concern the server. */
+    /** Returns null for an option that does not affect the server. */
     private @Nullable ConfigLine optionOf(String name) {
         String value = settings.systemProperty(name);
         if (value == null) {
@@ -142,7 +146,7 @@ final class ConfigLines {
         return defaults;
     }
 
-    /** Takes everything out of {@code findings} that is said of one setting; null if nothing is. */
+    /** Removes and returns the {@code findings} about one setting, or returns null if there are none. */
     private static @Nullable String taken(List<String> findings, String before) {
         List<String> found = new ArrayList<>();
         findings.removeIf(finding -> {

@@ -8,11 +8,11 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a configuration as a whole: first the files, then each family of keys by its reader, last what must hold between
- * the values. Nothing stops at the first problem; all of them are told at once.
+ * Reads a complete configuration. It parses the files, runs the reader for each group of keys, and then validates the values against each
+ * other. It continues after an error so that all errors are reported together.
  */
 final class ConfigReader {
-    /** How long a start may wait to learn whether an address is one of this machine's. */
+    /** The timeout of the DNS lookup that checks whether an address is local. */
     private static final int LOOKUP_MILLIS = 2000;
 
     private final Settings settings;
@@ -21,43 +21,51 @@ final class ConfigReader {
     private Collection<String> options = List.of();
     private @Nullable String serverFlags;
 
-    /** With all that this process was given besides the file. */
+    /** Returns a reader that uses the system properties and environment of this process. */
     static ConfigReader ofThisProcess(Path zooCfg) {
         return new ConfigReader(zooCfg, System::getProperty, LocalHosts.bySystem(LOOKUP_MILLIS))
                 .withOptions(System.getProperties().stringPropertyNames())
                 .withServerFlags(System.getenv("SERVER_JVMFLAGS"));
     }
 
-    /** For a process on this machine that has these system properties. */
+    /** Returns a reader for a process on this machine that has these system properties. */
     static ConfigReader ofProcess(Path zooCfg, Map<String, String> systemProperties) {
         return new ConfigReader(zooCfg, systemProperties::get, LocalHosts.bySystem(LOOKUP_MILLIS))
                 .withOptions(systemProperties.keySet());
     }
 
-    /** @param systemProperties answers null for what is not set */
+    /**
+     * Creates a reader that does not check whether addresses are local.
+     *
+     * @param systemProperties returns null for a property that is not set
+     */
     ConfigReader(Path zooCfg, UnaryOperator<String> systemProperties) {
         this(zooCfg, systemProperties, LocalHosts.ANY);
     }
 
-    /** @param hosts says which addresses this server cannot listen on */
+    /**
+     * Creates a reader.
+     *
+     * @param hosts identifies the addresses that this server cannot listen on
+     */
     ConfigReader(Path zooCfg, UnaryOperator<String> systemProperties, LocalHosts hosts) {
         this.settings = new Settings(zooCfg, systemProperties);
         this.hosts = hosts;
     }
 
-    /** Reads files that are not there yet as if they held these texts. */
+    /** Supplies the contents of files that do not exist yet. */
     ConfigReader withFiles(Map<Path, String> unwritten) {
         settings.foresee(unwritten);
         return this;
     }
 
-    /** Judges options of the JVM that mean something to Apache's server and nothing to this one. */
+    /** Supplies the names of the JVM options, so that unsupported ZooKeeper options can be reported. */
     ConfigReader withOptions(Collection<String> propertyNames) {
         options = propertyNames;
         return this;
     }
 
-    /** Judges what Apache's script takes from the variable SERVER_JVMFLAGS, and this server's does not. */
+    /** Supplies SERVER_JVMFLAGS, which ZooKeeper's script reads and Matriarch's launcher does not. */
     ConfigReader withServerFlags(@Nullable String flags) {
         serverFlags = flags;
         return this;
@@ -72,7 +80,7 @@ final class ConfigReader {
         return new ServerConfig(values);
     }
 
-    /** The same, told line by line instead of used. */
+    /** Reads the configuration like {@link #read}, but returns a report for each line instead of throwing. */
     ConfigCheck check() {
         readAll();
         values.warnings.addAll(settings.warnings());

@@ -5,17 +5,21 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What must hold between the values of one configuration, whether read from a file or made in code. */
+/** Validates the values of a configuration, whether it was read from a file or built in code. */
 final class ConfigRules {
-    /** An hour: what is reckoned from it, up to 20 ticks, then fits any number here. */
+    /** One hour. This keeps derived timeouts of up to 20 ticks from overflowing. */
     private static final int MAX_TICK_MILLIS = 3_600_000;
 
-    /** The request to connect is this long; who takes less has no client. */
+    /** The size of a connect request. With a lower limit, no client could connect. */
     private static final int LEAST_FRAME_BYTES = 45;
 
     private ConfigRules() {}
 
-    /** @throws ConfigException listing every value that cannot be */
+    /**
+     * Validates {@code values}.
+     *
+     * @throws ConfigException listing every invalid value
+     */
     static void require(ConfigValues values) {
         List<String> problems = new ArrayList<>();
         check(values, (key, text) -> problems.add(key + ": " + text));

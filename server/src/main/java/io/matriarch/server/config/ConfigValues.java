@@ -19,8 +19,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values of a configuration while they are collected, each with the default of zoo.cfg. What belongs to one family of
- * keys and is read by a reader of its own may be one record here.
+ * The mutable values of a configuration while it is being read, initialized to the zoo.cfg defaults. A group of keys that has its own
+ * reader can be a single record here.
  */
 final class ConfigValues {
     ServerId self = new ServerId(1);
@@ -47,7 +47,7 @@ final class ConfigValues {
     @Nullable
     ClientSasl clientSasl;
 
-    /** Schemes that somebody wrote, beside those that are there. */
+    /** Custom schemes, in addition to the built-in ones. */
     List<AuthenticationScheme> ownSchemes = new ArrayList<>();
 
     ZnodeConfig znodes = ZnodeConfig.DEFAULT;
@@ -85,7 +85,7 @@ final class ConfigValues {
     int electionPortBindRetry = 3;
     int connectTimeoutMillis = 5000;
     int openingTimeoutMillis = -1;
-    /** Whether there is a dataDir, but none that can be meant, which is told already. */
+    /** Whether dataDir is set but invalid, and that error has already been reported. */
     boolean isDataDirRefused;
 
     boolean listensOnAllAddresses;
@@ -106,7 +106,7 @@ final class ConfigValues {
 
     List<String> warnings = new ArrayList<>();
 
-    /** Where clients connect with TLS only; null if there is no such port. */
+    /** Returns the TLS-only client address, or null if there is none. */
     @Nullable
     HostPort secureClientAddress() {
         return clientTls == null ? null : clientTls.address();
@@ -116,7 +116,7 @@ final class ConfigValues {
         return members.stream().filter(member -> member.sid().equals(self)).findFirst();
     }
 
-    /** Freezes the lists; members stand in ascending order of their ids, and whoever shows a certificate can own znodes. */
+    /** Makes the lists immutable, sorts the members by id, and adds the x509 ACL scheme if client TLS is enabled. */
     void freeze() {
         if (clientTls != null) {
             znodes = znodes.withSchemes(znodes.schemes().with("x509", CertificateScheme.SUBJECT));
@@ -127,7 +127,7 @@ final class ConfigValues {
         ownSchemes = List.copyOf(ownSchemes);
     }
 
-    /** With what is known in other places: the super user, and which schemes the server judges itself. */
+    /** Combines the authentication rules with the superuser and with the schemes that the server verifies outside the core. */
     ClientAccess clientAccess() {
         Set<String> judged = new HashSet<>();
         ownSchemes.forEach(scheme -> judged.add(scheme.name()));
@@ -138,25 +138,28 @@ final class ConfigValues {
         return new ClientAccess(rules, clientSasl, ownSchemes);
     }
 
-    /** A bound of session timeouts: {@code millis}, or so many ticks if that is negative. */
+    /** Returns a session timeout bound: {@code millis}, or {@code ticks} ticks if {@code millis} is negative. */
     int grantedMillis(int millis, int ticks) {
         return millis >= 0 ? millis : ticks * tickMillis;
     }
 
-    /** Longest time that a peer may take to say who it is. */
+    /** Returns the timeout for a peer to identify itself on a new connection. */
     int openingMillis() {
         return openingTimeoutMillis > 0
                 ? openingTimeoutMillis
                 : Math.max(1, (int) Math.min(Integer.MAX_VALUE, (long) tickMillis * syncLimit));
     }
 
-    /** Longest transaction: what servers with the same juteMaxBuffer read, Apache's too (ZAB-1), and no more than a log takes. */
+    /**
+     * Returns the maximum transaction size: the most that a Matriarch or ZooKeeper server with the same jute.maxbuffer can read (ZAB-1),
+     * capped at the log's record size limit.
+     */
     int maxTxnBytes() {
         long most = (long) juteMaxBuffer + Math.max(1024, juteMaxBuffer);
         return (int) Math.min(LogFormat.MAX_PAYLOAD_BYTES, most);
     }
 
-    /** Members and version as text (ELECTION-5.2); "" standalone. */
+    /** Returns the membership and its version as text (ELECTION-5.2), or "" for a standalone server. */
     String configText() {
         if (members.isEmpty()) {
             return "";

@@ -13,14 +13,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The directory that a value of dataDir or dataLogDir means. Apache's server takes every text to the letter, so that quotes,
- * {@code ~} or a comment become part of a name below the working directory, and a new database begins there. Here that only
- * holds for a database that is there already; otherwise such a name is refused.
+ * Resolves the value of dataDir or dataLogDir to a directory. ZooKeeper uses the value literally. Quotes, {@code ~} or a comment then
+ * become part of a path under the working directory, and the server creates a new database there. Matriarch accepts such a path only if it
+ * already contains a database.
  */
 final class DirectoryName {
     private static final boolean IS_WINDOWS = File.separatorChar == '\\';
 
-    /** What nobody means as part of a name, and what to write in its place. */
+    /** Patterns that indicate a mistake in a path, each with its error message. */
     private static final Map<Pattern, String> NEVER_MEANT = new LinkedHashMap<>();
 
     static {
@@ -53,7 +53,7 @@ final class DirectoryName {
         NEVER_MEANT.put(Pattern.compile(pattern, Pattern.DOTALL), remedy);
     }
 
-    /** The directory; null if the key is missing, names nothing, or names what nobody means, which is told. */
+    /** Returns the directory. Returns null if the key is missing or empty, or after reporting an invalid path. */
     @Nullable
     Path read(String key) {
         Path literal = settings.path(key);
@@ -84,7 +84,7 @@ final class DirectoryName {
         }
     }
 
-    /** A file that another program writes; null if the key is missing, or names what nobody means, which is told. */
+    /** Returns the path of a file that another program writes. Returns null if the key is missing, or after reporting an invalid path. */
     @Nullable
     Path readFile(String key) {
         Path literal = settings.path(key);
@@ -108,7 +108,7 @@ final class DirectoryName {
         return null;
     }
 
-    /** Compat: the file is read as Latin-1, though editors write UTF-8: a text that can be read as that was meant so. */
+    /** Compat: the file is read as Latin-1, but editors write UTF-8. A value that is valid UTF-8 is therefore decoded again as UTF-8. */
     static String asUtf8(String value) {
         if (value.chars().allMatch(c -> c < 0x80) || value.chars().anyMatch(c -> c > 0xFF)) {
             return value;

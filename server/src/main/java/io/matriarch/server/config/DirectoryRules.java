@@ -5,14 +5,18 @@ import java.nio.file.Path;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** What must be true of the directories before anything is created in them. */
+/** Validates the data directories before anything is created in them. */
 final class DirectoryRules {
     static final String VERSIONED = "version-2";
 
     private final Complaints complaints;
     private final Predicate<Path> isUsable;
 
-    /** @param isUsable whether this process may list, enter and change an existing directory */
+    /**
+     * Creates the validator.
+     *
+     * @param isUsable tests whether this process can list, enter and modify an existing directory
+     */
     DirectoryRules(Complaints complaints, Predicate<Path> isUsable) {
         this.complaints = complaints;
         this.isUsable = isUsable;

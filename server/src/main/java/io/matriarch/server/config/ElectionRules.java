@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What an election with datagrams needs, as servers of 3.4 hold it (ELECTION-9): what could not work is refused with the reason. */
+/** Rejects configurations that cannot work with the UDP election algorithms of ZooKeeper 3.4 (ELECTION-9). */
 final class ElectionRules {
     static final String KEY = "electionAlg";
 
@@ -25,15 +25,15 @@ final class ElectionRules {
         }
     }
 
-    /** What operators are told who start with such an election. */
+    /** Returns the warning for a server that starts with a UDP election algorithm. */
     static String purpose() {
         return "is intended only for migration from or to ZooKeeper 3.4: anyone who can send UDP datagrams to this"
                 + " server can vote. Change it to 3 with a rolling restart (see docs/migration.md)";
     }
 
     /**
-     * Compat: where servers ask for votes on the quorum port a line may lack the election port, {@code host:port}. The usual one, a
-     * thousand above, takes its place until it is needed.
+     * Compat: with electionAlg=0, votes use the quorum port, so a server line can omit the election port ({@code host:port}). The
+     * conventional port, 1000 above the quorum port, is filled in as a placeholder.
      */
     static String lineOf(ConfigValues values, String line) {
         Matcher bare = BARE_LINE.matcher(line.strip());
@@ -75,7 +75,7 @@ final class ElectionRules {
         }
     }
 
-    /** Compat: servers of 3.4 answer to their own port number on the others' hosts. */
+    /** Compat: a ZooKeeper 3.4 server sends its replies to its own election port number on the other hosts. */
     private void checkPorts() {
         List<Integer> ports = values.members.stream()
                 .filter(MemberConfig::isParticipant)

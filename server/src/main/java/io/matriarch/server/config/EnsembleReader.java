@@ -7,9 +7,9 @@ import io.matriarch.wire.election.HostPort;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Who the members are: server lines, groups, standalone or not. */
+/** Reads the membership: server lines, groups, and whether the server is standalone. */
 final class EnsembleReader {
-    /** Compat: the id is the first byte of a session's id. */
+    /** Compat: the server id is the first byte of a session id. */
     private static final long MAX_SID = 255;
 
     private final Settings settings;
@@ -22,7 +22,7 @@ final class EnsembleReader {
         this.own = new OwnServer(settings, values, hosts);
     }
 
-    /** Needs dataDir and the client address of the static keys, which the own server line may replace. */
+    /** Must run after dataDir and the static client address are read. This server's own line can override that address. */
     void read() {
         for (Setting setting : settings.memberSettings()) {
             if (setting.key().startsWith("server.")) {
@@ -82,7 +82,7 @@ final class EnsembleReader {
                 .ifPresent(fault -> settings.problems().add(setting.problem(fault)));
     }
 
-    /** A line that cannot be read is one too. */
+    /** A server line that cannot be parsed also counts as a member. */
     private boolean isOneParticipantAlone() {
         return settings.memberSettings().size() == 1
                 && values.members.size() == 1
@@ -123,14 +123,14 @@ final class EnsembleReader {
         if (values.groups != null) {
             settings.add("oraclePath", "cannot be combined with groups; remove either the oracle or the groups");
         } else if (participants != 2) {
-            // Compat: a majority decides then, as with Apache.
+            // Compat: as in ZooKeeper, a majority decides in this case.
             settings.warnings()
                     .add(settings.file() + ": oraclePath has no effect with " + participants
                             + " participants; an oracle requires exactly two");
         }
     }
 
-    /** The text is Apache's nevertheless: members compare it. */
+    /** Only warns. The configuration text must stay identical to ZooKeeper's, because members compare it. */
     private void warnOfHostlessClientPart() {
         for (MemberConfig member : values.members) {
             HostPort client = member.client();

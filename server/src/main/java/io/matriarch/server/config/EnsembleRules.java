@@ -7,7 +7,7 @@ import io.matriarch.wire.election.Opening;
 import java.util.HashSet;
 import java.util.Set;
 
-/** What must hold between the members of an ensemble. */
+/** Validates the members of an ensemble against each other. */
 final class EnsembleRules {
     private EnsembleRules() {}
 
@@ -35,7 +35,7 @@ final class EnsembleRules {
         }
     }
 
-    /** All addresses of a server must fit into what it says when it dials another (ELECTION-1.2). */
+    /** All election addresses of a server must fit in the initial message of an election connection (ELECTION-1.2). */
     private static void checkOpening(String key, MemberConfig member, Complaints complaints) {
         int length = -1;
         for (HostPort address : member.electionAddresses()) {

@@ -6,7 +6,7 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Reads zoo.cfg and the dynamic file that it may name, and tells apart what is supported, known and unknown. */
+/** Reads zoo.cfg and its optional dynamic configuration file, and classifies each key as supported, ignored or unknown. */
 final class FilesReader {
     private final Settings settings;
 
@@ -14,7 +14,7 @@ final class FilesReader {
         this.settings = settings;
     }
 
-    /** False if zoo.cfg cannot be read, which makes all else pointless. */
+    /** Returns false if zoo.cfg cannot be read, in which case nothing else can be checked. */
     boolean read(ConfigValues values) {
         if (!readFile(settings.file(), false)) {
             return false;
@@ -57,11 +57,11 @@ final class FilesReader {
         }
     }
 
-    /** Without effect here; a setting whose silent loss would open a door or close one stops the start instead. */
+    /** Reports a setting that has no effect. This is an error if the setting restricts access, and a warning otherwise. */
     private void refuseOrWarn(Setting setting) {
         String key = setting.key();
-        // Compat: Apache puts its prefix before every key it does not know, so one that has it has it twice, and no
-        // effect.
+        // Compat: ZooKeeper adds its prefix to every unknown key. A key that already has the prefix gets it twice and
+        // has no effect.
         String meant = key.startsWith(Settings.PREFIX) ? key.substring(Settings.PREFIX.length()) : key;
         settings.addWithoutEffect(key);
         if (SecurityRules.isDuty(meant, setting.value())) {
@@ -106,7 +106,7 @@ final class FilesReader {
             return;
         }
         if (settings.memberSettings().isEmpty()) {
-            // Deviation: Apache's server starts alone then, with the data of its ensemble.
+            // Deviation: ZooKeeper starts standalone in this case, with the ensemble's data.
             settings.add(
                     "dynamicConfigFile",
                     "the file lists no servers, which can happen after a full disk; restore it, or copy it from"

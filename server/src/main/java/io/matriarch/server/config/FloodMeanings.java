@@ -4,7 +4,7 @@ import io.matriarch.core.request.ThrottleRules;
 import java.util.Map;
 import java.util.function.Function;
 
-/** What the keys against floods of clients come to, for {@link KeyMeanings}. */
+/** Describes the effect of the throttling keys, for {@link KeyMeanings}. */
 final class FloodMeanings {
     private FloodMeanings() {}
 

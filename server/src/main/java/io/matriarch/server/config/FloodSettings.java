@@ -3,24 +3,25 @@ package io.matriarch.server.config;
 import io.matriarch.core.request.ThrottleRules;
 
 /**
- * What a configuration says about clients that ask for more than can be done (SURFACE-1.3, CLIENT-17).
+ * The request and connection throttling settings (SURFACE-1.3, CLIENT-17).
  *
- * @param outstandingRequests unanswered in the whole ensemble, before clients that wait for an answer are not read from
- * @param requests what becomes of requests beyond that
- * @param handshakes how many connections get a session in a time
+ * @param outstandingRequests the ensemble-wide limit on outstanding requests; above it, servers stop reading from clients that are waiting
+ *     for a response
+ * @param requests the rules for queuing and rejecting requests
+ * @param handshakes the rate limit for establishing sessions
  */
 public record FloodSettings(int outstandingRequests, ThrottleRules requests, HandshakeLimits handshakes) {
-    /** The defaults of zoo.cfg. */
+    /** The zoo.cfg defaults. */
     public static final FloodSettings DEFAULT = new FloodSettings(1000, ThrottleRules.DEFAULT, HandshakeLimits.NONE);
 
-    /** Compat: the share of one server; the leader is left out of account where there are others. */
+    /** Returns one server's share of the limit. Compat: the limit is divided among the followers, excluding the leader. */
     public int outstandingRequests(int voters) {
         return Math.max(1, voters > 2 ? outstandingRequests / (voters - 1) : outstandingRequests);
     }
 
     static FloodSettings read(Settings settings) {
         ThrottleRules usual = ThrottleRules.DEFAULT;
-        // Compat: less than one means off, here and below.
+        // Compat: here and below, a value less than 1 disables the limit.
         int writes = Math.max(0, settings.number("request_throttle_max_requests", usual.writesUnderWay()));
         boolean dropsStale = settings.isOn("request_throttle_drop_stale", true);
         boolean closesStale = settings.isOn("request_stale_latency_check", false) && dropsStale && writes > 0;

@@ -11,13 +11,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the lines {@code group.N=a:b:c} and {@code weight.N=w} (ELECTION-5.3) and says what is wrong with them. */
+/** Reads and validates the lines {@code group.N=a:b:c} and {@code weight.N=w} (ELECTION-5.3). */
 final class GroupReader {
-    /** More would only invite overflow. */
+    /** Keeps sums of weights far from overflow. */
     private static final long MAX_WEIGHT = 1_000_000;
 
     private final Map<ServerId, MemberConfig> members = new TreeMap<>();
-    /** Keys of all lines: a server line that is wrong itself is there nevertheless. */
+    /** The keys of all lines, including server lines that could not be parsed. */
     private final Set<String> keys = new TreeSet<>();
 
     private final List<String> problems;
@@ -30,7 +30,7 @@ final class GroupReader {
         this.problems = problems;
     }
 
-    /** The groups of these settings, the lines of members aside; null if there are none, or none can be used. */
+    /** Returns the groups that these settings define, or null if there are none or they are invalid. Server lines are skipped. */
     @Nullable
     QuorumGroups read(Collection<Setting> settings) {
         int known = problems.size();
@@ -122,7 +122,7 @@ final class GroupReader {
         }
     }
 
-    /** The weight; -1 if the text is none. */
+    /** Returns the weight, or -1 if the text is not a valid weight. */
     private static long weightIn(String text) {
         try {
             long weight = Long.parseLong(text);

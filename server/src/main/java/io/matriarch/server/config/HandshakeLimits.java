@@ -1,18 +1,18 @@
 package io.matriarch.server.config;
 
 /**
- * How many connections get a session, or go on with one, in a time (CLIENT-17): each takes tokens, which come back at a fixed
- * rate. Those that find none are closed. Once that happened, some are closed by chance before, so that not always the same ones
- * come too late.
+ * The token bucket that limits the rate at which connections create or resume a session (CLIENT-17). Each connection takes tokens, which
+ * are refilled at a fixed rate. A connection that finds no tokens is closed. After that has happened, some connections are also dropped at
+ * random, so that the same clients do not always arrive too late.
  *
- * @param tokens at most, and at the start; 0 for no limit
- * @param fillMillis in which {@code fillCount} tokens come back
- * @param freezeMillis between two changes of the chance to be closed; -1 if nothing is left to chance
- * @param chanceStep by which that chance grows while there are no tokens
- * @param chanceBackStep by which it shrinks while at most {@code calmShare} of the tokens are taken
- * @param newCost tokens that a new session takes
- * @param localCost tokens that a new one takes which only its server knows
- * @param returnCost tokens that a session takes which goes on
+ * @param tokens the capacity and initial content of the bucket; 0 for no limit
+ * @param fillMillis the interval in which {@code fillCount} tokens are added
+ * @param freezeMillis the interval between adjustments of the drop probability; -1 disables random drops
+ * @param chanceStep the increase of the drop probability while the bucket is empty
+ * @param chanceBackStep the decrease of the drop probability while at most {@code calmShare} of the tokens are in use
+ * @param newCost the tokens for a new global session
+ * @param localCost the tokens for a new local session
+ * @param returnCost the tokens for a resumed session
  */
 public record HandshakeLimits(
         int tokens,
@@ -25,7 +25,7 @@ public record HandshakeLimits(
         int newCost,
         int localCost,
         int returnCost) {
-    /** Compat: the defaults of Apache's server. */
+    /** Compat: ZooKeeper's defaults, which impose no limit. */
     public static final HandshakeLimits NONE = new HandshakeLimits(0, 1, 1, -1, 0.02, 0.002, 0, 1, 1, 1);
 
     private static final String PREFIX = "connection_throttle_";
@@ -36,12 +36,13 @@ public record HandshakeLimits(
         int returnCost = 1;
         if (settings.isOn(PREFIX + "weight_enabled", false)) {
             localCost = settings.atLeast(1, PREFIX + "local_session_weight", 1);
-            // Compat: no session costs less than a local one.
+            // Compat: no session costs less than a local session.
             newCost = Math.max(localCost, settings.atLeast(1, PREFIX + "global_session_weight", 3));
             returnCost = Math.max(localCost, settings.atLeast(1, PREFIX + "renew_session_weight", 2));
         }
         return new HandshakeLimits(
-                // Compat: counts of tokens are meant for new sessions, whatever those cost.
+                // Compat: the configured token counts are in units of new global sessions, so they are scaled by that
+                // cost.
                 product(newCost, settings.atLeast(0, PREFIX + "tokens", NONE.tokens)),
                 settings.atLeast(1, PREFIX + "fill_time", NONE.fillMillis),
                 product(newCost, settings.atLeast(0, PREFIX + "fill_count", NONE.fillCount)),

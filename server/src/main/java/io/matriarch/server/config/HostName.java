@@ -3,13 +3,16 @@ package io.matriarch.server.config;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Names and addresses of machines, as far as one can judge them without asking a name service. */
+/** Validates the syntax of host names and IP addresses without a DNS lookup. */
 final class HostName {
     private static final Pattern POSSIBLE = Pattern.compile("[\\p{L}\\p{N}._:%\\[\\]-]+");
 
     private HostName() {}
 
-    /** Why no machine can be called {@code host}, and what to write; null if one can. A server would wait for its name for ever. */
+    /**
+     * Returns an error message if {@code host} cannot be a host name or address, or null if it can. Without this check, the server would
+     * wait forever for the name to resolve.
+     */
     static @Nullable String faultOf(String host) {
         if (POSSIBLE.matcher(host).matches()) {
             return null;

@@ -15,15 +15,15 @@ import javax.security.auth.login.Configuration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sections of the JAAS file, checked. The login modules of passwords are only read, never run, so that Apache's need not be there;
- * that of Kerberos is the JDK's.
+ * Reads and validates sections of the JAAS file. Password login modules are never run and only their options are read, so ZooKeeper's
+ * classes are not needed. The Kerberos login module comes from the JDK.
  */
 final class JaasFile {
     static final String OPTION = "java.security.auth.login.config";
     private static final String USER_PREFIX = "user_";
 
     private final Settings settings;
-    /** The setting that needs the file: it is named with every problem. */
+    /** The setting that requires the JAAS file. Errors are reported against this key. */
     private final String key;
 
     JaasFile(Settings settings, String key) {
@@ -31,7 +31,7 @@ final class JaasFile {
         this.key = key;
     }
 
-    /** The one login module in a section; null if something is wrong, which is told. */
+    /** Returns the login module of a section, or null after reporting an error. */
     @Nullable
     AppConfigurationEntry section(String name, boolean needsKeys) {
         AppConfigurationEntry entry;
@@ -56,9 +56,9 @@ final class JaasFile {
     }
 
     /**
-     * The same without a word; null if there is no such section.
+     * Returns the login module of a section, or null if the section does not exist. Reports no errors.
      *
-     * @throws SecurityException if there is no JAAS file, or none that can be read
+     * @throws SecurityException if the JAAS file is missing or unreadable
      */
     @Nullable
     AppConfigurationEntry find(String name) {
@@ -66,7 +66,7 @@ final class JaasFile {
         return entries == null || entries.length == 0 ? null : entries[0];
     }
 
-    /** Of this process, unless another one's settings are looked at. */
+    /** Returns this process's JAAS configuration, unless the settings being checked specify a different file. */
     private Configuration configuration() {
         String file = settings.systemProperty(OPTION);
         if (file == null || file.equals(System.getProperty(OPTION))) {
@@ -90,7 +90,7 @@ final class JaasFile {
         return entry.getLoginModuleName().contains("Krb5");
     }
 
-    /** Passwords by the names of their users, from options {@code user_NAME}. */
+    /** Returns the passwords from the {@code user_NAME} options, by user name. */
     static Map<String, String> passwords(AppConfigurationEntry entry) {
         Map<String, String> passwords = new TreeMap<>();
         entry.getOptions().forEach((option, value) -> {
@@ -101,7 +101,7 @@ final class JaasFile {
         return passwords;
     }
 
-    /** The JVM reads plain text only, and takes a byte order mark for a part of the first section's name. */
+    /** Returns a hint if the file has a byte order mark, which the JVM treats as part of the first section's name. */
     private String hintAtMark() {
         String file = settings.systemProperty(OPTION);
         try {
@@ -114,7 +114,7 @@ final class JaasFile {
         }
     }
 
-    /** The JVM quotes the word that it stumbled over, which may be a password. */
+    /** Removes the token that the JVM quotes in a parse error, because it could be a password. */
     private static String withoutQuote(String message) {
         int found = message.indexOf(", found [");
         return found < 0 ? message : message.substring(0, found);

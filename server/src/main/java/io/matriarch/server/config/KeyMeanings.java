@@ -13,11 +13,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * What each key with an effect comes to, in words and with the value that the server really uses: told from the
- * configuration that was read, never from the text of the file.
+ * Describes the effect of each supported key. The descriptions use the effective values from the parsed configuration, never the text of
+ * the file.
  */
 final class KeyMeanings {
-    /** Options of the JVM without the usual prefix, which no file can set. */
+    /** JVM options that lack the {@code zookeeper.} prefix. */
     private static final Set<String> OPTIONS = Set.of(
             "jute.maxbuffer",
             "readonlymode.enabled",
@@ -26,7 +26,7 @@ final class KeyMeanings {
             "znode.container.maxPerMinute",
             "znode.container.maxNeverUsedIntervalMs");
 
-    /** Told in one sentence for all keys that begin so. */
+    /** Key prefixes whose keys all share one description. */
     private static final List<String> FAMILIES = List.of(
             "ssl.quorum.",
             "ssl.",
@@ -62,7 +62,7 @@ final class KeyMeanings {
         return OPTIONS.contains(name);
     }
 
-    /** Whether there is more to say of {@code key} than that it counts. */
+    /** Returns whether {@code key} has a specific description. */
     static boolean isKnown(String key) {
         return key.startsWith("server.") || MEANINGS.containsKey(familyOf(key));
     }

@@ -5,22 +5,22 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file with keys or trusted certificates.
+ * A key store or trust store file.
  *
- * @param password opens it; "" for none
+ * @param password the password of the store; "" if it has none
  */
 public record KeyStoreFile(Path location, String password, Type type) {
 
-    /** How keys and certificates are stored. */
+    /** The file format. */
     public enum Type {
-        /** Java's own format. */
+        /** The Java KeyStore format. */
         JKS,
-        /** The standard binary format. */
+        /** The PKCS #12 binary format. */
         PKCS12,
-        /** Text: a private key in PKCS 8, encrypted or not, and its certificates, in one file; or certificates alone. */
+        /** PEM text: either a PKCS #8 private key, optionally encrypted, with its certificates, or certificates only. */
         PEM;
 
-        /** By the file's extension; null if that says nothing. */
+        /** Returns the format that the file extension indicates, or null if the extension is unknown. */
         static @Nullable Type ofFile(String name) {
             String lower = name.toLowerCase(Locale.ROOT);
             if (lower.endsWith(".jks")) {
@@ -33,7 +33,7 @@ public record KeyStoreFile(Path location, String password, Type type) {
         }
     }
 
-    /** Without the password. */
+    /** Omits the password. */
     @Override
     public String toString() {
         return type + " file " + location;

@@ -5,15 +5,14 @@ import io.matriarch.core.zab.HeartbeatConfig;
 import io.matriarch.core.zab.Standing;
 
 /**
- * What a configuration says about how servers elect, lose and take the lead; of these keys Apache's servers know only {@code
- * electionAlg}.
+ * The settings for leader election and leader failure detection. Of their keys, ZooKeeper supports only {@code electionAlg}.
  *
- * @param heartbeat how soon a silent leader is replaced
- * @param standing how gladly this server leads
- * @param algorithm how all servers of the ensemble elect a leader
+ * @param heartbeat the timeouts after which an unresponsive leader is replaced
+ * @param standing this server's priority and eligibility as leader
+ * @param algorithm the election algorithm, which must be the same on all servers
  */
 public record LeadershipSettings(HeartbeatConfig heartbeat, Standing standing, ElectionAlgorithm algorithm) {
-    /** What is used where nothing is said. */
+    /** The zoo.cfg defaults. */
     public static final LeadershipSettings DEFAULT =
             new LeadershipSettings(HeartbeatConfig.DEFAULT, Standing.DEFAULT, ElectionAlgorithm.FAST);
 
@@ -21,20 +20,24 @@ public record LeadershipSettings(HeartbeatConfig heartbeat, Standing standing, E
     static final String MAX_KEY = "matriarch.heartbeat.maxMillis";
     static final String PRIORITY_KEY = "matriarch.leader.priority";
     static final String STANDS_KEY = "matriarch.leader.stands";
-    /** Below, pauses for the collection of garbage would be taken for losses. */
+    /** With a shorter timeout, garbage collection pauses would be mistaken for failures. */
     private static final int LEAST_MILLIS = 100;
 
-    /** By FastLeaderElection. */
+    /** Creates settings that use FastLeaderElection. */
     public LeadershipSettings(HeartbeatConfig heartbeat, Standing standing) {
         this(heartbeat, standing, ElectionAlgorithm.FAST);
     }
 
-    /** @param algorithm which was read before: what members must be like depends on it */
+    /**
+     * Reads the heartbeat and priority keys.
+     *
+     * @param algorithm the election algorithm, which is read earlier because the validation of server lines depends on it
+     */
     static LeadershipSettings read(Settings settings, ElectionAlgorithm algorithm) {
         return new LeadershipSettings(readHeartbeat(settings), readStanding(settings), algorithm);
     }
 
-    /** The same with another way to elect. */
+    /** Returns a copy with a different election algorithm. */
     public LeadershipSettings withAlgorithm(ElectionAlgorithm other) {
         return new LeadershipSettings(heartbeat, standing, other);
     }
@@ -49,7 +52,7 @@ public record LeadershipSettings(HeartbeatConfig heartbeat, Standing standing, E
         return new Standing(isRight ? priority : 0, settings.isTrue(STANDS_KEY, true));
     }
 
-    /** A single key moves the other's default along. */
+    /** If only one of the two keys is set, the default of the other is adjusted to keep min at or below max. */
     private static HeartbeatConfig readHeartbeat(Settings settings) {
         HeartbeatConfig usual = HeartbeatConfig.DEFAULT;
         int max = settings.number(MAX_KEY, Math.max(usual.maxMillis(), settings.number(MIN_KEY, 0)));

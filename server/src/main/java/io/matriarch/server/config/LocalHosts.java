@@ -12,17 +12,19 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Tells which host names stand for another machine. */
+/** Determines whether a host name refers to another machine. */
 @FunctionalInterface
 interface LocalHosts {
-    /** Where nothing is looked up, and so every host may be ours. */
+    /** Performs no lookups and treats every host as local. */
     LocalHosts ANY = host -> null;
 
-    /** The addresses of {@code host} as text if not one of them is of this machine; null if one is, or it has none yet. */
+    /**
+     * Returns the addresses of {@code host} as text if none of them is local. Returns null if one is local or the name does not resolve.
+     */
     @Nullable
     String foreignAddressesOf(String host);
 
-    /** By the system's name service, which may take this long, and the interfaces of this machine. */
+    /** Returns an implementation that uses the system resolver, with the given timeout, and this machine's network interfaces. */
     static LocalHosts bySystem(int limitMillis) {
         return host -> {
             InetAddress[] addresses = resolve(host, limitMillis);
@@ -35,7 +37,7 @@ interface LocalHosts {
 
     private static InetAddress[] resolve(String host, int limitMillis) {
         CompletableFuture<InetAddress[]> found = new CompletableFuture<>();
-        // A name service that does not answer can hold a look-up for minutes; a start must not wait for it.
+        // An unresponsive DNS server can block a lookup for minutes. Startup must not wait that long.
         Thread lookup = new Thread(() -> lookUp(host, found), "matriarch-own-address");
         lookup.setDaemon(true);
         lookup.start();
@@ -63,7 +65,7 @@ interface LocalHosts {
                     || address.isLoopbackAddress()
                     || NetworkInterface.getByInetAddress(address) != null;
         } catch (SocketException e) {
-            // The interfaces cannot be listed here; binding will tell.
+            // The interfaces cannot be listed. If the address is not local, binding will fail later.
             return true;
         }
     }

@@ -16,16 +16,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * One member of an ensemble: the value of a {@code server.N} line (ELECTION-5.1).
  *
- * @param addresses where it can be reached, in the order of the line; never empty
+ * @param addresses the member's addresses, in the order of the line; never empty
  * @param isParticipant false for an observer
- * @param client the client part behind the semicolon; null if the line has none
+ * @param client the client address after the semicolon; null if the line has none
  */
 public record MemberConfig(
         ServerId sid,
         List<MemberAddress> addresses,
         boolean isParticipant,
         @Nullable HostPort client) {
-    /** Takes a copy of the list. */
+    /** Copies the list. */
     public MemberConfig {
         Objects.requireNonNull(sid, "sid");
         addresses = List.copyOf(addresses);
@@ -34,7 +34,7 @@ public record MemberConfig(
         }
     }
 
-    /** A member with one address. */
+    /** Creates a member with one address. */
     public MemberConfig(
             ServerId sid,
             String host,
@@ -45,39 +45,39 @@ public record MemberConfig(
         this(sid, List.of(new MemberAddress(host, quorumPort, electionPort)), isParticipant, client);
     }
 
-    /** A voting member without a client part. */
+    /** Returns a voting member without a client address. */
     public static MemberConfig participant(long sid, String host, int quorumPort, int electionPort) {
         return new MemberConfig(new ServerId(sid), host, quorumPort, electionPort, true, null);
     }
 
-    /** A member as the core knows it. */
+    /** Converts the core's representation of a member. */
     public static MemberConfig of(Member member) {
         return new MemberConfig(member.sid(), member.addresses(), member.isParticipant(), member.client());
     }
 
-    /** Host of the first address. */
+    /** Returns the host of the first address. */
     public String host() {
         return addresses.get(0).host();
     }
 
-    /** Quorum port of the first address. */
+    /** Returns the quorum port of the first address. */
     public int quorumPort() {
         return addresses.get(0).quorumPort();
     }
 
-    /** Election port of the first address. */
+    /** Returns the election port of the first address. */
     public int electionPort() {
         return addresses.get(0).electionPort();
     }
 
-    /** Where its learners connect while it leads. */
+    /** Returns the addresses that learners connect to while this member is the leader. */
     public List<HostPort> quorumAddresses() {
         return addresses.stream()
                 .map(address -> new HostPort(address.host(), address.quorumPort()))
                 .toList();
     }
 
-    /** Where its peers send notifications. */
+    /** Returns the addresses to which peers send election notifications. */
     public List<HostPort> electionAddresses() {
         return addresses.stream()
                 .map(address -> new HostPort(address.host(), address.electionPort()))
@@ -85,9 +85,9 @@ public record MemberConfig(
     }
 
     /**
-     * Parses the value of a {@code server.N} line; several addresses are joined by a vertical bar.
+     * Parses the value of a {@code server.N} line. Multiple addresses are separated by a vertical bar.
      *
-     * @throws MalformedException with a text that says what is allowed
+     * @throws MalformedException if the value is invalid; the message says what is allowed
      */
     static MemberConfig parse(ServerId sid, String value) {
         Member member = Member.parse(sid, value);
@@ -97,9 +97,9 @@ public record MemberConfig(
         return of(member);
     }
 
-    /** The line in the form of notifications and of the configuration znode (ELECTION-5.2). */
+    /** Returns the server line in the format used in notifications and in the configuration znode (ELECTION-5.2). */
     public String configLine() {
-        // Compat: Apache sorts the addresses of a server by their hosts.
+        // Compat: ZooKeeper sorts a server's addresses by host.
         String at = addresses.stream()
                 .sorted(Comparator.comparing(MemberAddress::host))
                 .map(address -> bracketed(address.host()) + ":" + address.quorumPort() + ":" + address.electionPort())
@@ -113,7 +113,7 @@ public record MemberConfig(
             return host;
         }
         try {
-            // Compat: Java's uncompressed form. A literal is never looked up.
+            // Compat: Java's uncompressed IPv6 format. An address literal causes no DNS lookup.
             return "[" + InetAddress.getByName("[" + host + "]").getHostAddress() + "]";
         } catch (UnknownHostException e) {
             return "[" + host + "]";

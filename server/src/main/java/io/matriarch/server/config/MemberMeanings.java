@@ -5,7 +5,7 @@ import io.matriarch.server.config.QuorumTls.ClientAuth;
 import java.util.Map;
 import java.util.function.Function;
 
-/** The part of {@link KeyMeanings} that concerns an ensemble: its members, the links between them, and how they catch up. */
+/** Describes the effect of the keys for membership, connections between servers and synchronization, for {@link KeyMeanings}. */
 final class MemberMeanings {
     private final Map<String, Function<ServerConfig, String>> meanings;
 
@@ -24,7 +24,7 @@ final class MemberMeanings {
         meanings.put(key, meaning);
     }
 
-    /** For keys that mean nothing to a server that stands alone. */
+    /** Registers a key that has no effect on a standalone server. */
     private void putForMember(String key, Function<ServerConfig, String> meaning) {
         put(key, config -> config.isStandalone() ? "has no effect on a standalone server" : meaning.apply(config));
     }

@@ -1,15 +1,16 @@
 package io.matriarch.server.config;
 
 /**
- * How Prometheus reads this server, as the keys {@code metricsProvider.*} describe it (SURFACE-5.1).
+ * The Prometheus settings, from the {@code metricsProvider.*} keys (SURFACE-5.1).
  *
- * @param isPrometheus whether Apache's provider for Prometheus is named: then there is a port, and {@code mntr} has its names
- * @param host a name or address; 0.0.0.0 for all of this machine
- * @param port 0 takes any free one
- * @param exportsJvm whether figures of the JVM are among the others
+ * @param isPrometheus whether ZooKeeper's Prometheus provider is configured; if so, the server opens a dedicated port and {@code mntr} uses
+ *     that provider's names
+ * @param host a host name or IP address; 0.0.0.0 for all addresses
+ * @param port the port; 0 selects a free one
+ * @param exportsJvm whether JVM metrics are included
  */
 public record MetricsSettings(boolean isPrometheus, String host, int port, boolean exportsJvm) {
-    /** Compat: the port that scrape configurations name. */
+    /** Compat: ZooKeeper's default, which existing scrape configurations use. */
     public static final int DEFAULT_PORT = 7000;
 
     static final MetricsSettings DEFAULT = new MetricsSettings(false, ClientReader.ANY_HOST, DEFAULT_PORT, true);
@@ -38,7 +39,7 @@ public record MetricsSettings(boolean isPrometheus, String host, int port, boole
                 isPrometheus,
                 host.isEmpty() ? ClientReader.ANY_HOST : host,
                 port,
-                // Compat: whatever is not true is false.
+                // Compat: any value other than true means false.
                 exportsJvm.equalsIgnoreCase("true"));
     }
 }

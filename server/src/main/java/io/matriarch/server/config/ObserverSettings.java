@@ -3,19 +3,20 @@ package io.matriarch.server.config;
 import io.matriarch.core.zab.ObserverConfig;
 
 /**
- * What a configuration says about observers (SURFACE-1.2, SURFACE-1.3).
+ * The observer settings (SURFACE-1.2, SURFACE-1.3).
  *
- * @param masterPort where followers serve observers, the same on every server, 1 to 65535; 0 if only the leader does
- * @param core bounds and delays
+ * @param masterPort the port on which followers serve observers, from 1 to 65535 and the same on every server; 0 if only the leader serves
+ *     them
+ * @param core the limits and delays
  */
 public record ObserverSettings(int masterPort, ObserverConfig core) {
-    /** The defaults of zoo.cfg. */
+    /** The zoo.cfg defaults. */
     public static final ObserverSettings DEFAULT = new ObserverSettings(0, ObserverConfig.DEFAULT);
 
     /** Compat: the default of observer.election.DelayMs. */
     private static final int ELECTION_DELAY_MILLIS = 200;
 
-    /** Observers are served by followers too, at this port of each. */
+    /** Returns settings with which followers also serve observers, on the given port. */
     public static ObserverSettings atPort(int masterPort) {
         return DEFAULT.withMasterPort(masterPort);
     }
@@ -31,7 +32,7 @@ public record ObserverSettings(int masterPort, ObserverConfig core) {
             settings.add("observerMasterPort", "must be a port from 1 to 65535, the same on every server");
             port = 0;
         }
-        // Deviation: without observer masters there is no crowd at one server's port, so nobody has to wait.
+        // Deviation: the delay spreads out reconnects to observer masters. Without them, it defaults to 0.
         int electionDelay = settings.atLeast(0, "observer.election.DelayMs", port > 0 ? ELECTION_DELAY_MILLIS : 0);
         ObserverConfig core = new ObserverConfig(
                 port > 0,
@@ -45,7 +46,7 @@ public record ObserverSettings(int masterPort, ObserverConfig core) {
     }
 
     private static boolean isLogging(Settings settings) {
-        // Compat: the property of the one name stands behind the key of the other.
+        // Compat: observer.syncEnabled is the system property for the key syncEnabled. Both names are accepted.
         boolean isLogging = settings.isOn("observer.syncEnabled", settings.isTrue("syncEnabled", true));
         if (!isLogging && settings.isTrue("reconfigEnabled", false)) {
             settings.warn(

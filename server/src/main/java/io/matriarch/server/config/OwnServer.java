@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Which of the members this server is, by myid, and what must be true of its own line: role, client part, addresses. */
+/** Identifies this server among the members from its myid file, and validates its own line: role, client address and host addresses. */
 final class OwnServer {
     private static final int MAX_MYID_BYTES = 100;
 
@@ -28,7 +28,7 @@ final class OwnServer {
         this.hosts = hosts;
     }
 
-    /** A server that stands alone. Its line, if it has one, only says where clients connect. */
+    /** Configures a standalone server. Its server line, if any, provides only the client address. */
     void readStandalone(@Nullable MemberConfig line) {
         if (line != null) {
             takeClientPart(line);
@@ -36,14 +36,14 @@ final class OwnServer {
         checkClientAddress(line);
     }
 
-    /** A member of an ensemble. */
+    /** Configures a member of an ensemble. */
     void readMember() {
         MemberConfig own = readMyid();
         if (own != null) {
             values.self = own.sid();
             takeClientPart(own);
             checkPeerType(own);
-            // The agreed members name this server, perhaps at an address that is translated on the way here.
+            // A wildcard host means that the committed configuration can list this server at an address behind NAT.
             values.listensOnAllAddresses |= own.addresses().stream().anyMatch(MemberAddress::isWildcard);
             if (!values.listensOnAllAddresses) {
                 for (MemberAddress address : own.addresses()) {
@@ -55,13 +55,13 @@ final class OwnServer {
                 }
             }
         } else if (!values.members.isEmpty()) {
-            // So that a bad myid brings no more complaints about itself.
+            // Use any valid id, so that an invalid myid causes no follow-up errors.
             values.self = values.members.get(0).sid();
         }
         checkClientAddress(own);
     }
 
-    /** The own line; null if myid does not say, which is told, or if that line is wrong. */
+    /** Returns this server's line. Returns null after reporting a missing or invalid myid, or if the line could not be parsed. */
     private @Nullable MemberConfig readMyid() {
         Path dataDir = values.dataDir;
         if (dataDir == null) {
@@ -70,7 +70,7 @@ final class OwnServer {
         Path file = dataDir.resolve("myid");
         String text;
         try {
-            // Compat: Apache reads the first line only.
+            // Compat: ZooKeeper reads only the first line.
             text = firstLine(file).strip();
         } catch (NoSuchFileException e) {
             settings.problems().add(file + ": is missing; must contain this server's id, one of " + sids());
@@ -118,14 +118,14 @@ final class OwnServer {
         return String.join(", ", sids);
     }
 
-    /** The client part of the own server line; the static keys may repeat but not contradict it. */
+    /** Applies the client address in this server's line. clientPort and clientPortAddress can repeat it but must not conflict with it. */
     private void takeClientPart(MemberConfig own) {
         HostPort part = own.client();
         if (part == null) {
             return;
         }
         HostPort fixed = values.clientAddress;
-        // Compat: static keys without an address leave that to the line.
+        // Compat: clientPort without clientPortAddress accepts the host in the server line.
         boolean isRepeated = fixed == null
                 || (fixed.port() == part.port()
                         && (fixed.host().equals(ClientReader.ANY_HOST)
@@ -148,7 +148,7 @@ final class OwnServer {
         if (!type.equals("participant") && !type.equals("observer")) {
             settings.add("peerType", "must be participant or observer");
         } else if (type.equals("participant") != own.isParticipant()) {
-            // Compat: the server line wins.
+            // Compat: the server line takes precedence.
             settings.warnings()
                     .add(peerType.problem("has no effect: the line server." + own.sid() + " specifies "
                             + (own.isParticipant() ? "participant" : "observer")));

@@ -8,8 +8,8 @@ import java.util.Locale;
 import java.util.Objects;
 
 /**
- * No two sockets of one machine listen on the same port. Machines are told apart by their names as they are written, so
- * that only what is certainly wrong is refused.
+ * Checks that no two sockets on one machine use the same port. Machines are compared by their configured names, without DNS, so only
+ * definite conflicts are rejected.
  */
 final class PortRules {
     private final ConfigValues values;
@@ -17,11 +17,11 @@ final class PortRules {
     private final List<Listening> known = new ArrayList<>();
 
     /**
-     * One socket that some server will listen on.
+     * A socket that one of the servers will listen on.
      *
-     * @param key the key to blame
-     * @param machine name of the host that it runs on, as configured
-     * @param address what it listens on; may be any address of the machine
+     * @param key the key against which a conflict is reported
+     * @param machine the configured name of the host
+     * @param address the listen address, which can be the wildcard address
      */
     private record Listening(String key, String what, String machine, String address, int port) {
         boolean clashesWith(Listening other) {
@@ -54,14 +54,14 @@ final class PortRules {
         }
     }
 
-    /** A further socket of this server itself, told by a key of its own. */
+    /** Adds a socket of this server that is configured by a separate key. */
     private void addOwn(String key, String what, HostPort address) {
         String machine = values.members.stream()
                 .filter(member -> member.sid().equals(values.self))
                 .map(member -> canonical(member.host()))
                 .findFirst()
                 .orElse("");
-        // An address that is not the one of the server line is another one of the same machine.
+        // Even if the address differs from the one in the server line, it belongs to the same machine.
         add(new Listening(key, what, machine, canonical(address.host()), address.port()));
     }
 
@@ -80,7 +80,7 @@ final class PortRules {
         }
     }
 
-    /** This server listens there while it follows; those beside it may have been told another port. */
+    /** Checks only this server's observer master port, because other servers on the same machine can be configured with a different one. */
     private void addObserverPort(MemberConfig member) {
         int port = values.observers.masterPort();
         if (port > 0 && member.isParticipant() && member.sid().equals(values.self)) {

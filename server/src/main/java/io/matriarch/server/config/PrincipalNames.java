@@ -8,12 +8,12 @@ import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What access lists call whoever came in by SASL: the short name that the rules of {@code security.auth_to_local} give a
- * principal, then its host and realm unless these are removed (SURFACE-8.2). The rules are those of Hadoop:
+ * Maps a SASL principal to its id in ACLs (SURFACE-8.2). The id is the short name from the {@code security.auth_to_local} rules, followed
+ * by the host and realm unless they are removed. The rules use Hadoop's syntax:
  *
  * <pre>
- * RULE:[parts:format](condition)s/pattern/replacement/g    the first that fits counts; $0 is the realm, $1 the name, $2 the host
- * DEFAULT                                                  the name alone, for principals of the default realm
+ * RULE:[parts:format](condition)s/pattern/replacement/g    the first match applies; $0 is the realm, $1 the name, $2 the host
+ * DEFAULT                                                  the first component, for principals in the default realm
  * </pre>
  */
 public final class PrincipalNames {
@@ -26,7 +26,11 @@ public final class PrincipalNames {
     private final boolean keepsHost;
     private final boolean keepsRealm;
 
-    /** @param parts how many a principal must have, its realm not counted; -1 stands for DEFAULT */
+    /**
+     * One mapping rule.
+     *
+     * @param parts the number of components that a principal must have, excluding the realm; -1 for DEFAULT
+     */
     private record Rule(
             int parts,
             String format,
@@ -42,9 +46,9 @@ public final class PrincipalNames {
     }
 
     /**
-     * Names by {@code rules}, with or without host and realm.
+     * Parses {@code rules}. The flags say whether ids keep the host and the realm.
      *
-     * @throws IllegalArgumentException naming the rule that cannot be read
+     * @throws IllegalArgumentException if a rule is invalid; the message quotes it
      */
     public static PrincipalNames of(String rules, boolean keepsHost, boolean keepsRealm) {
         List<Rule> read = new ArrayList<>();
@@ -75,7 +79,7 @@ public final class PrincipalNames {
         }
         try {
             if (read.group(5) != null) {
-                // With nothing as an alternative the pattern fits always, so that a wrong replacement shows here.
+                // The empty alternative always matches, so an invalid replacement fails here and not at login.
                 Pattern.compile(read.group(5) + "|").matcher("").replaceFirst(read.group(6));
             }
             return new Rule(
@@ -95,10 +99,10 @@ public final class PrincipalNames {
     }
 
     /**
-     * The id of {@code principal} in access lists. Deviation: where no rule fits, it is the principal itself; Apache takes what the
-     * client asks to be called then.
+     * Returns the id of {@code principal} in ACLs. Deviation: if no rule matches, the id is the principal itself. ZooKeeper uses the
+     * authorization id that the client requested.
      *
-     * @param defaultRealm of krb5.conf; empty if there is none
+     * @param defaultRealm the default realm from krb5.conf; empty if there is none
      */
     public String idOf(String principal, String defaultRealm) {
         Matcher matcher = PRINCIPAL.matcher(principal);
@@ -116,7 +120,7 @@ public final class PrincipalNames {
         return name + (keepsHost && host != null ? "/" + host : "") + (keepsRealm ? "@" + realm : "");
     }
 
-    /** Null if no rule fits, or the first that does gives no simple name. */
+    /** Returns null if no rule matches, or if the first matching rule does not produce a simple name. */
     private @Nullable String shortName(String[] parts, String defaultRealm) {
         for (Rule rule : rules) {
             String name = rule.parts < 0 ? (defaultRealm.equals(parts[0]) ? parts[1] : null) : applied(rule, parts);

@@ -3,7 +3,7 @@ package io.matriarch.server.config;
 import io.matriarch.server.auth.AuthenticationScheme;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the {@link AuthenticationScheme} whose class somebody named in the configuration. */
+/** Instantiates a custom {@link AuthenticationScheme} from the class name in the configuration. */
 final class ProviderClass {
     private static final String APACHE = "org/apache/zookeeper/";
     private static final String REMEDY =
@@ -12,13 +12,17 @@ final class ProviderClass {
     private final Settings settings;
     private final String key;
 
-    /** @param key the setting that names the class */
+    /**
+     * Creates a loader.
+     *
+     * @param key the setting that contains the class name
+     */
     ProviderClass(Settings settings, String key) {
         this.settings = settings;
         this.key = key;
     }
 
-    /** Null if there is none, which is told. */
+    /** Returns the scheme, or null after reporting an error. */
     @Nullable
     AuthenticationScheme load(String name) {
         try {

@@ -2,7 +2,7 @@ package io.matriarch.server.config;
 
 import io.matriarch.core.election.ElectionAlgorithm;
 
-/** What concerns the links between servers: election, time, listening and dialling. */
+/** Reads the keys for connections between servers: the election algorithm, timeouts, listen addresses, TLS and SASL. */
 final class QuorumLinkReader {
     private final Settings settings;
     private final ConfigValues values;

@@ -4,37 +4,37 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Authentication between servers by SASL, as quorum.auth.* and the JAAS file describe it (SURFACE-8.4).
+ * The settings for SASL between servers, from quorum.auth.* and the JAAS file (SURFACE-8.4).
  *
- * @param authenticates whether we authenticate ourselves to every server that we dial
- * @param requires whether a server that dials us must do so
- * @param initiator how we do it
- * @param acceptor how others do it to us
+ * @param authenticates whether this server authenticates on every outgoing connection
+ * @param requires whether incoming connections must authenticate
+ * @param initiator the credentials for outgoing connections
+ * @param acceptor how incoming connections are verified
  */
 public record QuorumSasl(boolean authenticates, boolean requires, Initiator initiator, Acceptor acceptor) {
-    /** Who we are to a server that we dial. */
+    /** This server's credentials for outgoing connections. */
     public sealed interface Initiator {}
 
-    /** What a server that dials us has to prove. */
+    /** How this server verifies incoming connections. */
     public sealed interface Acceptor {}
 
-    /** DIGEST-MD5 with a name and a password. */
+    /** DIGEST-MD5 credentials: a user name and a password. */
     public record Password(String user, String password) implements Initiator {
-        /** Without the password. */
+        /** Omits the password. */
         @Override
         public String toString() {
             return "user " + user;
         }
     }
 
-    /** DIGEST-MD5; users who may dial us, by name. */
+    /** DIGEST-MD5 verification: the passwords of the accepted users, by user name. */
     public record Passwords(Map<String, String> byUser) implements Acceptor {
-        /** Takes a copy of the map. */
+        /** Copies the map. */
         public Passwords {
             byUser = Map.copyOf(new TreeMap<>(byUser));
         }
 
-        /** Without passwords. */
+        /** Omits the passwords. */
         @Override
         public String toString() {
             return byUser.size() + " users";
@@ -42,22 +42,22 @@ public record QuorumSasl(boolean authenticates, boolean requires, Initiator init
     }
 
     /**
-     * GSSAPI with a ticket of Kerberos.
+     * GSSAPI credentials: a Kerberos ticket.
      *
-     * @param section of the JAAS file, which says how to log in
-     * @param service name of the servers that we dial, before the slash of their principals
-     * @param host behind the slash; {@code _HOST} stands for the host that we dial
+     * @param section the JAAS section that configures the login
+     * @param service the first component of the other servers' principals
+     * @param host the second component; {@code _HOST} is replaced with the host being connected to
      */
     public record Ticket(String section, String service, String host) implements Initiator {}
 
     /**
-     * GSSAPI with the keys of a principal of Kerberos, for principals whose host is one of the members'.
+     * GSSAPI verification with the keys of a Kerberos principal. Between servers, it accepts principals whose host is a member.
      *
-     * @param section of the JAAS file, which says where the keys are
+     * @param section the JAAS section that specifies the keytab
      */
     public record Keys(String section) implements Acceptor {}
 
-    /** DIGEST-MD5 in both directions. */
+    /** Returns settings that use DIGEST-MD5 in both directions. */
     public static QuorumSasl digest(
             boolean authenticates, boolean requires, String user, String password, Map<String, String> passwords) {
         return new QuorumSasl(authenticates, requires, new Password(user, password), new Passwords(passwords));

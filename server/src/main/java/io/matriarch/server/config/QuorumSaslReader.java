@@ -5,7 +5,7 @@ import java.util.Map;
 import javax.security.auth.login.AppConfigurationEntry;
 import org.jspecify.annotations.Nullable;
 
-/** SASL between servers: quorum.auth.* and the sections of the JAAS file (SURFACE-8.4, ELECTION-1.10). */
+/** Reads the settings for SASL between servers: quorum.auth.* and the JAAS sections (SURFACE-8.4, ELECTION-1.10). */
 final class QuorumSaslReader {
     private static final String PREFIX = "quorum.auth.";
     private static final String ENABLE = PREFIX + "enableSasl";
@@ -17,7 +17,7 @@ final class QuorumSaslReader {
         this.settings = settings;
     }
 
-    /** Null if nobody authenticates, or if something is wrong. */
+    /** Returns null if SASL is disabled or if the settings are invalid. */
     @Nullable
     QuorumSasl read() {
         boolean isEnabled = settings.isTrue(ENABLE, false);
@@ -79,7 +79,7 @@ final class QuorumSaslReader {
         return new QuorumSasl.Password(String.valueOf(user), String.valueOf(password));
     }
 
-    /** Compat: a realm may be named, but who has a host has its realm from krb5.conf. */
+    /** Compat: a realm in the value is accepted but ignored. The realm of a host-based principal comes from krb5.conf. */
     private QuorumSasl.Ticket ticket() {
         String text = settings.textOr(PRINCIPAL, "zkquorum/localhost").strip();
         int realm = text.indexOf('@');

@@ -3,23 +3,23 @@ package io.matriarch.server.config;
 import java.util.List;
 
 /**
- * TLS on one kind of port, as its keys describe it (SURFACE-9): sslQuorum, portUnification and ssl.quorum.* for those between
- * servers, ssl.* for those of clients ({@link ClientTlsSettings}).
+ * The TLS settings for one kind of port (SURFACE-9). They come from sslQuorum, portUnification and ssl.quorum.* for ports between servers,
+ * and from ssl.* for client ports ({@link ClientTlsSettings}).
  *
- * @param use which kind
- * @param isSpoken whether we dial with TLS, and accept nothing else unless {@code isUnified}
- * @param isUnified whether both TLS and clear text are accepted, for the time of a rolling change
- * @param keyStore our own key and certificate
- * @param trustStore whose certificates count; the key store again where nobody is asked for one
- * @param protocols TLS versions, never empty
- * @param cipherSuites names in the order of preference; empty for those of the JVM
- * @param clientAuth what a dialler must show
- * @param verifiesServers whether the certificate of a server that we dial must name it
- * @param verifiesClients whether the certificate of a server that dials us must name it
- * @param allowsReverseLookup whether the name that DNS gives for a dialler's address counts
- * @param revocation how to find out whether a certificate was taken back by its issuer
- * @param detectionTimeoutMillis how long a dialler may be silent before it is taken for one in clear text
- * @param isReloaded whether changed files are read again while the server runs
+ * @param use the kind of port
+ * @param isSpoken whether outgoing connections use TLS; incoming ones must then use it too, unless {@code isUnified}
+ * @param isUnified whether both TLS and plaintext are accepted, for a rolling migration
+ * @param keyStore this server's key and certificate
+ * @param trustStore the trusted certificates; the same as the key store if no peer certificates are requested
+ * @param protocols the TLS versions; never empty
+ * @param cipherSuites the cipher suites in order of preference; empty for the JVM's defaults
+ * @param clientAuth whether the connecting side must present a certificate
+ * @param verifiesServers whether host names are verified on outgoing connections
+ * @param verifiesClients whether host names are verified on incoming connections
+ * @param allowsReverseLookup whether verification accepts the reverse DNS name of the connecting side
+ * @param revocation how certificate revocation is checked
+ * @param detectionTimeoutMillis the time after which a connection that has sent nothing is treated as plaintext
+ * @param isReloaded whether changed stores are reloaded while the server runs
  */
 public record QuorumTls(
         Use use,
@@ -37,7 +37,7 @@ public record QuorumTls(
         int detectionTimeoutMillis,
         boolean isReloaded) {
 
-    /** Whom a port is for, and so by which keys its TLS is configured. */
+    /** The kind of port, which determines the prefix of its TLS keys. */
     public enum Use {
         /** Election, quorum and admin ports. */
         SERVERS("ssl.quorum.", "TLS between servers"),
@@ -52,39 +52,39 @@ public record QuorumTls(
             this.words = words;
         }
 
-        /** The whole key that ends in {@code suffix}, such as ssl.quorum.crl. */
+        /** Returns the full key for {@code suffix}, such as ssl.quorum.crl. */
         public String key(String suffix) {
             return prefix + suffix;
         }
 
-        /** For people. */
+        /** Returns the name used in messages. */
         @Override
         public String toString() {
             return words;
         }
     }
 
-    /** What a dialler must show. */
+    /** Whether the connecting side must present a certificate. */
     public enum ClientAuth {
-        /** A trusted certificate. */
+        /** A trusted certificate is required. */
         NEED,
-        /** A trusted certificate or none. */
+        /** A certificate is optional, but must be trusted if presented. */
         WANT,
-        /** Nothing. */
+        /** No certificate is requested. */
         NONE
     }
 
-    /** How to find out whether a certificate was taken back by its issuer. */
+    /** How certificate revocation is checked. */
     public enum Revocation {
-        /** Not at all. */
+        /** Revocation is not checked. */
         UNCHECKED,
-        /** By the lists that issuers publish. */
+        /** With the issuer's certificate revocation list. */
         CRL,
-        /** By asking issuers; by their lists if they do not answer. */
+        /** With the issuer's OCSP responder, falling back to its revocation list. */
         OCSP
     }
 
-    /** The same keys for people and programs that ask this server: their certificates name no server. */
+    /** Returns settings for the admin port: the same stores, without host name verification, because its clients are not servers. */
     QuorumTls forOperators(boolean mustShowCertificate) {
         return new QuorumTls(
                 use,
@@ -103,7 +103,7 @@ public record QuorumTls(
                 false);
     }
 
-    /** Between servers. */
+    /** Creates settings for TLS between servers. */
     public QuorumTls(
             boolean isSpoken,
             boolean isUnified,
@@ -135,7 +135,7 @@ public record QuorumTls(
                 isReloaded);
     }
 
-    /** Takes copies of the lists. */
+    /** Copies the lists. */
     public QuorumTls {
         protocols = List.copyOf(protocols);
         cipherSuites = List.copyOf(cipherSuites);

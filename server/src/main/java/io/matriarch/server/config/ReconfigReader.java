@@ -3,7 +3,7 @@ package io.matriarch.server.config;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Whether the members may be changed while the server runs, where that is kept, and who may do it (SURFACE-2). */
+/** Reads the dynamic reconfiguration settings: whether it is enabled, where changes are saved, and the superuser (SURFACE-2). */
 final class ReconfigReader {
     private static final String SUPER_DIGEST = "DigestAuthenticationProvider.superDigest";
 

@@ -2,7 +2,7 @@ package io.matriarch.server.config;
 
 import io.matriarch.core.zab.ReplicationConfig;
 
-/** What concerns the history: how it is checked, kept and passed on. */
+/** Reads the replication keys: digests, the in-memory commit log and the threshold for snapshot synchronization. */
 final class ReplicationReader {
     private static final String LAST_COUNTER = "testingonly.lastCounter";
     private static final int LEAST_LAST_COUNTER = 100;
@@ -28,7 +28,7 @@ final class ReplicationReader {
         values.replication = endOfEpochs(read);
     }
 
-    /** Only for tests of what happens there, like Apache's {@code testingonly.initialZxid}. */
+    /** Lowers the last zxid counter of an epoch, to test rollover. Similar to ZooKeeper's {@code testingonly.initialZxid}. */
     private ReplicationConfig endOfEpochs(ReplicationConfig read) {
         if (!settings.has(LAST_COUNTER)) {
             return read;

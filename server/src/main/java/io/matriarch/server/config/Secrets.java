@@ -4,30 +4,30 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * What of a setting may be logged. Passwords and digests may not, even under a name that was misspelt; so the value of a
- * key that nobody knows is shown only if it is too short for either, or if the key is near one that holds none.
+ * Masks passwords and digests in settings before they are logged, even if the key is misspelled. The value of an unknown key is shown only
+ * if it is too short to be a secret, or if the key is similar to a known key that holds no secret.
  */
 public final class Secrets {
     private static final String HIDDEN = "***";
     private static final int LONGEST_SHOWN = 5;
 
     private static final Pattern SECRET = Pattern.compile("pass|pas+w|pwd|pw$|secret|credential|digest|auth.?token");
-    /** These hold a word of the kind, and no secret. */
+    /** Keys that match {@link #SECRET} but hold no secret. */
     private static final Pattern OPEN =
             Pattern.compile("digest\\.enabled|digestauthenticationprovider\\.(enabled|digestalg)");
 
-    /** Families of keys some of which hold secrets, so that a misspelt one may too. */
+    /** Key groups that include secrets. An unknown key in such a group could be a misspelled secret. */
     private static final Pattern WITH_SECRETS = Pattern.compile("^ssl\\.|^admin\\.|AuthenticationProvider\\.");
 
     private Secrets() {}
 
-    /** The value of a property of the JVM as it may be shown, its own ones among them. */
+    /** Returns the value of any system property, including the JVM's own, masked if it could be a secret. */
     public static String shownProperty(String name, String value) {
         boolean isOfServer = name.startsWith(Settings.PREFIX);
         return isOfServer || SECRET.matcher(name.toLowerCase(Locale.ROOT)).find() ? shown(name, value) : value;
     }
 
-    /** The text of a configuration file as it may be shown. */
+    /** Returns the text of a configuration file with secrets masked. */
     public static String shownFile(String text) {
         StringBuilder shown = new StringBuilder();
         boolean isContinued = false;
@@ -38,14 +38,14 @@ public final class Secrets {
         return shown.toString();
     }
 
-    /** {@code value} as it may be shown beside its key. */
+    /** Returns {@code value}, masked if {@code key} could hold a secret. */
     static String shown(String key, String value) {
         return isOpen(key.startsWith(Settings.PREFIX) ? key.substring(Settings.PREFIX.length()) : key, value)
                 ? value
                 : HIDDEN;
     }
 
-    /** {@code key=value} as it may be shown; {@code text} may be any line of a file. */
+    /** Returns any line of a file with its value masked if it could be a secret. */
     static String shownLine(String text) {
         int end = 0;
         while (end < text.length() && "=: \t".indexOf(text.charAt(end)) < 0) {
@@ -62,7 +62,7 @@ public final class Secrets {
             return true;
         }
         if (name.endsWith("passwordpath")) {
-            // Who writes the password itself there did not mean to show it.
+            // A value without a path separator could be the password itself, entered by mistake.
             return value.indexOf('/') >= 0 || value.indexOf('\\') >= 0;
         }
         if (SECRET.matcher(name).find()) {

@@ -3,13 +3,13 @@ package io.matriarch.server.config;
 import java.util.Locale;
 
 /**
- * Settings that keep clients out. Where one of them is written so that it would not be heeded, the server would serve whom it should
- * refuse, and nobody would notice; so it does not start.
+ * Identifies settings that restrict client access. If such a setting were ignored, the server would silently serve clients that it should
+ * reject, so it refuses to start instead.
  */
 final class SecurityRules {
     private SecurityRules() {}
 
-    /** Whether a server that does not heed {@code key=value} would serve whom that keeps out. */
+    /** Returns whether ignoring {@code key=value} would admit clients that the setting rejects. */
     static boolean isDuty(String key, String value) {
         String text = value.strip().toLowerCase(Locale.ROOT);
         return switch (key) {

@@ -17,237 +17,237 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Everything a server needs to know before it starts, checked. Read it from a zoo.cfg with {@link #load}, or make it in
- * code with {@link #builder}; the names and units are those of zoo.cfg (SURFACE-1.2).
+ * The validated configuration of a server. Read it from a zoo.cfg with {@link #load}, or build it in code with {@link #builder}. Names and
+ * units follow zoo.cfg (SURFACE-1.2).
  */
 public final class ServerConfig {
-    /** Compat: the default of jute.maxbuffer; one byte more is refused (CLIENT-2). */
+    /** Compat: the default of jute.maxbuffer, in bytes. A larger request is rejected (CLIENT-2). */
     public static final int DEFAULT_JUTE_MAX_BUFFER = 1_048_575;
 
     private final ConfigValues values;
 
-    /** Takes {@code values} over, which were checked. */
+    /** Takes ownership of {@code values}, which must already be validated. */
     ServerConfig(ConfigValues values) {
         values.freeze();
         this.values = values;
     }
 
     /**
-     * Reads a zoo.cfg, the dynamic file it may name, and myid; keys that the file lacks are looked up as system
-     * properties {@code zookeeper.<key>}, as Apache does.
+     * Reads a zoo.cfg, its optional dynamic configuration file, and myid. As in ZooKeeper, a key that is missing from the file is looked up
+     * as the system property {@code zookeeper.<key>}.
      *
-     * @throws ConfigException if no server can be started with it; lists every problem
+     * @throws ConfigException if the configuration is invalid; it lists every error
      */
     public static ServerConfig load(Path zooCfg) {
         return ConfigReader.ofThisProcess(zooCfg).read();
     }
 
-    /** A configuration made in code; needs at least {@link Builder#dataDir}. */
+    /** Returns a builder. At least {@link Builder#dataDir} must be set. */
     public static Builder builder() {
         return new Builder();
     }
 
-    /** Own id: of myid in an ensemble, 1 standalone. */
+    /** Returns this server's id: the content of myid in an ensemble, or 1 for a standalone server. */
     public ServerId self() {
         return values.self;
     }
 
-    /** All members in ascending order of their ids; empty standalone. */
+    /** Returns all members, sorted by id; empty for a standalone server. */
     public List<MemberConfig> members() {
         return values.members;
     }
 
-    /** Groups and weights of the participants; empty if a majority of them decides. */
+    /** Returns the groups and weights of hierarchical quorums; empty for majority quorums. */
     public Optional<QuorumGroups> groups() {
         return Optional.ofNullable(values.groups);
     }
 
-    /** Whether this server is alone by configuration: no peers, no election or quorum port. */
+    /** Returns whether this server is standalone, with no peers and no election or quorum port. */
     public boolean isStandalone() {
         return values.members.isEmpty();
     }
 
-    /** This server's own entry among {@link #members()}; empty standalone. */
+    /** Returns this server's entry in {@link #members()}; empty for a standalone server. */
     public Optional<MemberConfig> ownEntry() {
         return values.ownEntry();
     }
 
-    /** Directory of snapshots (under version-2) and of myid. */
+    /** Returns the directory that contains myid and, under version-2, the snapshots. */
     public Path dataDir() {
         return Objects.requireNonNull(values.dataDir);
     }
 
-    /** Directory of transaction logs (under version-2). */
+    /** Returns the directory that contains the transaction logs, under version-2. */
     public Path dataLogDir() {
         return values.dataLogDir != null ? values.dataLogDir : dataDir();
     }
 
-    /** Where clients connect; port 0 takes any free one. Empty if no client is served. */
+    /** Returns the client address, where port 0 selects a free port; empty if there is no regular client port. */
     public Optional<HostPort> clientAddress() {
         return Optional.ofNullable(values.clientAddress);
     }
 
-    /** TLS for clients, and the port for it; empty if they are served in clear text only. */
+    /** Returns the client TLS settings; empty if clients can use only plaintext. */
     public Optional<ClientTlsSettings> clientTls() {
         return Optional.ofNullable(values.clientTls);
     }
 
-    /** Length of the client port's accept queue; -1 leaves it to the system. */
+    /** Returns the accept backlog of the client port; -1 for the system default. */
     public int clientPortListenBacklog() {
         return values.clientPortListenBacklog;
     }
 
-    /** Connections that one client address may hold at a time; 0 for any number. */
+    /** Returns the maximum number of connections per client address; 0 for no limit. */
     public int maxClientConnections() {
         return values.maxClientConnections;
     }
 
-    /** Client connections of all addresses at a time; 0 for any number. */
+    /** Returns the maximum total number of client connections; 0 for no limit. */
     public int maxConnections() {
         return values.maxConnections;
     }
 
-    /** Base unit of all timeouts, in milliseconds. */
+    /** Returns the length of a tick, the base unit of timeouts, in milliseconds. */
     public int tickMillis() {
         return values.tickMillis;
     }
 
-    /** Ticks that a learner may take to connect and synchronise. */
+    /** Returns the timeout, in ticks, for a learner to connect and synchronize. */
     public int initLimit() {
         return values.initLimit;
     }
 
-    /** Ticks that a learner may be silent. */
+    /** Returns the timeout, in ticks, after which an unresponsive learner is disconnected. */
     public int syncLimit() {
         return values.syncLimit;
     }
 
-    /** Least session timeout granted, in milliseconds. */
+    /** Returns the minimum session timeout, in milliseconds. */
     public int minSessionTimeoutMillis() {
         return values.grantedMillis(values.minSessionTimeoutMillis, 2);
     }
 
-    /** Greatest session timeout granted, in milliseconds. */
+    /** Returns the maximum session timeout, in milliseconds. */
     public int maxSessionTimeoutMillis() {
         return values.grantedMillis(values.maxSessionTimeoutMillis, 20);
     }
 
-    /** Transactions between two snapshots, at most. */
+    /** Returns the maximum number of transactions between two snapshots. */
     public int snapCount() {
         return values.snapCount;
     }
 
-    /** By how many bytes a log file grows at a time, once it is that long. */
+    /** Returns the step, in bytes, by which a log file is preallocated once it has reached that size. */
     public long preAllocBytes() {
         return values.preAllocBytes;
     }
 
-    /** Whether the log is forced to disk before it is acknowledged; without it a power failure loses data. */
+    /** Returns whether writes are fsynced before they are acknowledged. Without fsync, a power failure can lose data. */
     public boolean forcesLog() {
         return values.forcesLog;
     }
 
-    /** Which sessions are granted: local ones, upgrades of them, those of readers without a quorum. */
+    /** Returns the settings for local sessions, session upgrades and read-only sessions. */
     public SessionRules sessionRules() {
         return values.sessionRules;
     }
 
-    /** What few operators change about files. */
+    /** Returns the advanced storage settings. */
     public StorageConfig storage() {
         return values.storage;
     }
 
-    /** How the history is checked, kept and passed on. */
+    /** Returns the replication settings. */
     public ReplicationConfig replication() {
         return values.replication;
     }
 
-    /** How servers of ours lose and take the lead. */
+    /** Returns the settings for leader election and failure detection. */
     public LeadershipSettings leadership() {
         return values.leadership;
     }
 
-    /** Four-letter words that are answered, besides srvr; may hold {@code *} for all. */
+    /** Returns the four-letter words that are enabled in addition to srvr. {@code *} enables all. */
     public Set<String> fourLetterWords() {
         return values.fourLetterWords;
     }
 
-    /** Longest frame a client may send, in bytes. */
+    /** Returns the maximum size of a client frame, in bytes. */
     public int juteMaxBuffer() {
         return values.juteMaxBuffer;
     }
 
-    /** Longest transaction in bytes. */
+    /** Returns the maximum size of a transaction, in bytes. */
     public int maxTxnBytes() {
         return values.maxTxnBytes();
     }
 
-    /** How often binding the election port is tried when the server starts; 0 for ever. */
+    /** Returns the number of attempts to bind the election port at startup; 0 for no limit. */
     public int electionPortBindRetry() {
         return values.electionPortBindRetry;
     }
 
-    /** Longest time a dial to another server may take, in milliseconds. */
+    /** Returns the timeout for connecting to another server, in milliseconds. */
     public int connectTimeoutMillis() {
         return values.connectTimeoutMillis;
     }
 
-    /** Longest time that a peer may take to say who it is, in milliseconds: syncLimit ticks if nothing else is set. */
+    /** Returns the timeout for a peer to identify itself on a new connection, in milliseconds. The default is syncLimit ticks. */
     public int openingTimeoutMillis() {
         return values.openingMillis();
     }
 
-    /** TLS between servers; empty if their links are in clear text. */
+    /** Returns the settings for TLS between servers; empty if they use plaintext. */
     public Optional<QuorumTls> quorumTls() {
         return Optional.ofNullable(values.quorumTls);
     }
 
-    /** Authentication between servers; empty if there is none. */
+    /** Returns the settings for SASL between servers; empty if it is disabled. */
     public Optional<QuorumSasl> quorumSasl() {
         return Optional.ofNullable(values.quorumSasl);
     }
 
-    /** Whether quorum and election port listen on all addresses of this machine, not only on the configured one. */
+    /** Returns whether the quorum and election ports listen on all addresses instead of only the configured one. */
     public boolean listensOnAllAddresses() {
         return values.listensOnAllAddresses;
     }
 
-    /** Whether the members may be changed while the server runs; if so {@link #configFile} is there. */
+    /** Returns whether dynamic reconfiguration is enabled. If it is, {@link #configFile} is present. */
     public boolean isReconfigEnabled() {
         return values.isReconfigEnabled;
     }
 
-    /** Whether one server without others is no ensemble, so that a change may not leave one voter only. */
+    /** Returns whether a single server runs standalone. If so, a reconfiguration must leave more than one voter. */
     public boolean isStandaloneEnabled() {
         return values.isStandaloneEnabled;
     }
 
-    /** The absolute path of the zoo.cfg that all was read from; empty if it was made in code. */
+    /** Returns the absolute path of the zoo.cfg; empty if the configuration was built in code. */
     public Optional<Path> configFile() {
         return Optional.ofNullable(values.configFile);
     }
 
-    /** {@code user:hash} of whoever may do everything; empty if nobody may. */
+    /** Returns the superuser's digest as {@code user:hash}; empty if there is none. */
     public Optional<String> superDigest() {
         return Optional.ofNullable(values.superDigest);
     }
 
-    /** Whether a line is logged of each change, with who made it. */
+    /** Returns whether the audit log is enabled. */
     public boolean isAudited() {
         return values.isAudited;
     }
 
-    /** How clients prove who they are, and who must. */
+    /** Returns the client authentication settings. */
     public ClientAccess clientAccess() {
         return values.clientAccess();
     }
 
-    /** What becomes of clients that ask for more than can be done. */
+    /** Returns the request and connection throttling settings. */
     public FloodSettings floods() {
         return values.floods;
     }
 
-    /** What is decided about znodes: access lists, times to live, removal. */
+    /** Returns the settings for ACL checks, TTLs, quotas and the removal of expired znodes. */
     public ZnodeConfig znodes() {
         return values.znodes;
     }
@@ -257,125 +257,125 @@ public final class ServerConfig {
         return values.memory;
     }
 
-    /** Where an oracle says which of two participants may go on alone; empty if a majority alone decides. */
+    /** Returns the oracle file, which decides which of two participants can continue alone; empty if there is no oracle. */
     public Optional<Path> oracleFile() {
         return Optional.ofNullable(values.oracleFile);
     }
 
-    /** Where and how observers are served. */
+    /** Returns the observer settings. */
     public ObserverSettings observers() {
         return values.observers;
     }
 
-    /** Where operators ask by HTTP. */
+    /** Returns the settings of the admin HTTP port. */
     public AdminSettings admin() {
         return values.admin;
     }
 
-    /** How Prometheus reads this server. */
+    /** Returns the Prometheus settings. */
     public MetricsSettings metrics() {
         return values.metrics;
     }
 
-    /** Settings that have no effect here, one line each; to be shown to the operator. */
+    /** Returns the configuration warnings to show to the operator, one line each. */
     public List<String> warnings() {
         return values.warnings;
     }
 
-    /** Members and version as text (ELECTION-5.2), for notifications and /zookeeper/config; "" standalone. */
+    /** Returns the membership and its version as text (ELECTION-5.2), for notifications and /zookeeper/config; "" if standalone. */
     public String configText() {
         return values.configText();
     }
 
-    /** Values for embedding; each has the default of zoo.cfg. Not for use after {@link #build}. */
+    /** Builds the configuration of an embedded server. The defaults are those of zoo.cfg. Do not use a builder after {@link #build}. */
     public static final class Builder {
         private final ConfigValues values = new ConfigValues();
 
         Builder() {}
 
-        /** Makes the server a member of an ensemble; {@code all} must hold {@code self}. */
+        /** Makes the server a member of an ensemble. {@code all} must include {@code self}. */
         public Builder ensemble(ServerId self, Collection<MemberConfig> all) {
             values.self = self;
             values.members = new ArrayList<>(all);
             return this;
         }
 
-        /** Where snapshots and, unless {@link #dataLogDir} says otherwise, logs are kept. */
+        /** Sets the directory for snapshots, and for transaction logs unless {@link #dataLogDir} is set. */
         public Builder dataDir(Path dir) {
             values.dataDir = dir;
             return this;
         }
 
-        /** Where transaction logs are kept. */
+        /** Sets the directory for transaction logs. */
         public Builder dataLogDir(Path dir) {
             values.dataLogDir = dir;
             return this;
         }
 
-        /** Where clients connect; port 0 takes any free one. */
+        /** Sets the client address. Port 0 selects a free port. */
         public Builder clientAddress(String host, int port) {
             values.clientAddress = new HostPort(host, port);
             return this;
         }
 
-        /** TLS for clients. */
+        /** Enables TLS for clients. */
         public Builder clientTls(ClientTlsSettings settings) {
             values.clientTls = settings;
             return this;
         }
 
-        /** Base unit of all timeouts, in milliseconds, at least 1. */
+        /** Sets the length of a tick, the base unit of timeouts, in milliseconds. It must be at least 1. */
         public Builder tickMillis(int millis) {
             values.tickMillis = millis;
             return this;
         }
 
-        /** Ticks to connect and synchronise, and ticks of silence allowed, each at least 1. */
+        /** Sets initLimit and syncLimit, in ticks. Each must be at least 1. */
         public Builder limits(int initTicks, int syncTicks) {
             values.initLimit = initTicks;
             values.syncLimit = syncTicks;
             return this;
         }
 
-        /** Bounds of session timeouts in milliseconds; -1 for 2 and 20 ticks. */
+        /** Sets the minimum and maximum session timeout, in milliseconds. -1 selects the defaults of 2 and 20 ticks. */
         public Builder sessionTimeouts(int minMillis, int maxMillis) {
             values.minSessionTimeoutMillis = minMillis;
             values.maxSessionTimeoutMillis = maxMillis;
             return this;
         }
 
-        /** Connections per client address, and of all together; 0 for any number. */
+        /** Sets the connection limits per client address and in total. 0 means no limit. */
         public Builder maxConnections(int perAddress, int together) {
             values.maxClientConnections = perAddress;
             values.maxConnections = together;
             return this;
         }
 
-        /** Transactions between two snapshots, at least 2. */
+        /** Sets the maximum number of transactions between two snapshots. It must be at least 2. */
         public Builder snapCount(int count) {
             values.snapCount = count;
             return this;
         }
 
-        /** By how many bytes a log file grows at a time, once it is that long. */
+        /** Sets the step, in bytes, by which a log file is preallocated once it has reached that size. */
         public Builder preAllocBytes(long bytes) {
             values.preAllocBytes = bytes;
             return this;
         }
 
-        /** {@code user:hash} of whoever may do everything, such as to change the members. */
+        /** Sets the digest, {@code user:hash}, of a superuser, who bypasses ACLs and can change the membership. */
         public Builder superDigest(String digest) {
             values.superDigest = digest;
             return this;
         }
 
-        /** Whether a line is logged of each change, with who made it. */
+        /** Enables or disables the audit log. */
         public Builder audited(boolean isWanted) {
             values.isAudited = isWanted;
             return this;
         }
 
-        /** What is decided about znodes: access lists, times to live, removal. */
+        /** Sets the options for ACL checks, TTLs, quotas and the removal of expired znodes. */
         public Builder znodes(ZnodeConfig config) {
             values.znodes = config;
             return this;
@@ -387,91 +387,95 @@ public final class ServerConfig {
             return this;
         }
 
-        /** False leaves forcing the log to the system: fast, and unsafe on power failure. */
+        /** Sets whether the transaction log is fsynced. False is faster, but a power failure can then lose acknowledged writes. */
         public Builder forcesLog(boolean forces) {
             values.forcesLog = forces;
             return this;
         }
 
-        /** Which sessions are granted; of no effect standalone. */
+        /** Sets the options for local and read-only sessions. They have no effect on a standalone server. */
         public Builder sessionRules(SessionRules rules) {
             values.sessionRules = rules;
             return this;
         }
 
-        /** What few change about files. */
+        /** Sets the advanced storage options. */
         public Builder storage(StorageConfig storage) {
             values.storage = storage;
             return this;
         }
 
-        /** How the history is checked, kept and passed on. */
+        /** Sets the replication options. */
         public Builder replication(ReplicationConfig replication) {
             values.replication = replication;
             return this;
         }
 
-        /** How servers of ours lose and take the lead. */
+        /** Sets the options for leader election and failure detection. */
         public Builder leadership(LeadershipSettings settings) {
             values.leadership = settings;
             return this;
         }
 
-        /** Four-letter words to answer besides srvr. */
+        /** Sets the four-letter words to enable in addition to srvr. */
         public Builder fourLetterWords(Collection<String> words) {
             values.fourLetterWords = new TreeSet<>(words);
             return this;
         }
 
-        /** Longest frame a client may send, in bytes. */
+        /** Sets the maximum size of a client frame, in bytes. */
         public Builder juteMaxBuffer(int bytes) {
             values.juteMaxBuffer = bytes;
             return this;
         }
 
-        /** How often binding the election port is tried at start; 0 for ever. */
+        /** Sets the number of attempts to bind the election port at startup. 0 means no limit. */
         public Builder electionPortBindRetry(int tries) {
             values.electionPortBindRetry = tries;
             return this;
         }
 
-        /** TLS between servers. */
+        /** Enables TLS between servers. */
         public Builder quorumTls(QuorumTls tls) {
             values.quorumTls = tls;
             return this;
         }
 
-        /** Authentication between servers. */
+        /** Enables SASL between servers. */
         public Builder quorumSasl(QuorumSasl sasl) {
             values.quorumSasl = sasl;
             return this;
         }
 
-        /** Longest time a dial to another server may take, in milliseconds. */
+        /** Sets the timeout for connecting to another server, in milliseconds. */
         public Builder connectTimeoutMillis(int millis) {
             values.connectTimeoutMillis = millis;
             return this;
         }
 
-        /** Where an oracle says which of two participants may go on alone. */
+        /** Sets the oracle file, which decides which of two participants can continue alone. */
         public Builder oracleFile(Path file) {
             values.oracleFile = file;
             return this;
         }
 
-        /** Where operators ask by HTTP; nowhere unless this is called. */
+        /** Configures the admin HTTP port, which is disabled by default. */
         public Builder admin(AdminSettings settings) {
             values.admin = settings;
             return this;
         }
 
-        /** Where and how observers are served. */
+        /** Sets the observer options. */
         public Builder observers(ObserverSettings settings) {
             values.observers = settings;
             return this;
         }
 
-        /** The checked configuration; a {@link ConfigException} lists every value that cannot be. */
+        /**
+         * Validates and returns the configuration.
+         *
+         * @throws ConfigException listing every invalid value
+         */
         public ServerConfig build() {
             ConfigRules.require(values);
             return new ServerConfig(values);

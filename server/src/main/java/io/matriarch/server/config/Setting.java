@@ -1,15 +1,15 @@
 package io.matriarch.server.config;
 
 /**
- * One {@code key=value} of a configuration file.
+ * One {@code key=value} entry of a configuration file.
  *
- * @param file the file as it was named by the user
- * @param line number of the line on which the setting begins, from 1
- * @param value trimmed
+ * @param file the file, as the user named it
+ * @param line the line on which the setting begins, starting at 1
+ * @param value the value, trimmed
  */
 record Setting(String file, int line, String key, String value) {
 
-    /** Compat: server.01 is server 1. */
+    /** Normalizes the number in the key. Compat: server.01 means server 1. */
     Setting withPlainNumber() {
         int dot = key.indexOf('.') + 1;
         try {
@@ -19,7 +19,7 @@ record Setting(String file, int line, String key, String value) {
         }
     }
 
-    /** The end of a complaint about {@code value}, if it holds what people add to values; the file's format knows neither. */
+    /** Returns a hint to append to an error if {@code value} contains quotes or a trailing comment. The file format supports neither. */
     static String remedyFor(String value) {
         if (value.startsWith("\"") || value.startsWith("'")) {
             return "; remove the quotes";
@@ -27,7 +27,7 @@ record Setting(String file, int line, String key, String value) {
         return value.contains("#") ? "; put the comment on a separate line" : "";
     }
 
-    /** A complaint about this setting: where it stands, what it says, what is wrong and allowed. */
+    /** Formats a message about this setting: file, line, key, value and {@code text}. */
     String problem(String text) {
         return file + ":" + line + ": " + key + "=" + Secrets.shown(key, value) + ": " + text;
     }

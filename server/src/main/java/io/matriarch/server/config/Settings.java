@@ -25,11 +25,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All settings of a configuration by their keys, with the system properties that stand in for missing ones, and what was
- * found wrong or without effect so far. Every family of keys has a reader that takes its values from here.
+ * Holds the settings of a configuration by key, and the errors and warnings found so far. System properties serve as fallbacks for missing
+ * keys. The reader of each group of keys takes its values from here.
  */
 final class Settings implements Complaints {
-    /** Compat: of the system property that stands for a key of the file. */
+    /** Compat: the prefix of the system property that corresponds to a key. */
     static final String PREFIX = "zookeeper.";
 
     private static final int DECIMAL = 10;
@@ -51,18 +51,22 @@ final class Settings implements Complaints {
     private final Map<String, Setting> misspelt = new HashMap<>();
     private int directoryProblems;
 
-    /** @param systemProperties answers null for what is not set */
+    /**
+     * Creates empty settings.
+     *
+     * @param systemProperties returns null for a property that is not set
+     */
     Settings(Path file, UnaryOperator<String> systemProperties) {
         this.file = file;
         this.systemProperties = systemProperties;
     }
 
-    /** The zoo.cfg that all began with. */
+    /** Returns the path of zoo.cfg. */
     Path file() {
         return file;
     }
 
-    /** What makes a start impossible, as found; by the lines of zoo.cfg if they have one. */
+    /** Returns the errors sorted by their line in zoo.cfg. Errors without such a line come last, in the order found. */
     List<String> orderedProblems() {
         List<String> ordered = new ArrayList<>(problems);
         ordered.sort(Comparator.comparingInt(this::lineOf));
@@ -78,27 +82,27 @@ final class Settings implements Complaints {
         return Integer.parseInt(problem, prefix.length(), end, DECIMAL);
     }
 
-    /** What makes a start impossible, one line each; readers add to it. */
+    /** Returns the mutable list of errors, one line each. Readers add to it. */
     List<String> problems() {
         return problems;
     }
 
-    /** What the operator should know, one line each; readers add to it. */
+    /** Returns the mutable list of warnings, one line each. Readers add to it. */
     List<String> warnings() {
         return warnings;
     }
 
-    /** Has files that are not there yet read as if they were. */
+    /** Supplies the contents of files that do not exist yet. */
     void foresee(Map<Path, String> textByFile) {
         unwritten = Map.copyOf(textByFile);
     }
 
-    /** Which options the JVM was given, without their values. */
+    /** Records the names of the JVM options. */
     void addOptions(Collection<String> propertyNames) {
         options.addAll(propertyNames);
     }
 
-    /** The keys that begin with {@code prefix}, of the file and of options of the JVM, in order. */
+    /** Returns the sorted keys that start with {@code prefix}, from both the file and the JVM options. */
     NavigableSet<String> keysFrom(String prefix) {
         NavigableSet<String> keys = new TreeSet<>();
         settings.keySet().stream().filter(key -> key.startsWith(prefix)).forEach(keys::add);
@@ -108,7 +112,7 @@ final class Settings implements Complaints {
         return keys;
     }
 
-    /** The bytes of a file. */
+    /** Opens a file, or the content supplied for it by {@link #foresee}. */
     InputStream open(Path path) throws IOException {
         String text = unwritten.get(path);
         return text == null
@@ -116,22 +120,22 @@ final class Settings implements Complaints {
                 : new ByteArrayInputStream(text.getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    /** Remembers a line as it was read, whatever comes of it. */
+    /** Records a line, whether or not it has an effect. */
     void addLine(Setting setting) {
         lines.add(setting);
     }
 
-    /** All lines in the order in which they were read. */
+    /** Returns all lines in the order in which they were read. */
     List<Setting> lines() {
         return lines;
     }
 
-    /** Whether a value was taken from this system property, since the file has none. */
+    /** Returns whether this system property supplied a value that is missing from the file. */
     boolean isUsed(String property) {
         return usedProperties.contains(property);
     }
 
-    /** Takes a setting that describes members; a key that was there already is a problem. */
+    /** Adds a membership setting. A repeated key with a different value is an error. */
     void addMember(Setting setting) {
         Setting earlier = memberSettings.putIfAbsent(setting.key(), setting);
         if (earlier != null && earlier.value().equals(setting.value())) {
@@ -141,7 +145,7 @@ final class Settings implements Complaints {
         }
     }
 
-    /** Takes any other setting; the last of a key counts. */
+    /** Adds any other setting. If a key is repeated, the last value applies. */
     void add(Setting setting) {
         Setting earlier = settings.put(setting.key(), setting);
         if (earlier != null) {
@@ -149,27 +153,27 @@ final class Settings implements Complaints {
         }
     }
 
-    /** Remembers that the file has a line for {@code key}, though it has no effect. */
+    /** Records that the file has a line for {@code key} that has no effect. */
     void addWithoutEffect(String key) {
         withoutEffect.add(key);
     }
 
-    /** Remembers that {@code setting} was perhaps meant to be {@code key}. */
+    /** Records that {@code setting} is probably a misspelling of {@code key}. */
     void addMisspelt(String key, Setting setting) {
         misspelt.put(key, setting);
     }
 
-    /** Whether the file has a line for {@code key}, with an effect or without. */
+    /** Returns whether the file has a line for {@code key}, even one without effect. */
     boolean isInFile(String key) {
         return has(key) || withoutEffect.contains(key);
     }
 
-    /** Lines of servers, groups and weights in their order. */
+    /** Returns the server, group and weight lines, in order. */
     Collection<Setting> memberSettings() {
         return memberSettings.values();
     }
 
-    /** The line of {@code key}, of members or of anything else; null if there is none. */
+    /** Returns the line that sets {@code key}, including membership keys, or null if there is none. */
     @Nullable
     Setting line(String key) {
         return settings.getOrDefault(key, memberSettings.get(key));
@@ -181,12 +185,12 @@ final class Settings implements Complaints {
         add(key, text);
     }
 
-    /** Names {@code key} as something that the operator should know. */
+    /** Adds a warning about {@code key}. */
     void warn(String key, String text) {
         warnings.add(textOf(key, text));
     }
 
-    /** Whether all that is wrong is the state of directories. */
+    /** Returns whether all errors concern the state of directories. */
     boolean isOnlyDirectories() {
         return directoryProblems == problems.size();
     }
@@ -195,7 +199,7 @@ final class Settings implements Complaints {
         return settings.containsKey(key);
     }
 
-    /** Names {@code key}, with its line or JVM option if it has one, as what makes the start impossible. */
+    /** Adds an error about {@code key}, with its line or JVM option if it has one. */
     @Override
     public void add(String key, String text) {
         problems.add(textOf(key, text));
@@ -215,7 +219,7 @@ final class Settings implements Complaints {
         return value != null ? optionText(property, value, text) : file + ": " + key + ": " + text;
     }
 
-    /** A JVM option that is no setting of a file, such as jute.maxbuffer; null if it is not set. */
+    /** Returns a system property by its full name, such as jute.maxbuffer, or null if it is not set. */
     @Nullable
     String systemProperty(String name) {
         return systemProperties.apply(name);
@@ -225,13 +229,11 @@ final class Settings implements Complaints {
         return "-D" + property + "=" + Secrets.shown(property, value) + ": " + text;
     }
 
-    /**
-     * Judges an option of the JVM that Apache's server knows and this one does not: it is named, with what happens here.
-     */
+    /** Warns about a {@code zookeeper.*} JVM option that is unsupported or probably misspelled. */
     void checkOption(String property) {
         String key = property.startsWith(PREFIX) ? property.substring(PREFIX.length()) : "";
         String value = systemProperty(property);
-        // Compat: Apache's server writes the keys of the file over its system properties.
+        // Compat: in ZooKeeper, keys in the file override system properties.
         if (value == null || key.isEmpty() || isInFile(key)) {
             return;
         }
@@ -241,7 +243,7 @@ final class Settings implements Complaints {
         if (meaning != null && !isSilent) {
             warnings.add(optionText(property, value, "has no effect: " + meaning));
         } else if (meaning == null && !isSilent && !key.contains("log")) {
-            // What the scripts of Apache's server set for its log is left alone.
+            // The logging options that ZooKeeper's scripts set are not reported.
             String nearest = ConfigKeys.nearest(key);
             if (nearest != null) {
                 warnings.add(optionText(
@@ -250,7 +252,7 @@ final class Settings implements Complaints {
         }
     }
 
-    /** The value in the file, else that of the system property {@code zookeeper.<key>}. */
+    /** Returns the value in the file, or else the system property {@code zookeeper.<key>}, or else {@code otherwise}. */
     String textOr(String key, String otherwise) {
         Setting setting = settings.get(key);
         if (setting != null) {
@@ -264,7 +266,7 @@ final class Settings implements Complaints {
         return property;
     }
 
-    /** A whole number; anything else is a problem. */
+    /** Reads an integer, and reports any other value as an error. */
     int number(String key, int otherwise) {
         String text = textOr(key, "").strip();
         if (text.isEmpty() && !has(key)) {
@@ -274,12 +276,12 @@ final class Settings implements Complaints {
             add(key, "must be a whole number" + Setting.remedyFor(text));
             return otherwise;
         }
-        // More than fits means as much as there is: a count or a time that is never reached.
+        // Clamp on overflow: such a count or timeout is never reached anyway.
         BigInteger value = new BigInteger(text);
         return value.min(MOST).max(LEAST).intValue();
     }
 
-    /** The same where less than {@code least} is a problem, too. */
+    /** Reads an integer, and also reports a value below {@code least} as an error. */
     int atLeast(int least, String key, int otherwise) {
         int value = number(key, otherwise);
         if (value < least) {
@@ -289,7 +291,7 @@ final class Settings implements Complaints {
         return value;
     }
 
-    /** A decimal number; anything else is a problem. */
+    /** Reads a decimal number, and reports any other value as an error. */
     double fraction(String key, double otherwise) {
         String text = textOr(key, "").strip();
         if (text.isEmpty() && !has(key)) {
@@ -301,13 +303,13 @@ final class Settings implements Complaints {
                 return value;
             }
         } catch (NumberFormatException e) {
-            // Told below.
+            // Reported below.
         }
         add(key, "must be a decimal number such as 0.33");
         return otherwise;
     }
 
-    /** True or false in any case; anything else is a problem. */
+    /** Reads true or false, ignoring case, and reports any other value as an error. */
     boolean isTrue(String key, boolean otherwise) {
         String text = textOr(key, String.valueOf(otherwise)).toLowerCase(Locale.ROOT);
         if (!text.equals("true") && !text.equals("false")) {
@@ -316,7 +318,9 @@ final class Settings implements Complaints {
         return text.equals("true");
     }
 
-    /** Compat: the same where Apache's server takes every text but "true" for false, and goes on. */
+    /**
+     * Reads a lenient boolean. Compat: as in ZooKeeper, any value other than "true" means false. An invalid value only causes a warning.
+     */
     boolean isOn(String key, boolean otherwise) {
         String text = textOr(key, String.valueOf(otherwise)).strip().toLowerCase(Locale.ROOT);
         if (!text.equals("true") && !text.equals("false")) {
@@ -325,7 +329,7 @@ final class Settings implements Complaints {
         return text.equals("true");
     }
 
-    /** A path; null if the key is missing or names nothing. */
+    /** Reads a path. Returns null if the key is missing, empty or invalid. */
     @Nullable
     Path path(String key) {
         Setting setting = settings.get(key);

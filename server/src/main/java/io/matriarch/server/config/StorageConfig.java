@@ -4,17 +4,17 @@ import io.matriarch.storage.Purge;
 import io.matriarch.storage.SnapshotCompression;
 
 /**
- * What few operators change about files (SURFACE-1.2 and SURFACE-1.3).
+ * The advanced storage settings (SURFACE-1.2 and SURFACE-1.3).
  *
- * @param maxLogFileBytes from this size on a log file is followed by another; 0 or less: only at snapshots
- * @param maxBytesBetweenSnapshots how much may be logged between two snapshots; 0 or less: any
- * @param compression how snapshots are written
- * @param slowForceMillis a longer force of the log is told to the operator
- * @param createsDatabase whether an empty directory is an empty database; otherwise only with the file
- *     {@code initialize}, so that a member whose disk was lost cannot outvote those who know better
- * @param trustsLogWithoutSnapshot whether a log without any snapshot is the whole history
- * @param retainedSnapshots how many snapshots a purge keeps, at least 3
- * @param purgeIntervalHours hours between purges; 0 or less: none
+ * @param maxLogFileBytes the size at which a new log file is started; if 0 or less, only at snapshots
+ * @param maxBytesBetweenSnapshots the maximum amount logged between two snapshots; 0 or less for no limit
+ * @param compression the snapshot compression method
+ * @param slowForceMillis the fsync latency above which a warning is logged
+ * @param createsDatabase whether an empty directory becomes an empty database. If false, that requires a file named {@code initialize}, so
+ *     that a member that lost its disk cannot outvote members that have the data
+ * @param trustsLogWithoutSnapshot whether a log without a snapshot is treated as the complete history
+ * @param retainedSnapshots the number of snapshots that a purge keeps; at least 3
+ * @param purgeIntervalHours the hours between purges; 0 or less disables purging
  */
 public record StorageConfig(
         long maxLogFileBytes,
@@ -25,11 +25,11 @@ public record StorageConfig(
         boolean trustsLogWithoutSnapshot,
         int retainedSnapshots,
         int purgeIntervalHours) {
-    /** As in a zoo.cfg that names none of them. */
+    /** The zoo.cfg defaults. */
     public static final StorageConfig DEFAULT =
             new StorageConfig(0, 4L << 30, SnapshotCompression.NONE, 1000, true, false, Purge.MIN_RETAINED, 0);
 
-    /** The same with purges every so many hours, 0 for none. */
+    /** Returns a copy with different purge settings. An interval of 0 disables purging. */
     public StorageConfig withPurge(int retained, int intervalHours) {
         return new StorageConfig(
                 maxLogFileBytes,
@@ -42,7 +42,7 @@ public record StorageConfig(
                 intervalHours);
     }
 
-    /** The same, with or without creating a database in an empty directory. */
+    /** Returns a copy that does or does not create a database in an empty directory. */
     public StorageConfig withCreatesDatabase(boolean isCreating) {
         return new StorageConfig(
                 maxLogFileBytes,
@@ -55,7 +55,7 @@ public record StorageConfig(
                 purgeIntervalHours);
     }
 
-    /** The same with snapshots written that way. */
+    /** Returns a copy with a different snapshot compression method. */
     public StorageConfig withCompression(SnapshotCompression method) {
         return new StorageConfig(
                 maxLogFileBytes,

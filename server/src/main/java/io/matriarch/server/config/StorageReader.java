@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What concerns files: where they are, how they grow, when they are forced, when they go. */
+/** Reads the storage keys: directories, preallocation, fsync, snapshots and purging. */
 final class StorageReader {
     private static final int KILO = 1024;
     private static final int LEAST_SNAP_COUNT = 2;
@@ -47,13 +47,13 @@ final class StorageReader {
     private int readSnapCount() {
         int count = settings.number("snapCount", values.snapCount);
         if (count < LEAST_SNAP_COUNT) {
-            // Compat: Apache's server takes the least one then, too.
+            // Compat: ZooKeeper also raises the value to the minimum.
             settings.warn("snapCount", "is treated as " + LEAST_SNAP_COUNT + ", the minimum");
         }
         return Math.max(LEAST_SNAP_COUNT, count);
     }
 
-    /** Deviation: Apache takes every text but "yes" for no, so that a slip of the pen costs durability. */
+    /** Deviation: ZooKeeper treats any value other than "yes" as no, so a typo disables fsync. Here only "no" disables it. */
     private boolean readForceSync() {
         String text = settings.textOr("forceSync", "yes").toLowerCase(Locale.ROOT);
         if (!text.equals("yes") && !text.equals("no")) {
@@ -77,7 +77,7 @@ final class StorageReader {
         };
     }
 
-    /** Compat: also an option of the JVM without the usual prefix. */
+    /** Compat: this key also works as a JVM option without the {@code zookeeper.} prefix. */
     private int readSlowForceMillis() {
         String key = "fsync.warningthresholdms";
         int otherwise = StorageConfig.DEFAULT.slowForceMillis();
@@ -96,7 +96,7 @@ final class StorageReader {
     private int readRetained() {
         int retained = settings.number("autopurge.snapRetainCount", Purge.MIN_RETAINED);
         if (retained < Purge.MIN_RETAINED) {
-            // Compat: Apache keeps three then, too.
+            // Compat: ZooKeeper also keeps three in this case.
             settings.warn("autopurge.snapRetainCount", "at least " + Purge.MIN_RETAINED + " snapshots are always kept");
         }
         return Math.max(Purge.MIN_RETAINED, retained);

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The keys of TLS between servers or for clients (SURFACE-9). What we do not have is refused. */
+/** Reads the TLS keys for server or client ports (SURFACE-9). Unsupported features are reported as errors. */
 final class TlsReader {
     private static final String NO_BCFKS = "BCFKS stores need a library that Matriarch does not include; convert the"
             + " store with keytool -importkeystore -deststoretype PKCS12 and use the new file";
@@ -25,7 +25,7 @@ final class TlsReader {
         this.use = use;
     }
 
-    /** Between servers, as sslQuorum and portUnification say; null if links are in clear text, or if something is wrong. */
+    /** Reads the settings for TLS between servers. Returns null if sslQuorum and portUnification are off, or if a store is invalid. */
     static @Nullable QuorumTls readForServers(Settings settings) {
         boolean isSpoken = settings.isTrue("sslQuorum", false);
         boolean isUnified = settings.isTrue("portUnification", false);
@@ -35,7 +35,7 @@ final class TlsReader {
                 : null;
     }
 
-    /** The keys, whatever they are for; null if something is wrong. */
+    /** Reads the stores and options for this kind of port. Returns null if a store is invalid. */
     @Nullable
     QuorumTls read(boolean isSpoken, boolean isUnified, boolean isReloaded) {
         if (!text("context.supplier.class", "").isEmpty()) {
@@ -49,7 +49,7 @@ final class TlsReader {
         if (detectionTimeoutMillis < 1) {
             settings.add(use.key("handshakeDetectionTimeoutMillis"), "must be at least 1");
         }
-        // Compat: servers are known by their hosts; clients come from anywhere.
+        // Compat: host name verification is on by default for servers, whose hosts are known, and off for clients.
         boolean areHostsKnown = use == Use.SERVERS;
         boolean verifiesServers = settings.isTrue(use.key("hostnameVerification"), true);
         boolean verifiesClients =
@@ -75,7 +75,7 @@ final class TlsReader {
                 isReloaded);
     }
 
-    /** Compat: with ocsp the lists are what is left if nobody answers, whether crl is set or not. */
+    /** Compat: OCSP falls back to CRLs if the responder is unreachable, whether or not crl is set. */
     private QuorumTls.Revocation revocation() {
         boolean byList = settings.isTrue(use.key("crl"), false);
         boolean byAnswer = settings.isTrue(use.key("ocsp"), false);
@@ -94,7 +94,7 @@ final class TlsReader {
         return text.isEmpty() ? List.of() : Arrays.asList(text.split("\\s*,\\s*"));
     }
 
-    /** Compat: a protocol that is named alone is also the only one enabled, and clients get the newest one only. */
+    /** Compat: if only {@code protocol} is set, it is the only enabled version. Client ports default to TLSv1.3 only. */
     private List<String> protocols() {
         List<String> enabled = words("enabledProtocols");
         if (!enabled.isEmpty()) {
@@ -168,7 +168,7 @@ final class TlsReader {
         }
     }
 
-    /** Compat: the file with the password wins over the password itself. */
+    /** Compat: passwordPath takes precedence over password. */
     private @Nullable String password(String which) {
         String path = text(which + ".passwordPath", "");
         if (path.isEmpty()) {
@@ -178,7 +178,7 @@ final class TlsReader {
             String text = SavedText.decode(Files.readAllBytes(Path.of(path)), StandardCharsets.UTF_8);
             return text.endsWith("\n") ? text.substring(0, text.length() - 1).replaceAll("\r$", "") : text;
         } catch (IOException | InvalidPathException e) {
-            // The path itself is shown if it is one, and not a password.
+            // Omit the exception's message, which quotes the path. The value could be a password entered by mistake.
             settings.add(
                     use.key(which + ".passwordPath"),
                     "cannot be read: " + e.getClass().getSimpleName() + "; must be the path of a file that contains"

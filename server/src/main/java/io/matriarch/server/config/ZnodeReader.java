@@ -4,16 +4,16 @@ import io.matriarch.core.database.MemoryBudget;
 import io.matriarch.core.request.AclChecks;
 import io.matriarch.core.request.ZnodeConfig;
 
-/** What concerns znodes: whether access lists are asked, times to live, quotas, and when those go that nobody needs. */
+/** Reads the keys for znodes: ACL checks, TTLs, quotas, the tree's memory limit and the removal of expired znodes. */
 final class ZnodeReader {
     private static final String SKIP_ACL = "skipACL";
     private static final String TTL = "extendedTypesEnabled";
     private static final String TREE_PERCENT = "treeHeapPercent";
     private static final int MAX_TREE_PERCENT = 90;
-    /** Compat: options of the JVM that cannot be set in the file. */
+    /** Compat: the prefix of JVM options that cannot be set in the file. */
     private static final String REMOVAL = "znode.container.";
 
-    /** Compat: with times to live the top byte of a session id must not be that of their mark (ZAB-6.5). */
+    /** Compat: with TTLs enabled, the top byte of a session id must differ from the TTL marker, 0xff (ZAB-6.5). */
     private static final int MAX_SID_WITH_TTL = 254;
 
     private final Settings settings;
@@ -48,7 +48,7 @@ final class ZnodeReader {
     }
 
     private AclChecks aclChecks() {
-        // Compat: only exactly this counts.
+        // Compat: only the exact value "yes" disables ACL checks.
         String text = settings.textOr(SKIP_ACL, "no");
         if (text.equals("yes")) {
             settings.warn(
@@ -82,7 +82,7 @@ final class ZnodeReader {
                 return value;
             }
         } catch (NumberFormatException e) {
-            // Told below.
+            // Reported below.
         }
         settings.problems().add("-D" + REMOVAL + name + "=" + text + ": must be a whole number, at least " + least);
         return otherwise;

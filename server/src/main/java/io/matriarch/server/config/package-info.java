@@ -1,6 +1,6 @@
 /**
- * What a server is told before it starts: Apache's zoo.cfg with its myid and dynamic files, checked as a whole, or the
- * same values from code that embeds a server.
+ * Reads and validates the server configuration. It comes from a ZooKeeper zoo.cfg with its myid and dynamic configuration files, or from
+ * code that embeds a server.
  *
  * <p>Source: SURFACE-1 and SURFACE-2, ELECTION-5. May use: wire, core.quorum, storage.
  */

@@ -14,23 +14,27 @@ import javax.management.MBeanParameterInfo;
 import javax.management.ReflectionException;
 import org.jspecify.annotations.Nullable;
 
-/** A JMX bean that is put together from what it tells and does. Nothing of it can be set. */
+/** A read-only JMX bean that is assembled from suppliers for its attributes and operations. */
 final class Bean implements DynamicMBean {
     static final String TEXT = "java.lang.String";
 
     private final Map<String, Told> attributes = new LinkedHashMap<>();
     private final Map<String, Told> operations = new LinkedHashMap<>();
 
-    /** @param type as Java writes it: int, long, double, boolean, void, or {@link #TEXT} */
+    /**
+     * An attribute or operation.
+     *
+     * @param type the Java type name: int, long, double, boolean, void, or {@link #TEXT}
+     */
     private record Told(String type, Supplier<? extends @Nullable Object> value) {}
 
-    /** Has an attribute; one whose value is null now is not found. */
+    /** Adds an attribute. While its value is null, the attribute is reported as not found. */
     Bean tells(String name, String type, Supplier<? extends @Nullable Object> value) {
         attributes.put(name, new Told(type, value));
         return this;
     }
 
-    /** Has an operation without parameters. */
+    /** Adds an operation without parameters. */
     Bean does(String name, String type, Supplier<? extends @Nullable Object> action) {
         operations.put(name, new Told(type, action));
         return this;

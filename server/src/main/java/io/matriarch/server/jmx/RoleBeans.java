@@ -18,7 +18,7 @@ import java.util.Locale;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Puts the beans of one server together. What is constant comes from its configuration, all else from one look at it. */
+/** Builds the JMX beans of one server. Constant attributes come from its configuration, and all others from a cached state sample. */
 final class RoleBeans {
     private static final String TEXT = Bean.TEXT;
 
@@ -33,7 +33,7 @@ final class RoleBeans {
         this.sight = new Sight(server);
     }
 
-    /** Compat: as Java's old dates print themselves. */
+    /** Compat: the format of {@code java.util.Date.toString()}. */
     private String started() {
         return started.atZone(ZoneId.systemDefault())
                 .format(DateTimeFormatter.ofPattern("EEE MMM dd HH:mm:ss zzz yyyy", Locale.US));
@@ -41,7 +41,7 @@ final class RoleBeans {
 
     // --- the ensemble ------------------------------------------------------------------------------------------------
 
-    /** {@code name0=ReplicatedServer_id1}. */
+    /** Builds {@code name0=ReplicatedServer_id1}. */
     Bean replicated(String name) {
         return new Bean()
                 .tells("Name", TEXT, () -> name)
@@ -57,7 +57,7 @@ final class RoleBeans {
                 .tells("DigestEnabled", "boolean", () -> config.replication().isDigesting());
     }
 
-    /** {@code name1=replica.1}, of this server. */
+    /** Builds the {@code name1=replica.N} bean for this server. */
     Bean own(String name) {
         Bean bean = member(name, config.self().value());
         clients(bean);
@@ -83,7 +83,7 @@ final class RoleBeans {
                 .tells("StartTime", TEXT, this::started);
     }
 
-    /** {@code name1=replica.2}, of any server. */
+    /** Builds the {@code name1=replica.N} bean for any member. */
     Bean member(String name, long sid) {
         return new Bean()
                 .tells("Name", TEXT, () -> name)
@@ -119,9 +119,9 @@ final class RoleBeans {
                 .orElse(null));
     }
 
-    // --- what serves clients -----------------------------------------------------------------------------------------
+    // --- beans of a serving server -----------------------------------------------------------------------------------
 
-    /** {@code name0=StandaloneServer_port2181}, or {@code name2=Leader} and the like. */
+    /** Builds {@code name0=StandaloneServer_port2181}, or the common part of role beans such as {@code name2=Leader}. */
     Bean serving() {
         Bean bean = new Bean()
                 .tells("Version", TEXT, ServerVersion::text)
@@ -154,7 +154,7 @@ final class RoleBeans {
                 .tells("MaxCnxns", "int", config::maxConnections);
     }
 
-    /** {@code name2=Leader}. */
+    /** Builds {@code name2=Leader}. */
     Bean leader() {
         return syncing()
                 .tells("CurrentZxid", TEXT, this::lastZxid)
@@ -163,7 +163,7 @@ final class RoleBeans {
                 .tells("MaxProposalSize", "int", () -> asInt("max_proposal_size"));
     }
 
-    /** Leaders and followers bring others up to date. */
+    /** Builds the common part for leaders and followers, which both synchronize other servers. */
     private Bean syncing() {
         return serving()
                 .tells("MaxConcurrentSnapSyncs", "int", () -> config.observers()
@@ -174,7 +174,7 @@ final class RoleBeans {
                         .maxDiffSyncs());
     }
 
-    /** {@code name2=Follower} and {@code name2=Observer}. */
+    /** Builds {@code name2=Follower} or {@code name2=Observer}. */
     Bean learner(boolean isFollower) {
         return (isFollower ? syncing() : serving())
                 .tells(
@@ -183,12 +183,12 @@ final class RoleBeans {
                         () -> of(config.self().value(), member -> address(member, MemberAddress::quorumPort)));
     }
 
-    /** {@code name2=LeaderElection}, while there is no leader. */
+    /** Builds {@code name2=LeaderElection}, which exists while there is no leader. */
     Bean election() {
         return new Bean().tells("Name", TEXT, () -> "LeaderElection").tells("StartTime", TEXT, this::started);
     }
 
-    /** {@code InMemoryDataTree}. */
+    /** Builds {@code InMemoryDataTree}. */
     Bean tree() {
         return new Bean()
                 .tells("NodeCount", "int", () -> asInt("znode_count"))

@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The beans of one server, which follow its role.
+ * Registers the JMX beans of one server and updates them when its role changes.
  *
  * <pre>
  * name0=StandaloneServer_port2181 [,name1=InMemoryDataTree]
@@ -34,7 +34,7 @@ public final class ServerBeans implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ServerBeans.class);
     private static final String DOMAIN = "org.apache.ZooKeeperService:";
 
-    /** JMX takes 0.1 s of a processor to begin with, which a server that has just started needs for its first clients. */
+    /** Initializing JMX takes 0.1 s of CPU time. It is delayed so that a freshly started server can serve its first clients sooner. */
     private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private static final long LOOK_MILLIS = 20;
@@ -45,28 +45,28 @@ public final class ServerBeans implements AutoCloseable {
     private final long restsUntilNanos = System.nanoTime() + REST_NANOS;
     private final CountDownLatch closing = new CountDownLatch(1);
     private final Map<String, ObjectName> registered = new LinkedHashMap<>();
-    /** How often the server was looked at. */
+    /** The sequence number of the latest refresh. */
     private final AtomicLong looks = new AtomicLong();
 
-    /** The look whose beans are registered. */
+    /** The sequence number of the refresh whose beans are registered. */
     private long shown;
 
     private boolean isClosed;
 
-    /** Registers nothing yet. */
+    /** Creates the instance. No beans are registered until {@link #refresh} is called. */
     public ServerBeans(AskedServer server) {
         this.server = server;
         this.config = server.config();
         this.beans = new RoleBeans(server);
     }
 
-    /** The role or the members may have changed. Returns at once; the beans follow. */
+    /** Updates the beans asynchronously. Call it whenever the role or the membership may have changed. */
     public void refresh() {
         server.ask(now -> {
             PeerStatus status = now.status();
             int port = now.clientAddress() == null ? -1 : now.clientAddress().port();
             if (status != null) {
-                // Registering may load classes, and the event loop has other things to do.
+                // Registration can load classes, which must not block the event loop.
                 long look = looks.incrementAndGet();
                 Thread thread = new Thread(() -> show(look, status, port), "matriarch-" + config.self() + "-jmx");
                 thread.setDaemon(true);
@@ -75,14 +75,14 @@ public final class ServerBeans implements AutoCloseable {
         });
     }
 
-    /** Waits until the server has been there for a while, or somebody in this JVM uses JMX, or a later look, or the end. */
+    /** Waits until the startup delay ends, other code in this JVM starts JMX, a newer refresh arrives, or the server closes. */
     private void rest(long look) {
         try {
             while (System.nanoTime() - restsUntilNanos < 0
                     && look == looks.get()
                     && MBeanServerFactory.findMBeanServer(null).isEmpty()
                     && !closing.await(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
-                // Not yet.
+                // Keep waiting.
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -140,7 +140,7 @@ public final class ServerBeans implements AutoCloseable {
 
     private synchronized void replace(long look, Map<String, Bean> wanted) {
         if (look < shown) {
-            return; // a later one was faster
+            return; // a newer refresh finished first
         }
         shown = look;
         Set<String> gone = new TreeSet<>(registered.keySet());
@@ -160,7 +160,7 @@ public final class ServerBeans implements AutoCloseable {
             ManagementFactory.getPlatformMBeanServer().registerMBean(bean, object);
             registered.put(name, object);
         } catch (JMException e) {
-            // Two servers with the same id in one process: the first one keeps its name.
+            // Two servers in one process have the same id. The first one keeps the name.
             LOG.debug("cannot register JMX bean {}", name, e);
         }
     }

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Looks at a server for its beans: once for all attributes that are read together. May be used from any thread. */
+/** Samples a server's state for its JMX beans and caches it briefly, so that attributes read together share one sample. Thread-safe. */
 final class Sight {
     private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final int PATIENCE_MILLIS = 1_000;
@@ -19,9 +19,9 @@ final class Sight {
     private long seenNanos;
 
     /**
-     * A server at one instant.
+     * The state of a server at one instant.
      *
-     * @param status null if it did not tell in time, or has no core yet
+     * @param status null if the server did not respond in time or its core has not started
      */
     record Seen(
             @Nullable PeerStatus status,
@@ -30,7 +30,7 @@ final class Sight {
             @Nullable Readings readings) {
         static final Seen NOTHING = new Seen(null, null, null, null);
 
-        /** A figure by its name in {@code mntr}; null if it is not there. */
+        /** Returns a metric by its name in {@code mntr}, or null if it is missing. */
         @Nullable
         Number amount(String name) {
             return readings == null ? null : readings.amount(name);

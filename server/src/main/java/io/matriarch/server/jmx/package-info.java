@@ -1,5 +1,5 @@
 /**
- * The JMX beans of a server, by the names, attributes and operations of Apache ZooKeeper's (SURFACE-6).
+ * The server's JMX beans, with the same names, attributes and operations as in ZooKeeper (SURFACE-6).
  *
  * <p>May use: core.peer, server.admin, server.client, server.config, server.metrics, java.management.
  */

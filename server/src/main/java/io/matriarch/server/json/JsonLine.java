@@ -10,14 +10,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record as one line of JSON: when, which kind, then its fields by their names.
+ * Serializes a record as one line of JSON: the timestamp, the kind, and then the record's fields.
  *
  * <pre>
  * {"atMicros":1763839864123456,"kind":"voteChanged","from":{"peerEpoch":4,"zxid":"0x400000007","leader":1,"round":6},…}
  * </pre>
  *
- * Server ids, epochs and rounds are numbers, zxids text in hexadecimal, enumerations their names. A reader must ignore
- * kinds and fields that it does not know.
+ * Server ids, epochs and rounds are numbers. Zxids are hexadecimal strings, and enum values are their names. A reader must ignore unknown
+ * kinds and fields.
  */
 public final class JsonLine {
     private static final char[] HEX = "0123456789abcdef".toCharArray();
@@ -25,9 +25,9 @@ public final class JsonLine {
     private JsonLine() {}
 
     /**
-     * Writes {@code entry}, a public record, without a line end.
+     * Serializes {@code entry}, which must be a public record, without a trailing newline.
      *
-     * @param atMicros wall-clock time in microseconds since 1970
+     * @param atMicros the wall-clock time in microseconds since the Unix epoch
      */
     public static String of(long atMicros, Record entry) {
         return of(atMicros, entry, Map.of());
@@ -50,7 +50,7 @@ public final class JsonLine {
         return line.append('}').toString();
     }
 
-    /** The name of the record with a small first letter. */
+    /** Returns the record's class name with the first letter in lowercase. */
     private static String kindOf(Record entry) {
         String name = entry.getClass().getSimpleName();
         return name.substring(0, 1).toLowerCase(Locale.ROOT) + name.substring(1);

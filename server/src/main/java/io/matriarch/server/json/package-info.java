@@ -1,5 +1,5 @@
 /**
- * Records as lines of JSON, as the election journal and the answers of our own four-letter words have them.
+ * Serializes records as JSON lines, for the election journal and the responses to Matriarch's own four-letter words.
  *
  * <p>Source: docs/elections.md. May use: wire.
  */

@@ -2,16 +2,16 @@ package io.matriarch.server.metrics;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/** A number that only grows, from 0 at the start. Any thread may add to it. */
+/** A counter that starts at 0 and only increases. Thread-safe. */
 public final class Counter {
     private final LongAdder value = new LongAdder();
 
-    /** One more. */
+    /** Adds 1. */
     public void increment() {
         value.increment();
     }
 
-    /** So many more; {@code amount} is not negative. */
+    /** Adds {@code amount}, which must not be negative. */
     public void add(long amount) {
         value.add(amount);
     }
@@ -20,7 +20,7 @@ public final class Counter {
         return value.sum();
     }
 
-    /** Starts over from 0, as {@code srst} asks. */
+    /** Resets the counter to 0, for {@code srst}. */
     void reset() {
         value.reset();
     }

@@ -1,9 +1,9 @@
 package io.matriarch.server.metrics;
 
-/** Which quantiles of a summary are shown. */
+/** Selects which quantiles a summary reports. */
 public enum Detail {
-    /** The median; Apache's level "basic". */
+    /** The median only. ZooKeeper calls this level "basic". */
     MEDIAN,
-    /** The slowest too; Apache's level "advanced". */
+    /** The median and the tail quantiles. ZooKeeper calls this level "advanced". */
     TAIL
 }

@@ -1,23 +1,23 @@
 package io.matriarch.server.metrics;
 
 /**
- * What a {@link Summary} has taken until now.
+ * A snapshot of a {@link Summary}.
  *
- * @param count values since the start
- * @param sum of them
- * @param min 0 if there is none
- * @param max 0 if there is none
- * @param recent those of the last 5 to 10 minutes, for quantiles
+ * @param count the number of values since startup
+ * @param sum the sum of those values
+ * @param min the minimum; 0 if there are no values
+ * @param max the maximum; 0 if there are no values
+ * @param recent the quantiles of the last 5 to 10 minutes
  */
 record Distribution(long count, double sum, double min, double max, Quantiles recent) {
     static final Distribution NOTHING = new Distribution(0, 0, 0, 0, share -> Double.NaN);
 
-    /** The value that {@code share} of all, from 0 to 1, do not exceed; NaN if there is none. */
+    /** Returns the quantile for a {@code share} from 0 to 1, or NaN if there are no values. */
     interface Quantiles {
         double at(double share);
     }
 
-    /** 0 if there is none. */
+    /** Returns the mean, or 0 if there are no values. */
     double average() {
         return count == 0 ? 0 : sum / count;
     }

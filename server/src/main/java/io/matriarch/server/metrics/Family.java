@@ -4,41 +4,41 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One figure as it stood at one instant, with all its labels.
+ * A metric family: the samples of one metric at one instant, for all label values.
  *
- * @param name without any prefix, as in Prometheus
- * @param help one sentence without a full stop
+ * @param name the Prometheus name, without a prefix
+ * @param help a one-line description without a final period
  */
 public record Family(String name, Type type, String help, List<Sample> samples) {
-    /** What Prometheus distinguishes. */
+    /** The Prometheus metric type. */
     public enum Type {
         COUNTER,
         GAUGE,
         /** A summary with count and sum only. */
         TOTALS,
-        /** With the median. */
+        /** A summary with count, sum and median. */
         SUMMARY,
-        /** With the 90th and 99th percentile too. */
+        /** A summary that also has p90 and p99. */
         DETAILED_SUMMARY
     }
 
-    /** A value with what tells it from others of the same name; mostly nothing. */
+    /** A value with its labels. Most samples have no labels. */
     public record Sample(Map<String, String> labels, Value value) {}
 
-    /** A number, or a distribution of many. */
+    /** A single number or a distribution. */
     public sealed interface Value {}
 
-    /** A whole number, or one with decimals. */
+    /** A single integer or floating-point number. */
     public record Amount(Number number) implements Value {}
 
     record Spread(Distribution distribution) implements Value {}
 
-    /** A gauge without labels. */
+    /** Returns a gauge without labels. */
     public static Family gauge(String name, String help, Number value) {
         return new Family(name, Type.GAUGE, help, List.of(new Sample(Map.of(), new Amount(value))));
     }
 
-    /** A counter without labels that was counted elsewhere. */
+    /** Returns a counter without labels, for a value that is maintained elsewhere. */
     public static Family counter(String name, String help, Number value) {
         return new Family(name, Type.COUNTER, help, List.of(new Sample(Map.of(), new Amount(value))));
     }

@@ -2,7 +2,7 @@ package io.matriarch.server.metrics;
 
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Counts the TLS handshakes of clients. Any thread may call it. */
+/** Counts client TLS handshakes. Thread-safe. */
 public final class HandshakeMeter {
     private final SecurityMeter security;
     private final AtomicInteger underWay = new AtomicInteger();
@@ -17,12 +17,12 @@ public final class HandshakeMeter {
                 "tls_handshake_exceeded", "connections rejected because too many TLS handshakes were in progress");
     }
 
-    /** One begins; {@link #ended} has to follow, also when the connection breaks. */
+    /** Records the start of a handshake. The caller must later call {@link #ended}, even if the connection breaks. */
     public void began() {
         underWay.incrementAndGet();
     }
 
-    /** One ended. Compat: a failed one is a failed authentication too. */
+    /** Records the end of a handshake. Compat: a failed handshake also counts as a failed authentication. */
     public void ended(boolean isSuccess) {
         underWay.decrementAndGet();
         if (!isSuccess) {
@@ -31,12 +31,12 @@ public final class HandshakeMeter {
         }
     }
 
-    /** How many are under way. */
+    /** Returns the number of handshakes in progress. */
     public int underWay() {
         return underWay.get();
     }
 
-    /** One did not begin, since too many are under way. */
+    /** Records a handshake that was rejected because too many are in progress. */
     public void refused() {
         refusals.increment();
     }

@@ -1,20 +1,20 @@
 package io.matriarch.server.metrics;
 
 /**
- * How often which value came, in buckets that are at most a sixteenth of their values wide.
+ * A log-linear histogram. The width of a bucket is at most one sixteenth of its values.
  *
  * <pre>
  * value     0 1 2 … 15 | 16 17 … 31 | 32 34 … 62 | 64 68 … 124 | …
  * bucket    0 1 2 … 15 | 16 17 … 31 | 32 33 … 47 | 48 49 …  63 | …
  * </pre>
  *
- * One thread adds at a time; any may read meanwhile, and finds the array through a volatile field. It may miss the very last values:
- * an array of atomics would not, but runs ten times as much code for each value as long as a server is not compiled.
+ * Only one thread can add at a time. Other threads can read concurrently and reach the array through a volatile field, but they can miss
+ * the latest values. An atomic array would prevent that, but it runs ten times as much code per value until the JIT has compiled it.
  */
 final class Histogram {
     private static final int STEP_BITS = 4;
     private static final int STEPS = 1 << STEP_BITS;
-    /** Values from 2^40 on share the last bucket: 12 days in microseconds. */
+    /** Values of 2^40 and above share the last bucket. In microseconds, that is 12 days. */
     private static final int MAX_BITS = 40;
 
     private static final int BUCKETS = (MAX_BITS - STEP_BITS + 1) * STEPS;
@@ -33,7 +33,7 @@ final class Histogram {
         return Math.min(BUCKETS - 1, (shift << STEP_BITS) + (int) (value >>> shift));
     }
 
-    /** The middle of the values that share {@code bucket}. */
+    /** Returns the midpoint of the range of {@code bucket}. */
     static double middleOf(int bucket) {
         if (bucket < 2 * STEPS) {
             return bucket;
@@ -43,7 +43,7 @@ final class Histogram {
         return lowest + ((1L << shift) - 1) / 2.0;
     }
 
-    /** Adds the counts to {@code sums}, which has {@link #newSums} of them. */
+    /** Adds the bucket counts to {@code sums}, an array from {@link #newSums}. */
     void addTo(long[] sums) {
         for (int i = 0; i < sums.length; i++) {
             sums[i] += counts[i];
@@ -54,7 +54,7 @@ final class Histogram {
         return new long[BUCKETS];
     }
 
-    /** The value that {@code share} of all values do not exceed, from 0 to 1; NaN if there are none. */
+    /** Returns the quantile for a {@code share} from 0 to 1, or NaN if there are no values. */
     static double quantile(long[] sums, double share) {
         long all = 0;
         for (long sum : sums) {

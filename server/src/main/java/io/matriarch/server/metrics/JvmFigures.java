@@ -26,8 +26,8 @@ import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Figures of the JVM and its process, by the names that the Prometheus client of most Java programs gives them, Apache's server
- * among them: dashboards for all of these know them.
+ * Collects JVM and process metrics. The names are those of the standard Prometheus Java client, which ZooKeeper also uses, so existing
+ * dashboards work.
  */
 public final class JvmFigures {
     private static final Path STATUS = Path.of("/proc/self/status");
@@ -36,7 +36,7 @@ public final class JvmFigures {
 
     private JvmFigures() {}
 
-    /** All of them now. Takes about a millisecond. */
+    /** Reads all JVM and process metrics. This takes about a millisecond. */
     public static List<Family> read() {
         JvmFigures figures = new JvmFigures();
         figures.memory();
@@ -176,7 +176,7 @@ public final class JvmFigures {
         try {
             lines = Files.readAllLines(STATUS);
         } catch (IOException e) {
-            return; // only Linux has it
+            return; // the file exists only on Linux
         }
         for (String line : lines) {
             String[] words = line.split("\\s+", 3);

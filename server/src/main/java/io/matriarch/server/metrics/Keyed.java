@@ -5,9 +5,9 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** The same figure for each of several things: servers, or znodes below the root. */
+/** A metric with one instance per key, such as a server or a top-level znode. */
 public final class Keyed<F> {
-    /** Clients choose the names of znodes; what comes after so many of them is counted together. */
+    /** Limits the number of keys, because clients choose znode names. Additional keys share one instance. */
     static final int MAX_KEYS = 200;
 
     static final String OTHERS = "(others)";
@@ -19,7 +19,7 @@ public final class Keyed<F> {
         this.create = create;
     }
 
-    /** The figure of {@code key}, made when it is asked for first. */
+    /** Returns the instance for {@code key}, creating it on first use. */
     public F of(String key) {
         F known = figures.get(key);
         if (known != null) {
@@ -28,7 +28,7 @@ public final class Keyed<F> {
         return figures.computeIfAbsent(figures.size() < MAX_KEYS ? key : OTHERS, name -> create.get());
     }
 
-    /** Sorted by key. */
+    /** Returns all instances, sorted by key. */
     Map<String, F> all() {
         return new TreeMap<>(figures);
     }

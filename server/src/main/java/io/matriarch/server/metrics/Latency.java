@@ -1,8 +1,6 @@
 package io.matriarch.server.metrics;
 
-/**
- * A {@link Summary} of times, shown in milliseconds as Apache does, but with decimals: most of ours are shorter than one.
- */
+/** A {@link Summary} of durations. They are reported in milliseconds as in ZooKeeper, but with decimals, because most are below 1 ms. */
 public final class Latency {
     private static final int NANOS_PER_MICRO = 1000;
     private static final int MICROS_PER_MILLI = 1000;
@@ -13,17 +11,17 @@ public final class Latency {
         this.micros = new Summary(periods, MICROS_PER_MILLI);
     }
 
-    /** Something took so long. */
+    /** Records one duration. */
     public void addNanos(long nanos) {
         addNanos(nanos, 1);
     }
 
-    /** So many things took so long. */
+    /** Records the same duration {@code times} times. */
     public void addNanos(long nanos, int times) {
         micros.add(Math.max(0, nanos / NANOS_PER_MICRO), times);
     }
 
-    /** Something took so long. */
+    /** Records one duration. */
     public void addMillis(long millis) {
         micros.add(Math.max(0, millis * MICROS_PER_MILLI));
     }

@@ -2,11 +2,11 @@ package io.matriarch.server.metrics;
 
 import java.util.concurrent.CompletableFuture;
 
-/** A server that can be asked for its figures, from any thread. */
+/** Provides access to a server's metrics. Thread-safe. */
 public interface MeasuredServer {
-    /** Where whoever measures something makes its figure. */
+    /** Returns the registry in which components create their metrics. */
     Metrics metrics();
 
-    /** All figures now. Done within a second: what a busy server does not tell by then is left out. */
+    /** Reads all metrics. The future completes within one second and omits the values that a busy server has not provided by then. */
     CompletableFuture<Readings> readings();
 }

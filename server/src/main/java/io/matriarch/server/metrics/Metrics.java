@@ -13,68 +13,68 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The figures of one server. Whoever measures something makes its figure here once and adds to that:
+ * The metrics registry of one server. A component registers each metric once and then updates it:
  *
  * <pre>{@code
- * Counter errors = metrics.counter("snapshot_error_count", "snapshots asked for by HTTP that failed");
+ * Counter errors = metrics.counter("snapshot_error_count", "failed HTTP snapshot requests");
  * errors.increment();
  * }</pre>
  *
- * A figure is shown from then on, and nothing is shown that nobody measures. Names are Apache's where it has the same figure,
- * and begin with {@code matriarch_} where it has none.
+ * A metric is exported only after it is registered. Metrics that also exist in ZooKeeper have the same name. All other names start with
+ * {@code matriarch_}.
  */
 public final class Metrics {
-    /** Compat: the one name that Apache has for labels. */
+    /** Compat: the only label name that ZooKeeper uses. */
     private static final String LABEL = "key";
 
     private final Periods periods = new Periods();
     private final Map<String, Supplier<@Nullable Family>> figures = new ConcurrentSkipListMap<>();
     private final Map<String, Runnable> resets = new ConcurrentSkipListMap<>();
 
-    /** Counts from 0. */
+    /** Registers a thread-safe counter. */
     public Counter counter(String name, String help) {
         Counter counter = new Counter();
         resets.put(name, counter::reset);
         return single(name, Family.Type.COUNTER, help, counter, each -> new Amount(each.value()));
     }
 
-    /** Counts from 0 what happens at every request. */
+    /** Registers a single-writer counter for the request path. */
     public Tally tally(String name, String help) {
         Tally tally = new Tally();
         resets.put(name, tally::reset);
         return single(name, Family.Type.COUNTER, help, tally, each -> new Amount(each.value()));
     }
 
-    /** Counts for each of several things. */
+    /** Registers a counter with one instance per key. */
     public Keyed<Counter> counters(String name, String help) {
         Keyed<Counter> counters = new Keyed<>(Counter::new);
         resets.put(name, () -> counters.all().values().forEach(Counter::reset));
         return keyed(name, Family.Type.COUNTER, help, counters, each -> new Amount(each.value()));
     }
 
-    /** Sizes or counts of which the distribution matters. */
+    /** Registers a summary of sizes or counts. */
     public Summary summary(String name, Detail detail, String help) {
         return single(name, typeOf(detail), help, new Summary(periods, 1), each -> new Spread(each.read()));
     }
 
-    /** The same for each of several things. */
+    /** Registers a summary with one instance per key. */
     public Keyed<Summary> summaries(String name, Detail detail, String help) {
         Keyed<Summary> summaries = new Keyed<>(() -> new Summary(periods, 1));
         return keyed(name, typeOf(detail), help, summaries, each -> new Spread(each.read()));
     }
 
-    /** Times, shown in milliseconds. */
+    /** Registers a summary of durations, reported in milliseconds. */
     public Latency latency(String name, Detail detail, String help) {
         return single(name, typeOf(detail), help, new Latency(periods), each -> new Spread(each.read()));
     }
 
-    /** The same for each of several things. */
+    /** Registers a summary of durations with one instance per key. */
     public Keyed<Latency> latencies(String name, Detail detail, String help) {
         Keyed<Latency> latencies = new Keyed<>(() -> new Latency(periods));
         return keyed(name, typeOf(detail), help, latencies, each -> new Spread(each.read()));
     }
 
-    /** A number that is asked for when somebody reads, on any thread; left out while it is null. */
+    /** Registers a gauge. {@code value} is called on the reader's thread, and the gauge is omitted while it returns null. */
     public void gauge(String name, String help, Supplier<? extends @Nullable Number> value) {
         register(name, () -> {
             Number now = value.get();
@@ -82,23 +82,23 @@ public final class Metrics {
         });
     }
 
-    /** A figure with labels of its own, asked for when somebody reads, on any thread. */
+    /** Registers a metric with custom labels. {@code samples} is called on the reader's thread. */
     public void family(String name, Family.Type type, String help, Supplier<List<Sample>> samples) {
         register(name, () -> new Family(name, type, help, samples.get()));
     }
 
-    /** To be called every five minutes: quantiles tell of the time since the call before the last. */
+    /** Starts a new quantile period. Call it every five minutes. Quantiles cover the current and the previous period. */
     public void nextPeriod() {
         periods.next();
     }
 
-    /** Counters and summaries start over. */
+    /** Resets all counters and summaries. */
     public void reset() {
         periods.reset();
         resets.values().forEach(Runnable::run);
     }
 
-    /** All figures now, sorted by name. */
+    /** Returns the current values of all metrics, sorted by name. */
     public List<Family> families() {
         List<Family> families = new ArrayList<>(figures.size());
         for (Supplier<@Nullable Family> figure : figures.values()) {

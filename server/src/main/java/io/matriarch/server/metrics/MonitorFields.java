@@ -7,11 +7,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The fields of {@code mntr} and {@code /commands/monitor}, in the one or the other of Apache's two forms (SURFACE-5.1).
+ * Builds the fields of {@code mntr} and {@code /commands/monitor} in one of ZooKeeper's two formats (SURFACE-5.1).
  *
  * <pre>
- * avg_readlatency, min_…, max_…, cnt_…, sum_…, p50_…      by default; whole numbers but for the average
- * readlatency{quantile="0.5"}, readlatency_count, …       with the provider for Prometheus; all with decimals
+ * avg_readlatency, min_…, max_…, cnt_…, sum_…, p50_…      the default; integers except for the average
+ * readlatency{quantile="0.5"}, readlatency_count, …       with the Prometheus provider; all floating-point
  * </pre>
  */
 final class MonitorFields {
@@ -37,7 +37,7 @@ final class MonitorFields {
         }
     }
 
-    /** Compat: JSON has no NaN, so Apache writes the word. */
+    /** Compat: JSON has no NaN, so ZooKeeper writes it as a string. */
     private static Object finite(double value) {
         return Double.isFinite(value) ? value : (Object) Double.toString(value);
     }
@@ -63,7 +63,7 @@ final class MonitorFields {
         }
     }
 
-    /** Compat: 0 where there is nothing. */
+    /** Compat: the result is 0 if there are no values. */
     private static long rounded(Distribution distribution, double share) {
         return Math.round(distribution.recent().at(share));
     }

@@ -1,11 +1,11 @@
 package io.matriarch.server.metrics;
 
-/** The present stretch of time for quantiles, which tell of this one and the one before. There is one object for each. */
+/** A time window for quantiles, which cover the current window and the previous one. Periods are compared by identity. */
 final class Period {
-    /** Counts up. */
+    /** The sequence number of this period. */
     final long number;
 
-    /** How often all figures have started over. */
+    /** The number of times that the metrics have been reset. */
     final long resets;
 
     Period(long number, long resets) {

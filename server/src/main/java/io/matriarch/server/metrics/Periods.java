@@ -1,6 +1,6 @@
 package io.matriarch.server.metrics;
 
-/** The clock of all summaries of one server. Whoever writes one compares the period that it has seen with this one. */
+/** Tracks the current {@link Period} for all summaries of one server. A summary rotates when it sees that the period has changed. */
 final class Periods {
     private volatile Period now = new Period(0, 0);
 

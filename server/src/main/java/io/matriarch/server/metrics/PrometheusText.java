@@ -6,10 +6,10 @@ import io.matriarch.server.metrics.Family.Spread;
 import java.util.Map;
 
 /**
- * Prometheus' text format 0.0.4.
+ * Writes the Prometheus text exposition format, version 0.0.4.
  *
  * <pre>
- * # HELP readlatency time from a read's arrival to its answer, in ms
+ * # HELP readlatency latency of read requests, in ms
  * # TYPE readlatency summary
  * readlatency{quantile="0.5"} 0.081
  * readlatency_count 1234.0
@@ -17,7 +17,7 @@ import java.util.Map;
  * </pre>
  */
 public final class PrometheusText {
-    /** Of the page. */
+    /** The HTTP content type of this format. */
     public static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
     private static final double[] NONE = {};
@@ -26,7 +26,7 @@ public final class PrometheusText {
 
     private final StringBuilder text = new StringBuilder();
 
-    /** Takes one sample: its name with labels, and its value. */
+    /** Receives one sample: its name with labels, and its value. */
     interface Sink {
         void sample(String nameWithLabels, double value);
     }
@@ -43,7 +43,7 @@ public final class PrometheusText {
     }
 
     private void line(String nameWithLabels, double value) {
-        // Java's numbers are Go's, but for infinity.
+        // Java's number format is valid for Prometheus, except for infinity.
         String number = Double.isInfinite(value) ? (value > 0 ? "+Inf" : "-Inf") : Double.toString(value);
         text.append(nameWithLabels).append(' ').append(number).append('\n');
     }
@@ -56,7 +56,7 @@ public final class PrometheusText {
         };
     }
 
-    /** Shows {@code sample} as the lines that Prometheus has for it. */
+    /** Passes each Prometheus line of {@code sample} to {@code sink}. */
     static void visit(Family family, Sample sample, Sink sink) {
         String name = family.name();
         String labels = labels(sample.labels());

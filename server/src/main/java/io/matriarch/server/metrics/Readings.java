@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** All figures of a server at one instant, as its ports print them. */
+/** A snapshot of all metrics of a server, which can be formatted for Prometheus, {@code mntr} or the admin port. */
 public final class Readings {
     private final Map<String, Object> facts;
     private final List<Family> families;
@@ -14,10 +14,12 @@ public final class Readings {
     private @Nullable String prometheusPage;
 
     /**
-     * @param facts what monitoring systems are told in words, by its key: version, server_state and the like
-     * @param families the server's own figures
-     * @param ofJvm those of its process; empty if they are not wanted
-     * @param isLabelled Compat: with Apache's provider for Prometheus, {@code mntr} has that one's names and labels
+     * Creates a snapshot.
+     *
+     * @param facts the textual fields by key, such as version and server_state
+     * @param families the server's own metrics
+     * @param ofJvm the JVM and process metrics; empty if they are disabled
+     * @param isLabelled whether {@code mntr} uses Prometheus names and labels. Compat: ZooKeeper does so with its Prometheus provider
      */
     public Readings(Map<String, Object> facts, List<Family> families, List<Family> ofJvm, boolean isLabelled) {
         this.facts = new LinkedHashMap<>(facts);
@@ -26,7 +28,7 @@ public final class Readings {
         this.isLabelled = isLabelled;
     }
 
-    /** The value of a counter or gauge without labels; null if it is not there. */
+    /** Returns the value of a counter or gauge without labels, or null if it is missing. */
     public @Nullable Number amount(String name) {
         for (Family family : families) {
             if (family.name().equals(name)
@@ -38,7 +40,7 @@ public final class Readings {
         return null;
     }
 
-    /** The page that Prometheus reads: {@link PrometheusText#CONTENT_TYPE}. */
+    /** Returns the metrics in the Prometheus text format ({@link PrometheusText#CONTENT_TYPE}). */
     public synchronized String prometheusPage() {
         String known = prometheusPage;
         if (known == null) {
@@ -52,8 +54,8 @@ public final class Readings {
     }
 
     /**
-     * The fields of {@code /commands/monitor} in their order, without those that every command has: strings, whole numbers and
-     * numbers with decimals, none of them infinite or NaN.
+     * Returns the fields of {@code /commands/monitor} in order, excluding those that all commands have. The values are strings, integers
+     * and finite floating-point numbers.
      */
     public Map<String, Object> monitorFields() {
         MonitorFields fields = new MonitorFields(facts, isLabelled);
@@ -64,7 +66,7 @@ public final class Readings {
         return fields.asMap();
     }
 
-    /** The answer to {@code mntr}: a line per field. */
+    /** Returns the response to {@code mntr}, with one line per field. */
     public String mntr() {
         StringBuilder text = new StringBuilder();
         monitorFields().forEach((key, value) -> text.append("zk_")

@@ -4,13 +4,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts how clients connect, and who is turned away for want of a proof. There is one per server; any thread may call it.
+ * Counts plaintext client connections and authentication failures. There is one instance per server. Thread-safe.
  *
  * <pre>{@code
- * HandshakeMeter tls = security.handshakes();     // once, where TLS is offered
+ * HandshakeMeter tls = security.handshakes();     // once, if TLS is enabled
  * tls.began();
  * tls.ended(isSuccess);
- * security.authenticationFailed();                // a certificate, password or ticket that does not convince
+ * security.authenticationFailed();                // an invalid certificate, password or ticket
  * }</pre>
  */
 public final class SecurityMeter {
@@ -20,7 +20,7 @@ public final class SecurityMeter {
     private final Counter clearRemote = new Counter();
     private final AtomicReference<@Nullable HandshakeMeter> handshakes = new AtomicReference<>();
 
-    /** Shows what it counts among {@code metrics}. Compat: as gauges, and {@code srst} leaves them alone. */
+    /** Registers the counts in {@code metrics}. Compat: they are gauges, and {@code srst} does not reset them. */
     public SecurityMeter(Metrics metrics) {
         this.metrics = metrics;
         metrics.gauge("auth_failed_count", "failed client authentication attempts", failures::value);
@@ -29,17 +29,17 @@ public final class SecurityMeter {
                 "non_mtls_remote_conn_count", "plaintext connections from other machines", clearRemote::value);
     }
 
-    /** Somebody connected to a port for clients without TLS. */
+    /** Records a plaintext connection to a client port. */
     public void connectedInClearText(boolean isFromThisMachine) {
         (isFromThisMachine ? clearLocal : clearRemote).increment();
     }
 
-    /** A client failed to prove who it is, in whatever way, but for a handshake that {@link HandshakeMeter} hears of. */
+    /** Records a failed client authentication. Do not call it for a failed TLS handshake, which {@link HandshakeMeter} records. */
     public void authenticationFailed() {
         failures.increment();
     }
 
-    /** Figures of TLS, shown from the first call on: a server that offers none has none to show. */
+    /** Returns the TLS handshake metrics. They are registered on the first call, so a server without TLS does not export them. */
     public HandshakeMeter handshakes() {
         HandshakeMeter known = handshakes.get();
         if (known != null) {

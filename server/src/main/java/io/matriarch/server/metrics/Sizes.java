@@ -2,7 +2,7 @@ package io.matriarch.server.metrics;
 
 import java.util.concurrent.atomic.AtomicIntegerArray;
 
-/** The last, the smallest and the largest of many sizes, in bytes; -1 before the first. One thread adds, any reads. */
+/** Tracks the last, minimum and maximum of a series of sizes, in bytes. All are -1 initially. One thread adds; any thread can read. */
 public final class Sizes {
     private static final int LAST = 0;
     private static final int MIN = 1;
@@ -10,7 +10,7 @@ public final class Sizes {
 
     private final AtomicIntegerArray sizes = new AtomicIntegerArray(new int[] {-1, -1, -1});
 
-    /** One more. */
+    /** Records a size. */
     public void add(int bytes) {
         sizes.setOpaque(LAST, bytes);
         if (bytes > sizes.getPlain(MAX)) {
@@ -33,7 +33,7 @@ public final class Sizes {
         return sizes.getOpaque(MAX);
     }
 
-    /** Starts over. */
+    /** Resets all three values to -1. */
     public void reset() {
         for (int i = LAST; i <= MAX; i++) {
             sizes.set(i, -1);

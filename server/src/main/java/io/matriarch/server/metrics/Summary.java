@@ -3,21 +3,25 @@ package io.matriarch.server.metrics;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How values are distributed: how many, their sum and extremes since the start, and quantiles of the last minutes. Adding one
- * costs a few nanoseconds and no lock, so only one thread may add at a time; any may read.
+ * Tracks the count, sum, minimum and maximum of values since startup, and their quantiles over the last minutes. Adding a value takes a few
+ * nanoseconds and no lock, so only one thread can add at a time. Any thread can read.
  */
 public final class Summary {
     private final Periods periods;
     private final double perUnit;
     private volatile @Nullable State state;
 
-    /** @param perUnit how much of what is added makes 1 in what is shown */
+    /**
+     * Creates a summary.
+     *
+     * @param perUnit the divisor that converts recorded values to the reported unit
+     */
     Summary(Periods periods, double perUnit) {
         this.periods = periods;
         this.perUnit = perUnit;
     }
 
-    /** Since the start; as in a {@link Histogram}, a reader may miss the last values. */
+    /** The totals since startup. As with {@link Histogram}, a reader can miss the latest values. */
     private static final class Totals {
         long count;
         long sum;
@@ -25,7 +29,7 @@ public final class Summary {
         long max;
     }
 
-    /** What belongs to one period; the totals go on from one to the next. */
+    /** The state for one period. The totals carry over to the next period. */
     private record State(
             Period period,
             Totals totals,
@@ -43,12 +47,12 @@ public final class Summary {
         }
     }
 
-    /** Takes one value, which is not negative. */
+    /** Records a value, which must not be negative. */
     public void add(long value) {
         add(value, 1);
     }
 
-    /** Takes the same value so many times. */
+    /** Records the same value {@code times} times. */
     public void add(long value, int times) {
         Period now = periods.now();
         State taking = state;
@@ -91,7 +95,7 @@ public final class Summary {
         if (read.period.number == now && read.previous != null) {
             read.previous.addTo(sums);
         }
-        // The middle of a bucket may lie beyond all that came.
+        // A bucket's midpoint can lie outside the range of the recorded values, so clamp it.
         double min = read.totals.min;
         double max = read.totals.max;
         return share -> Math.min(max, Math.max(min, Histogram.quantile(sums, share))) / perUnit;

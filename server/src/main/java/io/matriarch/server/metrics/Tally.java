@@ -2,17 +2,17 @@ package io.matriarch.server.metrics;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** A {@link Counter} for what happens at every request: it costs next to nothing, and only one thread may add to it. */
+/** A cheaper {@link Counter} for the request path. Only one thread can add to it. */
 public final class Tally {
     private final AtomicLong value = new AtomicLong();
     private volatile long valueAtReset;
 
-    /** One more. */
+    /** Adds 1. */
     public void increment() {
         add(1);
     }
 
-    /** So many more; {@code amount} is not negative. */
+    /** Adds {@code amount}, which must not be negative. */
     public void add(long amount) {
         value.setOpaque(value.getPlain() + amount);
     }

@@ -1,6 +1,6 @@
 /**
- * What a server measures of itself, and the forms in which monitoring systems read it: Prometheus' text, and the keys of
- * {@code mntr} (SURFACE-5). Names and types are Apache ZooKeeper's where it has the same figure.
+ * The server's metrics and their export formats: Prometheus text and {@code mntr} (SURFACE-5). Metrics that also exist in ZooKeeper have
+ * the same names and types.
  *
  * <p>May use: the JDK.
  */

@@ -2,16 +2,16 @@ package io.matriarch.server.sasl;
 
 import org.jspecify.annotations.Nullable;
 
-/** Decides what somebody may do who has proved who it is. */
+/** Decides whether to accept an authenticated identity, and under which name. */
 @FunctionalInterface
 interface Authorizer {
     /**
-     * Lets somebody in, or not.
+     * Accepts or rejects an authenticated identity.
      *
-     * @param proved the name that was proved
-     * @param wanted the name that the other side wants to go by, mostly the same
-     * @param claim takes who it is, for messages
-     * @return the name by which it is known from now on; null refuses it
+     * @param proved the authentication id, which the mechanism has verified
+     * @param wanted the authorization id that the other side requests; usually the same
+     * @param claim receives a description of the identity for log messages
+     * @return the authorized id, or null to reject the identity
      */
     @Nullable
     String authorize(String proved, String wanted, ServerDialogue.Claim claim);

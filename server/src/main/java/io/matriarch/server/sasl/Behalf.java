@@ -6,23 +6,27 @@ import javax.security.auth.Subject;
 import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
-/** Runs steps of a mechanism in somebody's name. */
+/** Runs steps of a SASL mechanism as a JAAS {@link Subject}. */
 final class Behalf {
     private Behalf() {}
 
-    /** What a mechanism does. */
+    /** A step of a SASL mechanism. */
     @FunctionalInterface
     interface Step<T extends @Nullable Object> {
         T take() throws SaslException;
     }
 
-    /** Like {@link Step}, without a result. */
+    /** A {@link Step} without a result. */
     @FunctionalInterface
     interface End {
         void take() throws SaslException;
     }
 
-    /** @param subject in whose name; null if that does not matter */
+    /**
+     * Runs {@code step} and returns its result.
+     *
+     * @param subject the subject to run as; null if the mechanism needs none
+     */
     static <T extends @Nullable Object> T of(@Nullable Subject subject, Step<T> step) throws SaslException {
         if (subject == null) {
             return step.take();
@@ -41,7 +45,7 @@ final class Behalf {
         try {
             step.take();
         } catch (SaslException e) {
-            // It is over either way.
+            // The exchange has ended, so a failure to dispose of it does not matter.
             return;
         }
     }

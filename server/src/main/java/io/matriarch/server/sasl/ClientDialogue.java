@@ -5,7 +5,7 @@ import javax.security.sasl.SaslClient;
 import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
-/** The side of an exchange that proves who it is. */
+/** The client side of a SASL exchange, which authenticates itself. */
 final class ClientDialogue implements Dialogue {
     private final String user;
     private final Login login;
@@ -13,13 +13,17 @@ final class ClientDialogue implements Dialogue {
     private @Nullable Subject subject;
     private @Nullable SaslClient client;
 
-    /** Makes the mechanism's client for one exchange. */
+    /** Creates the {@link SaslClient} for one exchange. */
     @FunctionalInterface
     interface Opening {
         SaslClient open(@Nullable Subject subject) throws SaslException;
     }
 
-    /** @param user who we are, for messages */
+    /**
+     * Creates the client side of an exchange.
+     *
+     * @param user a description of this server's identity for log messages
+     */
     ClientDialogue(String user, Login login, Opening opening) {
         this.user = user;
         this.login = login;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import javax.security.sasl.SaslException;
 
-/** The SASL of one client, from its first token to the end of its connection. */
+/** The SASL state of one client, from its first token until its connection closes. */
 final class ClientExchange {
     private final ClientLogins logins;
     private final ServerDialogue dialogue;
@@ -17,7 +17,7 @@ final class ClientExchange {
         this.dialogue = logins.dialogue();
     }
 
-    /** The mechanism's answer to the client's next token; made by one thread at a time. */
+    /** Returns a task that evaluates the client's next token. Only one such task runs at a time. */
     ClientProofs.Judgement step(byte[] token) {
         return () -> answer(token);
     }
@@ -26,7 +26,7 @@ final class ClientExchange {
         thinking.lock();
         try {
             if (isOver) {
-                // Nobody waits for it.
+                // The connection has closed, so the result is not used.
                 return new ClientProofs.Verdict(null, null, List.of());
             }
             byte[] answer = dialogue.answer(token);
@@ -41,7 +41,7 @@ final class ClientExchange {
         }
     }
 
-    /** Frees what the mechanism holds, unless it is thinking: then that is left to the garbage collector. */
+    /** Disposes of the mechanism. If it is currently evaluating a token, it is left to the garbage collector. */
     void end() {
         isOver = true;
         if (thinking.tryLock()) {

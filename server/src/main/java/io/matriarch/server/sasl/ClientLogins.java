@@ -9,7 +9,7 @@ import java.util.Objects;
 import javax.security.auth.kerberos.KerberosPrincipal;
 import org.jspecify.annotations.Nullable;
 
-/** Who may log in by SASL on the client port, and as whom. Safe for use by several threads. */
+/** Creates SASL exchanges for the client port and maps authenticated users to ACL identities. Thread-safe. */
 final class ClientLogins {
     private static final Digest.Service SERVICE = new Digest.Service("zookeeper", "zk-sasl-md5");
     private static final Id SUPER = new Id("super", "");
@@ -22,20 +22,20 @@ final class ClientLogins {
         this.keys = config.acceptor() instanceof QuorumSasl.Keys known ? new KerberosKeys(known.section()) : null;
     }
 
-    /** For one client. */
+    /** Creates the exchange for one client. */
     ServerDialogue dialogue() {
         return config.acceptor() instanceof QuorumSasl.Passwords known
                 ? Digest.acceptor(SERVICE, known, this::authorize)
                 : Kerberos.acceptor(Objects.requireNonNull(keys), this::authorize);
     }
 
-    /** Compat: who the client wants to be does not matter. */
+    /** Compat: the authorization id that the client requests is ignored. */
     private String authorize(String proved, String wanted, ServerDialogue.Claim claim) {
         claim.by((keys == null ? "user " : "principal ") + proved);
         return config.names().idOf(proved, defaultRealm());
     }
 
-    /** Of krb5.conf; empty if there is none. */
+    /** Returns the default realm from krb5.conf, or "" if there is none. */
     private static String defaultRealm() {
         try {
             return new KerberosPrincipal("anybody", KerberosPrincipal.KRB_NT_PRINCIPAL).getRealm();
@@ -44,7 +44,7 @@ final class ClientLogins {
         }
     }
 
-    /** What whoever is {@code id} may call itself. */
+    /** Returns the ACL identities of the user {@code id}, including {@code super} for a superuser. */
     List<Id> identities(String id) {
         Id own = new Id(AuthenticationRules.SASL, id);
         return config.superUsers().contains(id) ? List.of(own, SUPER) : List.of(own);

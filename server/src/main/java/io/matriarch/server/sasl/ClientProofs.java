@@ -23,10 +23,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges what clients say to prove who they are, by SASL or a scheme of somebody's own, on threads that serve nobody (CLIENT-11.6).
- * Each client has one proof under way at most, which bounds what waits for a thread. For the core thread only.
+ * Verifies client credentials for SASL and custom schemes on dedicated threads (CLIENT-11.6). Each client has at most one verification in
+ * flight, which bounds the task queue. Call its methods only on the core thread.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // nothing hangs on a listener that throws
+@SuppressWarnings("FutureReturnValueIgnored") // nothing depends on the future that addListener returns
 public final class ClientProofs {
     private static final int THREADS = 4;
 
@@ -40,9 +40,9 @@ public final class ClientProofs {
     private final ThreadPoolExecutor threads;
 
     /**
-     * With what the configuration says of clients.
+     * Creates a verifier for the configured schemes.
      *
-     * @param warnings told who failed and why
+     * @param warnings receives a message for each failed authentication
      */
     public ClientProofs(ClientAccess access, EventQueue events, EventLoop loop, Consumer<String> warnings) {
         this.events = events;
@@ -62,9 +62,9 @@ public final class ClientProofs {
     }
 
     /**
-     * As {@link #judge(Effect.JudgeProof, String)}; {@link #ended} need not be called.
+     * Like {@link #judge(Effect.JudgeProof, String)}, but calls {@link #ended} automatically when the channel closes.
      *
-     * @deprecated take that, which needs no channel of Netty's
+     * @deprecated use {@link #judge(Effect.JudgeProof, String)}, which does not need a Netty channel
      */
     @Deprecated
     public void judge(Effect.JudgeProof asked, Channel channel, String address) {
@@ -72,7 +72,7 @@ public final class ClientProofs {
         channel.closeFuture().addListener(closed -> ended(asked.link()));
     }
 
-    /** Judges a proof, and tells the core what came of it, unless the client is gone. */
+    /** Verifies credentials asynchronously and reports the result to the core, unless the client disconnects first. */
     public void judge(Effect.JudgeProof asked, String address) {
         LinkId link = asked.link();
         String scheme = asked.scheme();
@@ -92,7 +92,7 @@ public final class ClientProofs {
         }
     }
 
-    /** This client is gone. */
+    /** Releases the state of a client that has disconnected. */
     public void ended(LinkId link) {
         Runnable task = tasks.remove(link);
         if (task != null) {
@@ -117,7 +117,7 @@ public final class ClientProofs {
             try {
                 loop.execute(() -> tell(link, address, verdict));
             } catch (RejectedExecutionException e) {
-                // The server stopped meanwhile, and its connections with it.
+                // The server has stopped and closed its connections.
                 return;
             }
         };
@@ -125,7 +125,7 @@ public final class ClientProofs {
         threads.execute(task);
     }
 
-    /** Whatever goes wrong in a mechanism, or in somebody's own class, concerns this client only. */
+    /** An exception from a mechanism or a custom scheme rejects only this client. */
     private static Verdict verdictOf(Judgement judgement) {
         try {
             return judgement.make();
@@ -143,18 +143,18 @@ public final class ClientProofs {
         events.add(new Event.ProofJudged(link, verdict.refusal() == null, answer, verdict.gained()));
     }
 
-    /** Takes its time. */
+    /** A verification task, which may block. */
     @FunctionalInterface
     interface Judgement {
         Verdict make();
     }
 
     /**
-     * What came of a proof.
+     * The result of one verification step.
      *
-     * @param refusal why it is none; null if it is accepted so far
-     * @param answer for the client
-     * @param gained who it is, as soon as that is certain
+     * @param refusal the reason for rejecting the credentials; null if they are accepted so far
+     * @param answer the token to send to the client
+     * @param gained the client's new identities; empty until authentication completes
      */
     @SuppressWarnings("ArrayRecordComponent") // passed on once, never compared
     record Verdict(@Nullable String refusal, byte @Nullable [] answer, List<Id> gained) {

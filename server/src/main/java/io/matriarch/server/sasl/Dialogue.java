@@ -4,34 +4,34 @@ import javax.security.auth.Subject;
 import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
-/** One side of one exchange, whatever the mechanism. Called by one thread at a time. */
+/** One side of a SASL exchange, independent of the mechanism. Only one thread calls it at a time. */
 interface Dialogue {
     /**
-     * Prepares everything, and says the first word.
+     * Starts the exchange.
      *
-     * @return nothing, an empty token, where the other side begins
+     * @return the initial token; empty if the other side sends the first one
      */
     byte[] begin() throws SaslException;
 
-    /** Our answer to a token; null if nothing is left to say. */
+    /** Evaluates a token and returns the response, or null if there is nothing more to send. */
     byte @Nullable [] answer(byte[] token) throws SaslException;
 
-    /** Whether the mechanism is satisfied. */
+    /** Returns whether the mechanism has completed successfully. */
     boolean isComplete();
 
-    /** Whom this is about, as far as it is known; empty before. */
+    /** Returns a description of the identity being authenticated, or "" if it is not known yet. */
     String user();
 
-    /** Frees what the mechanism holds. */
+    /** Disposes of the mechanism. */
     void end();
 
-    /** In whose name an exchange goes on. */
+    /** Supplies the JAAS subject for an exchange. */
     @FunctionalInterface
     interface Login {
-        /** Who has no account but a password. */
+        /** For password authentication, which needs no subject. */
         Login NONE = () -> null;
 
-        /** With valid credentials; null if the mechanism needs none. May ask the network. */
+        /** Returns a subject with valid credentials, or null if the mechanism needs none. May block on the network. */
         @Nullable
         Subject subject() throws SaslException;
     }

@@ -14,14 +14,14 @@ import javax.security.sasl.SaslException;
 import javax.security.sasl.SaslServer;
 import org.jspecify.annotations.Nullable;
 
-/** DIGEST-MD5 with Apache's names (ELECTION-1.10). */
+/** DIGEST-MD5 authentication with ZooKeeper's protocol and server names (ELECTION-1.10). */
 final class Digest {
     static final String MECHANISM = "DIGEST-MD5";
 
-    /** Between servers. */
+    /** The names used between servers. */
     static final Service QUORUM = new Service("zookeeper-quorum", "zk-quorum-sasl-md5");
 
-    /** What both sides must call the one that checks passwords. */
+    /** The protocol and server name, on which both sides must agree. */
     record Service(String protocol, String serverName) {}
 
     private Digest() {}
@@ -71,7 +71,7 @@ final class Digest {
         }
     }
 
-    /** Lets in whoever wants to be who it is. */
+    /** Accepts a user only if the authorization id equals the authentication id. */
     static @Nullable String authorize(String proved, String wanted, ServerDialogue.Claim claim) {
         return proved.equals(wanted) ? proved : null;
     }
@@ -94,7 +94,7 @@ final class Digest {
         }
     }
 
-    /** What the JDK says of a name or a password that does not fit, in words that tell what to do. */
+    /** Translates the JDK's errors for a wrong user name or password into actionable messages. */
     static String explain(String why) {
         if (why.contains("Mismatched response")) {
             return "the password does not match the one in this server's JAAS file";

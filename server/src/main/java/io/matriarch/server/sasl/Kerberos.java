@@ -11,13 +11,17 @@ import javax.security.sasl.SaslClient;
 import javax.security.sasl.SaslException;
 import javax.security.sasl.SaslServer;
 
-/** GSSAPI with tickets of Kerberos, as Apache has it between servers (ELECTION-1.10, ZAB-2.3). */
+/** GSSAPI (Kerberos) authentication, compatible with ZooKeeper's authentication between servers (ELECTION-1.10, ZAB-2.3). */
 final class Kerberos {
     private static final String MECHANISM = "GSSAPI";
 
     private Kerberos() {}
 
-    /** @param host the configured host of the server that we dial */
+    /**
+     * Creates the client side of an exchange.
+     *
+     * @param host the configured host of the server being connected to
+     */
     static Dialogue initiator(QuorumSasl.Ticket ticket, KerberosLogin login, String host) {
         String named = ticket.host().equals("_HOST") ? host : ticket.host();
         String who = "ticket for " + ticket.service() + "/" + named;
@@ -73,9 +77,9 @@ final class Kerberos {
     }
 
     /**
-     * Compat: whoever has a ticket of the realm is let in if the host of the principal is a member's.
+     * Returns an authorizer for servers. Compat: it accepts any authenticated principal whose host component is a member's host.
      *
-     * @param hosts of the members
+     * @param hosts the hosts of the members
      */
     static Authorizer members(Set<String> hosts) {
         return (proved, wanted, claim) -> {

@@ -4,11 +4,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Says in one line what Kerberos refused and what to do about it. */
+/** Turns a Kerberos failure into a one-line message with a suggested fix. */
 final class KerberosFailure {
     private static final int MAX_CAUSES = 12;
 
-    /** What the JDK says, and what helps. */
+    /** Maps fragments of the JDK's error messages to fixes. */
     private static final Map<String, String> REMEDIES = new LinkedHashMap<>();
 
     static {
@@ -46,7 +46,7 @@ final class KerberosFailure {
             String message = cause.getMessage();
             if (message != null) {
                 all.append(message).append('\n');
-                // The outermost words that tell more than which mechanism it was.
+                // Use the outermost message that is more specific than "GSS initiate failed".
                 if (said.isEmpty() && !message.equals("GSS initiate failed") && !message.startsWith("java.")) {
                     said = message;
                 }

@@ -13,11 +13,12 @@ import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys by which a server knows tickets for itself, as a section of the JAAS file names them. Unlike a ticket they do not run out, and
- * no KDC is asked for them: clients that have tickets come in while it is away, and a keyTab that is replaced counts at once. Safe for use by several threads.
+ * Loads the service keys with which this server validates Kerberos tickets, as configured in a JAAS section. Unlike a ticket, the keys do
+ * not expire and need no KDC. Clients that have a ticket can therefore authenticate while the KDC is down, and a replaced keytab takes
+ * effect immediately. Thread-safe.
  */
 final class KerberosKeys implements Dialogue.Login {
-    /** Options that concern the ticket of an account that dials others. */
+    /** JAAS options that apply only to obtaining a ticket for outgoing connections. */
     private static final Set<String> OF_TICKETS = Set.of("useTicketCache", "ticketCache", "renewTGT");
 
     private final String section;

@@ -14,9 +14,8 @@ import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs in to Kerberos as a section of the JAAS file says, when it is first needed, and again when four fifths of the
- * ticket's life are over: nothing runs in between. Asks the KDC, for up to minutes; never on the core thread. Safe for
- * use by several threads.
+ * Logs in to Kerberos with a JAAS section on first use, and again on the first use after 80% of the ticket's lifetime. There is no
+ * background renewal. A login contacts the KDC and can block for minutes, so it must not run on the core thread. Thread-safe.
  */
 final class KerberosLogin implements Dialogue.Login {
     private static final double RENEWED_AFTER = 0.8;
@@ -26,7 +25,11 @@ final class KerberosLogin implements Dialogue.Login {
     private final Clock clock;
     private @Nullable Subject subject;
 
-    /** @param warnings told when a ticket could not be renewed that is still good */
+    /**
+     * Creates a login that has not run yet.
+     *
+     * @param warnings receives a message when renewal fails but the current ticket is still valid
+     */
     KerberosLogin(String section, Consumer<String> warnings, Clock clock) {
         this.section = section;
         this.warnings = warnings;
@@ -56,7 +59,7 @@ final class KerberosLogin implements Dialogue.Login {
         }
     }
 
-    /** The name of the account, such as zkquorum/host@REALM. */
+    /** Returns the subject's principal, such as zkquorum/host@REALM. */
     static String principalOf(Subject subject) throws SaslException {
         for (KerberosPrincipal principal : subject.getPrincipals(KerberosPrincipal.class)) {
             return principal.getName();
@@ -64,7 +67,7 @@ final class KerberosLogin implements Dialogue.Login {
         throw new SaslException("the Kerberos login returned no principal");
     }
 
-    /** When a login's ticket ends; at once if it has none. */
+    /** Returns the expiry time of the subject's ticket, or a time in the past if it has no ticket. */
     static Instant endOf(Subject subject) {
         KerberosTicket ticket = ticketOf(subject);
         return ticket == null ? Instant.EPOCH : ticket.getEndTime().toInstant();
@@ -91,7 +94,7 @@ final class KerberosLogin implements Dialogue.Login {
         return null;
     }
 
-    /** How much of a ticket's life is over: 0 at its start, 1 at its end, and more behind it. */
+    /** Returns the elapsed fraction of a ticket's lifetime: 0 at its start, 1 at its expiry, and more after that. */
     private double partOver(KerberosTicket ticket) {
         Instant start = (ticket.getStartTime() == null ? ticket.getAuthTime() : ticket.getStartTime()).toInstant();
         long life = Duration.between(start, ticket.getEndTime().toInstant()).toMillis();

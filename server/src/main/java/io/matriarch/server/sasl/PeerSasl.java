@@ -20,13 +20,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Authentication on the election and quorum ports, by DIGEST-MD5 or Kerberos with Apache's names. It comes right before the first
- * frame or packet: behind the opening on the election port. What asks a KDC, or may, runs on threads of its own. For the
- * core thread only.
+ * SASL authentication on the election and quorum ports, with DIGEST-MD5 or Kerberos and ZooKeeper's service names. The exchange precedes
+ * the first frame or packet. On the election port, it follows the initial message. Steps that can contact a KDC run on dedicated threads.
+ * Call its methods only on the core thread.
  */
 public final class PeerSasl implements Gate {
     private static final int THREADS = 4;
-    /** Steps that may wait for a thread; further ones fail, and with them their connections. */
+    /** The capacity of the task queue. Additional steps fail, which closes their connections. */
     private static final int WAITING = 256;
 
     private final QuorumSasl config;
@@ -39,7 +39,11 @@ public final class PeerSasl implements Gate {
     private final Executor dialling;
     private final Executor accepting;
 
-    /** @param timeoutMillis how long the other side may take */
+    /**
+     * Creates the gate.
+     *
+     * @param timeoutMillis the timeout for the other side to complete the exchange
+     */
     public PeerSasl(QuorumSasl config, RepeatedWarnings warnings, int timeoutMillis, AddressBook book, EventLoop loop) {
         this.config = config;
         this.warnings = warnings;
@@ -48,7 +52,7 @@ public final class PeerSasl implements Gate {
         this.loop = loop;
         this.ownLogin = config.initiator() instanceof QuorumSasl.Ticket ticket ? login(ticket.section()) : null;
         this.keys = config.acceptor() instanceof QuorumSasl.Keys known ? new KerberosKeys(known.section()) : null;
-        // Apart from each other: whoever dials us needs no KDC here.
+        // Use separate pools, so that an unresponsive KDC does not delay incoming connections, which do not need it.
         this.dialling = ownLogin == null ? Runnable::run : threads("matriarch-ticket");
         this.accepting = keys == null ? Runnable::run : threads("matriarch-keys");
     }
@@ -80,8 +84,8 @@ public final class PeerSasl implements Gate {
     }
 
     /**
-     * Says who we are to a server that we dialled. Deviation: also to servers outside the configuration, so that nothing
-     * is ever exchanged without it.
+     * Authenticates this server on an outgoing connection. Deviation: it also authenticates to servers outside the configuration, so no
+     * data is ever exchanged without authentication.
      */
     @Override
     public void dialled(Channel channel, HostPort address, Gate.Passage passage) {
@@ -96,7 +100,7 @@ public final class PeerSasl implements Gate {
         channel.pipeline().addLast(new SaslInitiator(dialogue, dialling, timeoutMillis, told(channel, passage)));
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // a refused connection is gone whatever closing it says
+    @SuppressWarnings("FutureReturnValueIgnored") // the result of closing a rejected connection does not matter
     private Gate.Passage told(Channel channel, Gate.Passage passage) {
         String who = channel.remoteAddress() instanceof InetSocketAddress remote
                 ? remote.getAddress().getHostAddress()

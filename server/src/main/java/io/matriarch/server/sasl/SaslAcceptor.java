@@ -10,11 +10,11 @@ import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The side that was dialled: tells by the first byte whether the dialler authenticates itself, and if so runs the
- * exchange. Without success it goes on, or not, as the configuration says.
+ * Handles SASL on an incoming connection. It detects from the first byte whether the other server authenticates, and if so runs the
+ * exchange. If authentication is missing or fails, the configuration decides whether the connection is accepted.
  */
 final class SaslAcceptor extends SaslStage {
-    /** Challenges at most, as in Apache. */
+    /** The maximum number of challenges, as in ZooKeeper. */
     private static final int MAX_ROUNDS = 5;
 
     private final Supplier<Dialogue> dialogues;
@@ -22,7 +22,7 @@ final class SaslAcceptor extends SaslStage {
     private @Nullable Dialogue dialogue;
     private int rounds;
 
-    /** When nobody has to authenticate, silence says soon that this one will not: it may have nothing to say at all. */
+    /** If authentication is optional, the timeout is halved. A server that does not authenticate might never send anything. */
     SaslAcceptor(
             Supplier<Dialogue> dialogues,
             Executor executor,

@@ -7,7 +7,10 @@ import io.netty.channel.ChannelHandlerContext;
 import java.util.concurrent.Executor;
 import javax.security.sasl.SaslException;
 
-/** The dialler's side: speaks first, answers challenges, and goes on only when the other side says success. */
+/**
+ * Handles SASL on an outgoing connection. It sends the first token, responds to challenges, and proceeds only after the other side reports
+ * success.
+ */
 final class SaslInitiator extends SaslStage {
     private final Dialogue dialogue;
 

@@ -19,9 +19,12 @@ import java.util.concurrent.TimeUnit;
 import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
 
-/** One side of an exchange: reads packets until it is over, then makes way and hands on what came behind them. */
+/**
+ * A Netty handler for one side of a SASL exchange. It reads packets until the exchange ends, then removes itself and forwards the remaining
+ * bytes.
+ */
 abstract class SaslStage extends ByteToMessageDecoder {
-    /** Why an exchange failed whose other side went away, which it may do without anything being wrong. */
+    /** The failure reason when the other side closes the connection, which is not necessarily an error. */
     static final String HUNG_UP = "the connection closed before authentication completed";
 
     private static final byte[] NONE = new byte[0];
@@ -33,14 +36,18 @@ abstract class SaslStage extends ByteToMessageDecoder {
     private boolean isThinking;
     private boolean isOver;
 
-    /** @param executor where a mechanism may take its time */
+    /**
+     * Creates the handler.
+     *
+     * @param executor runs the mechanism's steps, which may block
+     */
     SaslStage(Executor executor, int timeoutMillis, Gate.Passage passage) {
         this.executor = executor;
         this.timeoutMillis = timeoutMillis;
         this.passage = passage;
     }
 
-    /** The next packet, or null while it is incomplete. */
+    /** Decodes the next packet, or returns null if it is incomplete. */
     static @Nullable AuthPacket packetOf(ByteBuf in) {
         JuteReader reader = new JuteReader(Bytes.wrap(ByteBufUtil.getBytes(in)));
         AuthPacket packet = AuthPacket.tryDecode(reader);
@@ -55,7 +62,7 @@ abstract class SaslStage extends ByteToMessageDecoder {
         return token == null ? NONE : token.toByteArray();
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // a failed write ends the channel, which is noticed
+    @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the channel, which is handled elsewhere
     static void send(ChannelHandlerContext context, AuthPacket.Status status, byte @Nullable [] token) {
         Bytes bytes = new AuthPacket(status, token == null ? null : Bytes.wrap(token)).encode();
         context.writeAndFlush(Unpooled.wrappedBuffer(bytes.array(), bytes.offset(), bytes.length()));
@@ -68,7 +75,7 @@ abstract class SaslStage extends ByteToMessageDecoder {
         run(context, () -> begin(context));
     }
 
-    /** Lets the mechanism think where it may take its time, and goes on with its token here. Nothing is read meanwhile. */
+    /** Runs a step of the mechanism on the executor, then continues with its token on the event loop. No input is decoded meanwhile. */
     final void think(ChannelHandlerContext context, Thought thought, Consequence then) {
         isThinking = true;
         try {
@@ -83,7 +90,7 @@ abstract class SaslStage extends ByteToMessageDecoder {
                             readOn(context);
                         });
                     } catch (RejectedExecutionException e) {
-                        // The server stopped meanwhile, and its connections with it.
+                        // The server has stopped and closed its connections.
                         return;
                     }
                 }
@@ -117,7 +124,7 @@ abstract class SaslStage extends ByteToMessageDecoder {
         });
     }
 
-    /** What came while the mechanism was thinking. */
+    /** Decodes the input that arrived while the mechanism was running. */
     private void readOn(ChannelHandlerContext context) {
         if (!isOver) {
             try {
@@ -128,16 +135,16 @@ abstract class SaslStage extends ByteToMessageDecoder {
         }
     }
 
-    /** Called when the handler is in its place. */
+    /** Called when the handler has been added to the pipeline. */
     void begin(ChannelHandlerContext context) throws SaslException {}
 
-    /** Called with every byte that is there. */
+    /** Called with all available input. */
     abstract void read(ChannelHandlerContext context, ByteBuf in) throws SaslException;
 
-    /** The other side took too long. */
+    /** Called when the exchange times out. */
     abstract void timedOut(ChannelHandlerContext context);
 
-    /** The exchange failed, or broke the rules. */
+    /** Called when the exchange fails or the other side violates the protocol. */
     abstract void failed(ChannelHandlerContext context, String why);
 
     @Override
@@ -163,7 +170,7 @@ abstract class SaslStage extends ByteToMessageDecoder {
         run(context, () -> failed(context, String.valueOf(reason.getMessage())));
     }
 
-    /** The other side may speak from now on, authenticated or not. */
+    /** Admits the connection, whether or not it is authenticated, and removes this handler. */
     final void pass(ChannelHandlerContext context) {
         if (!isOver) {
             isOver = true;
@@ -190,7 +197,7 @@ abstract class SaslStage extends ByteToMessageDecoder {
         }
     }
 
-    /** The exchange is over, whatever came of it. */
+    /** Called when the exchange has ended, regardless of its result. */
     abstract void removed();
 
     private void run(ChannelHandlerContext context, Step step) {
@@ -208,13 +215,13 @@ abstract class SaslStage extends ByteToMessageDecoder {
         void take() throws SaslException;
     }
 
-    /** Makes a token, or null. */
+    /** A step of the mechanism that produces a token or null. */
     @FunctionalInterface
     interface Thought {
         byte @Nullable [] take() throws SaslException;
     }
 
-    /** What follows from a token. */
+    /** A callback that receives the token of a completed step. */
     @FunctionalInterface
     interface Consequence {
         void take(byte @Nullable [] token) throws SaslException;

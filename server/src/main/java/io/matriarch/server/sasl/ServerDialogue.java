@@ -7,7 +7,7 @@ import javax.security.sasl.SaslException;
 import javax.security.sasl.SaslServer;
 import org.jspecify.annotations.Nullable;
 
-/** The side of an exchange that asks who the other one is. */
+/** The server side of a SASL exchange, which authenticates the other side. */
 final class ServerDialogue implements Dialogue {
     private final Login login;
     private final Opening opening;
@@ -15,7 +15,7 @@ final class ServerDialogue implements Dialogue {
     private @Nullable Subject subject;
     private @Nullable SaslServer server;
 
-    /** Who the other side says that it is. Written by the thread of the exchange, read by the core thread. */
+    /** The identity that the other side claims. Written by the thread that runs the exchange and read by the core thread. */
     static final class Claim {
         private volatile String user = "";
 
@@ -27,7 +27,7 @@ final class ServerDialogue implements Dialogue {
             return user;
         }
 
-        /** Answers the mechanism whether who was proved may come in. */
+        /** Responds to the mechanism's {@link AuthorizeCallback} with the decision of {@code authorizer}. */
         void authorize(AuthorizeCallback asked, Authorizer authorizer) {
             String id = authorizer.authorize(asked.getAuthenticationID(), asked.getAuthorizationID(), this);
             asked.setAuthorized(id != null);
@@ -35,7 +35,7 @@ final class ServerDialogue implements Dialogue {
         }
     }
 
-    /** Makes the mechanism's server for one exchange. */
+    /** Creates the {@link SaslServer} for one exchange. */
     @FunctionalInterface
     interface Opening {
         SaslServer open(@Nullable Subject subject, Claim claim) throws SaslException;
@@ -46,7 +46,7 @@ final class ServerDialogue implements Dialogue {
         this.opening = opening;
     }
 
-    /** The other side has the first word. */
+    /** Returns an empty token, because the client sends the first one. */
     @Override
     public byte[] begin() {
         return new byte[0];
@@ -70,7 +70,7 @@ final class ServerDialogue implements Dialogue {
         return server != null && server.isComplete();
     }
 
-    /** Who it is, once it is complete. */
+    /** Returns the authorized id. Valid only after the exchange is complete. */
     String authorizedId() {
         return Objects.requireNonNull(server).getAuthorizationID();
     }

@@ -1,6 +1,6 @@
 /**
- * SASL between servers: the dialler proves that it knows a password, or has a ticket of Kerberos, before a frame or packet is exchanged. Start at
- * {@link io.matriarch.server.sasl.PeerSasl}.
+ * SASL authentication with passwords or Kerberos. Between servers, the connecting side authenticates before any frame or packet is
+ * exchanged; start reading at {@link io.matriarch.server.sasl.PeerSasl}. For clients, see {@link io.matriarch.server.sasl.ClientProofs}.
  *
  * <p>Source: ELECTION-1.10, ZAB-2.3. May use: wire, server.config, server.link, Netty, the JDK's SASL.
  */

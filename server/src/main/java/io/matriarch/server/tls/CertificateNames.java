@@ -13,8 +13,8 @@ import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
 
 /**
- * The hosts that a certificate speaks for: the DNS names and addresses among its subject alternative names, or the
- * common name of its subject if it has none of these.
+ * The hosts for which a certificate is valid: the DNS names and IP addresses in its subject alternative names, or its common name if it has
+ * neither.
  */
 final class CertificateNames {
     private static final int DNS = 2;
@@ -64,7 +64,7 @@ final class CertificateNames {
                 }
             }
         } catch (InvalidNameException e) {
-            // It speaks for nobody.
+            // An unparsable subject matches no host.
             hosts.clear();
         }
     }
@@ -78,7 +78,7 @@ final class CertificateNames {
         }
     }
 
-    /** Whether the certificate speaks for {@code host}, a name or an address literal. */
+    /** Returns whether the certificate is valid for {@code host}, a DNS name or an IP address literal. */
     boolean include(String host) {
         byte[] address = NetUtil.createByteArrayFromIpAddressString(host);
         if (address != null) {
@@ -88,17 +88,17 @@ final class CertificateNames {
         return hosts.stream().anyMatch(pattern -> matches(pattern, wanted));
     }
 
-    /** A star stands for one whole label, the first. */
+    /** A wildcard matches exactly one label, the leftmost. */
     private static boolean matches(String pattern, String host) {
         if (!pattern.startsWith("*.")) {
             return pattern.equals(host);
         }
         int dot = host.indexOf('.');
-        // Not *.org: a star must leave at least two labels.
+        // Reject *.org: at least two labels must follow the wildcard.
         return dot > 0 && pattern.indexOf('.', 2) > 0 && host.substring(dot).equals(pattern.substring(1));
     }
 
-    /** All of them, for a person. */
+    /** Lists all names and addresses, for log messages. */
     @Override
     public String toString() {
         List<String> all = new ArrayList<>(hosts);

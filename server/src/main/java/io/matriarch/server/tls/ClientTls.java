@@ -20,9 +20,9 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * TLS on the ports for clients (CLIENT-18), and who they are by their certificates (CLIENT-11.4). The steps of handshakes run
- * beside the event loop, and leave it a processor of its own where there is more than one: those who are connected notice
- * nothing of those who come. For the core thread only.
+ * TLS on the client ports (CLIENT-18) and client identities from certificates (CLIENT-11.4). Handshakes run in a thread pool that leaves
+ * one CPU for the event loop if there is more than one, so new connections do not slow down existing ones. Call its methods only on the
+ * core thread.
  */
 public final class ClientTls {
     private static final String SCHEME = "x509";
@@ -34,14 +34,14 @@ public final class ClientTls {
     private final @Nullable String superUser;
     private final RepeatedWarnings warnings;
     private final Handshakes handshakes;
-    /** What waits is bounded by the number of connections. */
+    /** Runs handshake steps. Its queue is bounded by the number of connections. */
     private final ThreadPoolExecutor steps;
 
     /**
-     * With the keys of {@code context}.
+     * Creates the TLS handling for client ports, with the keys of {@code context}.
      *
-     * @param settings who may do everything, and how many may begin at a time
-     * @param handshakeTimeoutMillis how long a client may take
+     * @param settings the superuser and the limit on concurrent handshakes
+     * @param handshakeTimeoutMillis the timeout for a client's handshake
      */
     public ClientTls(
             TlsContext context,
@@ -65,17 +65,17 @@ public final class ClientTls {
         steps.allowCoreThreadTimeOut(true);
     }
 
-    /** Ends what runs beside the event loop. */
+    /** Stops the background threads. */
     public void close() {
         handshakes.close();
         steps.shutdownNow();
     }
 
     /**
-     * A client connected; what it goes through is put behind the handlers that its channel has.
+     * Appends the TLS handlers to the pipeline of a new client connection.
      *
-     * @param isUnified whether it may speak clear text
-     * @param passage told before the first byte of its protocol comes
+     * @param isUnified whether plaintext is also accepted
+     * @param passage notified before the first byte of the client protocol is delivered
      */
     public void accepted(Channel channel, boolean isUnified, Gate.Passage passage) {
         channel.pipeline().addLast(new SilentSoFar());
@@ -88,7 +88,7 @@ public final class ClientTls {
         handshakes.accept(channel, isUnified, steps, client, passage);
     }
 
-    /** Compat: by its address alone, since clients have no names here. */
+    /** Verifies the client's host name. Compat: only its IP address is compared, because clients have no configured names. */
     private @Nullable String objection(X509Certificate shown, Channel channel) {
         String address = Handshakes.hostOf(channel);
         CertificateNames names = CertificateNames.of(shown);
@@ -99,12 +99,15 @@ public final class ClientTls {
                         + " address resolves to that name, or set ssl.clientHostnameVerification=false";
     }
 
-    /** Whether the client speaks TLS. */
+    /** Returns whether the client uses TLS. */
     public static boolean isSpokenOn(Channel channel) {
         return channel.pipeline().get(SslHandler.class) != null;
     }
 
-    /** Who the client that begins to speak is by the certificate that it showed; empty if it showed none. */
+    /**
+     * Returns the identities from the client's certificate, or an empty list if it presented none. Call it when the client starts its
+     * session.
+     */
     public List<Id> identities(Channel channel) {
         SslHandler tls = channel.pipeline().get(SslHandler.class);
         if (tls == null) {
@@ -115,7 +118,7 @@ public final class ClientTls {
         }
         try {
             X509Certificate shown = (X509Certificate) tls.engine().getSession().getPeerCertificates()[0];
-            // Compat: the name in the form of RFC 2253.
+            // Compat: the subject in RFC 2253 format.
             String subject = shown.getSubjectX500Principal().getName();
             Id id = new Id(SCHEME, subject);
             return subject.equals(superUser) ? List.of(new Id(SUPER, subject), id) : List.of(id);

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Tells by its first five bytes, or by its silence, whether an accepted connection speaks TLS (ELECTION-1.9). */
+/** Detects from the first five bytes whether an incoming connection uses TLS. A timeout means plaintext (ELECTION-1.9). */
 final class FirstBytes extends ByteToMessageDecoder {
     private static final int RECORD_HEADER_BYTES = 5;
     private static final int FIRST_RECORD_TYPE = 20;
@@ -20,7 +20,7 @@ final class FirstBytes extends ByteToMessageDecoder {
     private @Nullable ScheduledFuture<?> alarm;
     private boolean isKnown;
 
-    /** Called once; adds what comes next to the pipeline, behind this handler, which then goes away. */
+    /** Called once with the result. It adds the next handlers after this one, which then removes itself. */
     @FunctionalInterface
     interface Verdict {
         void reached(boolean isTls);
@@ -56,7 +56,7 @@ final class FirstBytes extends ByteToMessageDecoder {
     }
 
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // a closed connection is gone whatever closing it says
+    @SuppressWarnings("FutureReturnValueIgnored") // the result of closing the connection does not matter
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         context.close();
     }

@@ -12,13 +12,13 @@ import java.util.Locale;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** Says in one line why a TLS handshake failed and what to do about it. */
+/** Turns a failed TLS handshake into a one-line message with a suggested fix. */
 final class HandshakeFailure {
     private static final int MAX_CAUSES = 10;
 
     private HandshakeFailure() {}
 
-    /** Whether the connection ended before the handshake did, from whichever side. */
+    /** Returns whether either side closed the connection before the handshake completed. */
     static boolean isHangUp(@Nullable Throwable failure) {
         Throwable cause = failure;
         for (int i = 0; cause != null && i < MAX_CAUSES; i++) {
@@ -33,9 +33,9 @@ final class HandshakeFailure {
     private static boolean isHangUpItself(Throwable cause) {
         return cause instanceof ClosedChannelException
                 || cause instanceof SocketException
-                // Netty's words for an answer that found the socket closed.
+                // Netty's message when it writes a response to a closed socket.
                 || String.valueOf(cause.getMessage()).contains("writing TLS control frames")
-                // The JDK's for an alert that a dialler sent before it had keys.
+                // The JDK's message for an alert that the connecting side sent before it had keys.
                 || String.valueOf(cause.getMessage()).contains("Insufficient buffer remaining for AEAD");
     }
 
@@ -47,7 +47,7 @@ final class HandshakeFailure {
             if (cause instanceof TellingTrust.Refusal refusal) {
                 certificate += " " + refusal.subject();
             }
-            // The JDK wraps it in what it also says of a certificate that nobody knows.
+            // Check expiry first: the JDK wraps it in the same exception that it uses for an untrusted certificate.
             if (cause instanceof CertificateExpiredException || cause instanceof CertificateNotYetValidException) {
                 return prefix + certificate + " is expired or not yet valid (" + cause.getMessage()
                         + "); issue a new certificate, or correct the clock";

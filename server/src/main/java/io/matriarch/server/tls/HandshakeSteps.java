@@ -6,18 +6,18 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * Runs the costly steps of one client's handshake beside the event loop, as long as something can come of it: clients that have waited
- * too long hang up and come again, and when thousands do, work for those who are gone would make the others late too.
+ * Runs the expensive steps of one client's handshake off the event loop, and skips them if the client has already disconnected. Clients
+ * that time out reconnect. When thousands do so, work for closed connections would make the remaining clients time out too.
  *
- * <p>Whoever has said all that it will say may still have shaken hands: that is known when no step is under way.
+ * <p>A client that has closed its output may still have sent a complete handshake. That is known only when no step is in flight.
  */
 final class HandshakeSteps implements Executor {
     private final Channel channel;
     private final Executor threads;
     private volatile boolean hasInputEnded;
-    /** Whether the first step was done, without which the client cannot have said what ends a handshake. */
+    /** Whether the first step has run. Before that, the client cannot have sent its final handshake message. */
     private volatile boolean isAnswered;
-    /** For the event loop only, as all that follows. */
+    /** The number of steps in flight. Accessed only on the event loop, like the methods below. */
     private int underWay;
 
     HandshakeSteps(Channel channel, Executor threads) {
@@ -36,13 +36,13 @@ final class HandshakeSteps implements Executor {
             try {
                 channel.eventLoop().execute(this::ended);
             } catch (RejectedExecutionException e) {
-                // The server stopped meanwhile, and its connections with it.
+                // The server has stopped and closed its connections.
                 return;
             }
         });
     }
 
-    /** Nothing more comes from the client. */
+    /** Called when the client has closed its output. */
     void inputEnded() {
         hasInputEnded = true;
         closeIfInVain();
@@ -53,7 +53,7 @@ final class HandshakeSteps implements Executor {
         closeIfInVain();
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // a closed connection is gone whatever closing it says
+    @SuppressWarnings("FutureReturnValueIgnored") // the result of closing the connection does not matter
     private void closeIfInVain() {
         SslHandler tls = channel.pipeline().get(SslHandler.class);
         if (hasInputEnded

@@ -24,12 +24,12 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The handshakes on new connections, whoever is at the other end: whether it speaks TLS or clear text, and whether its
- * certificate convinces. Whatever may ask DNS or an issuer runs on threads of their own. For the core thread only.
+ * Runs the TLS handshakes of new client and server connections. It detects TLS or plaintext and verifies the other side's certificate. DNS
+ * lookups and revocation checks run on dedicated threads. Call its methods only on the core thread.
  */
 final class Handshakes {
     private static final int THREADS = 4;
-    /** Steps that may wait for a thread; further ones fail, and with them their connections. */
+    /** The capacity of the task queue. Additional steps fail, which closes their connections. */
     private static final int WAITING = 256;
 
     private static final int RELOAD_SECONDS = 5;
@@ -41,18 +41,18 @@ final class Handshakes {
     private final RepeatedWarnings warnings;
     private final int timeoutMillis;
     private final @Nullable HandshakeMeter meter;
-    /** How many may be under way when somebody connects; less than 1 for any number. */
+    /** The maximum number of concurrent incoming handshakes; less than 1 for no limit. */
     private final int limit;
 
     private final ThreadPoolExecutor threads;
     private final @Nullable ScheduledFuture<?> reloading;
 
     /**
-     * With the keys of {@code context}.
+     * Creates the handshake handling, with the keys of {@code context}.
      *
-     * @param timeoutMillis how long the other side may take
-     * @param meter counts them; null if nobody wants to know
-     * @param limit how many may be under way, by that count; less than 1 for any number
+     * @param timeoutMillis the handshake timeout
+     * @param meter counts the handshakes; null to disable counting
+     * @param limit the maximum number of concurrent handshakes, as counted by {@code meter}; less than 1 for no limit
      */
     Handshakes(
             TlsContext context,
@@ -82,7 +82,7 @@ final class Handshakes {
                 : null;
     }
 
-    /** Ends what runs beside the event loop. */
+    /** Stops the reload timer and the background threads. */
     void close() {
         if (reloading != null) {
             reloading.cancel(false);
@@ -90,19 +90,19 @@ final class Handshakes {
         threads.shutdownNow();
     }
 
-    /** For steps that may wait. */
+    /** Returns the executor for steps that may block. */
     Executor threads() {
         return threads;
     }
 
     /**
-     * Somebody connected.
+     * Starts the handshake on an incoming connection.
      *
-     * @param isUnified whether it may speak clear text
-     * @param steps runs the costly steps of the handshake
+     * @param isUnified whether plaintext is also accepted
+     * @param steps runs the expensive steps of the handshake
      */
     void accept(Channel channel, boolean isUnified, Executor steps, OtherSide other, Gate.Passage passage) {
-        // Servers are few, and come on the event loop or to stay.
+        // Only clients need this. Server connections are few, and either run on the event loop or are long-lived.
         HandshakeSteps ofClient = config.use() == QuorumTls.Use.CLIENTS ? new HandshakeSteps(channel, steps) : null;
         Executor worthwhile = ofClient == null ? steps : ofClient;
         channel.pipeline()
@@ -123,7 +123,7 @@ final class Handshakes {
             if (isTls) {
                 shaking.run();
             } else {
-                // Clients are told of when they say that they are some: probes may go on in clear text.
+                // Plaintext clients are logged only when they start a session, so that health probes cause no warnings.
                 if (config.use() == QuorumTls.Use.SERVERS) {
                     warnings.warn("accepted a plaintext connection from " + other.name() + "; "
                             + other.clearTextRemedy());
@@ -133,7 +133,7 @@ final class Handshakes {
         }));
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // a refused connection is gone whatever closing it says
+    @SuppressWarnings("FutureReturnValueIgnored") // the result of closing a rejected connection does not matter
     private void turnAway(Channel channel, HandshakeMeter counted, Gate.Passage passage) {
         counted.refused();
         warnings.warn(
@@ -144,7 +144,7 @@ final class Handshakes {
         channel.close();
     }
 
-    /** We connected to {@code host}. */
+    /** Starts the handshake on an outgoing connection to {@code host}. */
     void begin(Channel channel, String host, int port, OtherSide other, Gate.Passage passage) {
         channel.pipeline().addLast(HELD, new HeldBytes());
         shake(channel, context.client().newHandler(channel.alloc(), host, port, threads), other, passage);
@@ -155,7 +155,7 @@ final class Handshakes {
             meter.began();
         }
         tls.setHandshakeTimeoutMillis(timeoutMillis);
-        // What is sent comes in large pieces, which are encrypted as they are: gathering them again would copy them.
+        // Outgoing data is already in large buffers. Encrypt them directly, because coalescing would copy them.
         tls.setWrapDataSize(0);
         tls.handshakeFuture().addListener(done -> {
             if (done.isSuccess()) {
@@ -165,7 +165,7 @@ final class Handshakes {
             } else {
                 String why = HandshakeFailure.explain(done.cause(), other, config);
                 if (HandshakeFailure.isHangUp(done.cause())) {
-                    // Also how a connection ends that is not needed any more, on either side.
+                    // This also happens normally when either side closes a connection that it no longer needs.
                     warnings.warnIfRepeated(why);
                 } else {
                     warnings.warn(why);
@@ -176,7 +176,7 @@ final class Handshakes {
         channel.pipeline().addBefore(HELD, null, tls);
     }
 
-    /** At once if that is possible: a server that asks to be called back does not wait until we are done. */
+    /** Verifies the certificate, synchronously if possible, because a server that only requests a connection back closes immediately. */
     private void verify(Channel channel, SslHandler tls, OtherSide other, Gate.Passage passage) {
         if (!(channel.remoteAddress() instanceof InetSocketAddress remote)) {
             conclude(channel, passage, "its remote address is unknown");
@@ -188,7 +188,7 @@ final class Handshakes {
                 chain.add((X509Certificate) each);
             }
         } catch (SSLPeerUnverifiedException e) {
-            // Only where clientAuth allows a caller to show nothing.
+            // This happens only if clientAuth makes the certificate optional.
             conclude(channel, passage, null);
             return;
         }
@@ -218,7 +218,7 @@ final class Handshakes {
         try {
             loop.execute(() -> conclude(channel, passage, verdict));
         } catch (RejectedExecutionException e) {
-            // The server stopped meanwhile, and its connections with it.
+            // The server has stopped and closed its connections.
             return;
         }
     }
@@ -241,7 +241,7 @@ final class Handshakes {
         passage.ready();
         channel.pipeline().remove(HELD);
         if (channel.pipeline().get(HeldInput.class) != null) {
-            // Later: TLS is about to look at what came behind the handshake.
+            // Remove it later: the TLS handler must first process the bytes that followed the handshake.
             loop.execute(() -> {
                 if (channel.pipeline().get(HeldInput.class) != null) {
                     channel.pipeline().remove(HeldInput.class);
@@ -250,7 +250,7 @@ final class Handshakes {
         }
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // a refused connection is gone whatever closing it says
+    @SuppressWarnings("FutureReturnValueIgnored") // the result of closing a rejected connection does not matter
     private void refuse(Channel channel, Gate.Passage passage, String why) {
         ended(false);
         passage.refused(why);
@@ -277,7 +277,7 @@ final class Handshakes {
         }
     }
 
-    /** Says whether there was a thread or a place in the queue. */
+    /** Submits {@code task}. Returns false if all threads are busy and the queue is full. */
     private boolean inBackground(Runnable task) {
         try {
             threads.execute(task);
@@ -287,7 +287,7 @@ final class Handshakes {
         }
     }
 
-    /** The address without port. */
+    /** Returns the remote IP address without the port. */
     static String hostOf(Channel channel) {
         return channel.remoteAddress() instanceof InetSocketAddress remote
                 ? remote.getAddress().getHostAddress()

@@ -6,17 +6,17 @@ import io.netty.handler.codec.ByteToMessageDecoder;
 import java.util.List;
 
 /**
- * Keeps what was decrypted until it is known whether the peer may speak; goes on to the next handler when this one is
- * removed. What it can hold is what the peer sent in one go: reading stops with the handshake.
+ * Buffers decrypted bytes until the peer's certificate is verified, and forwards them when it is removed from the pipeline. The buffer is
+ * limited to what the peer sent at once, because reading pauses after the handshake.
  */
 final class HeldBytes extends ByteToMessageDecoder {
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
-        // Nothing is taken before its time.
+        // Consume nothing until this handler is removed.
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        // The handshake's own future tells.
+        // The handshake future reports the failure.
     }
 }

@@ -6,11 +6,11 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 
 /**
- * Stands before TLS until the handshake is over, whose steps run beside the event loop. It lets no more in meanwhile than a
- * handshake may need, and holds back the end of the input: at that, Netty forgets what TLS has not looked at yet.
+ * Precedes the TLS handler while handshake steps run off the event loop. It limits the input to what a handshake can need. It also delays
+ * the end-of-input event, because on that event Netty discards the bytes that the TLS handler has not processed yet.
  */
 final class HeldInput extends ChannelDuplexHandler {
-    /** More than the longest chain of certificates that the JDK takes. */
+    /** Larger than the longest certificate chain that the JDK accepts. */
     private static final int ENOUGH_BYTES = 512 * 1024;
 
     private final Runnable onEnd;
@@ -18,7 +18,11 @@ final class HeldInput extends ChannelDuplexHandler {
     private boolean isReadingHeld;
     private boolean hasEnded;
 
-    /** @param onEnd told when nothing more comes */
+    /**
+     * Creates the handler.
+     *
+     * @param onEnd called when the other side closes its output
+     */
     HeldInput(Runnable onEnd) {
         this.onEnd = onEnd;
     }
@@ -32,7 +36,7 @@ final class HeldInput extends ChannelDuplexHandler {
         context.fireChannelRead(message);
     }
 
-    /** TLS asks for more by itself. */
+    /** Also enforces the limit here, because the TLS handler requests reads even when auto-read is off. */
     @Override
     public void read(ChannelHandlerContext context) {
         if (receivedBytes > ENOUGH_BYTES) {

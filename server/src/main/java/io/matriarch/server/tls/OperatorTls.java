@@ -5,14 +5,18 @@ import io.matriarch.wire.election.HostPort;
 import io.netty.channel.Channel;
 
 /**
- * TLS on ports for operators, with the keys of the links between servers (SURFACE-9). Whoever connects is a person or a program
- * and no server, so no certificate has to name it.
+ * TLS on the admin port, with the same keys as TLS between servers (SURFACE-9). Its clients are users and tools, not servers, so host names
+ * in their certificates are not verified.
  */
 public final class OperatorTls implements Gate {
     private final TlsContext context;
     private final Runnable inClearText;
 
-    /** @param inClearText told of each connection that does without TLS, where that is allowed */
+    /**
+     * Creates the gate.
+     *
+     * @param inClearText called for each plaintext connection, if plaintext is allowed
+     */
     public OperatorTls(TlsContext context, Runnable inClearText) {
         this.context = context;
         this.inClearText = inClearText;
@@ -35,7 +39,7 @@ public final class OperatorTls implements Gate {
         }));
     }
 
-    /** What follows in the pipeline hears nothing before the handshake is done. */
+    /** Adds the TLS handler. Later handlers receive no data until the handshake completes. */
     private void beginTls(Channel channel) {
         channel.pipeline().addLast(context.server().newHandler(channel.alloc()));
     }

@@ -5,12 +5,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who is at the other end of a new connection, and what its certificate must say.
+ * The remote end of a new connection and the requirements for its certificate.
  *
- * @param name for people, such as "a server at 10.0.0.1"
- * @param isCaller whether it connected to us
- * @param clearTextRemedy what is to be done if it speaks clear text
- * @param objection null if it may show this certificate, else why not, in one line; must not wait for anything
+ * @param name a description for log messages, such as "a server at 10.0.0.1"
+ * @param isCaller whether the remote end opened the connection
+ * @param clearTextRemedy the fix to suggest if it uses plaintext
+ * @param objection returns null to accept a certificate, or a one-line reason to reject it; must not block
  */
 record OtherSide(
         String name, boolean isCaller, String clearTextRemedy, Function<X509Certificate, @Nullable String> objection) {}

@@ -10,7 +10,7 @@ import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import org.jspecify.annotations.Nullable;
 
-/** Whether a trusted certificate is that of the server at the other end. */
+/** Verifies that a trusted certificate belongs to the server at the other end (host name verification). */
 final class PeerNames {
     private final QuorumTls config;
     private final AddressBook book;
@@ -20,7 +20,7 @@ final class PeerNames {
         this.book = book;
     }
 
-    /** Null if the server that we dialled at {@code address} may show this certificate, else why not, in one line. */
+    /** Verifies the certificate on an outgoing connection to {@code address}. Returns null to accept it, or a one-line reason. */
     @Nullable
     String objectionToServer(X509Certificate certificate, HostPort address, InetSocketAddress remote) {
         CertificateNames names = CertificateNames.of(certificate);
@@ -35,10 +35,10 @@ final class PeerNames {
     }
 
     /**
-     * Null if a server that dialled us may show this certificate, else why not, in one line.
+     * Verifies the certificate on an incoming connection. Returns null to accept it, or a one-line reason.
      *
-     * <p>Deviation: the host of any configured member counts, not only what DNS calls the dialler's address, which in
-     * containers is rarely the name in the certificate. Either way the certificate must be one that we trust.
+     * <p>Deviation: the host of any configured member is accepted, not only the reverse DNS name of the remote address. In containers, that
+     * name rarely matches the certificate. The certificate must be trusted in either case.
      */
     @Nullable
     String objectionToClient(X509Certificate certificate, InetSocketAddress remote) {
@@ -60,7 +60,7 @@ final class PeerNames {
                         + " ssl.quorum.clientHostnameVerification=false";
     }
 
-    /** Whether DNS gives the dialler's address a name that the certificate has; may take long. */
+    /** Returns whether the certificate matches the reverse DNS name of the remote address. May block. */
     static boolean isNamedByDns(X509Certificate certificate, InetSocketAddress remote) {
         return CertificateNames.of(certificate).include(remote.getAddress().getCanonicalHostName());
     }

@@ -12,8 +12,8 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.Executor;
 
 /**
- * TLS on the election and quorum ports (ELECTION-1.9, ZAB-2.2). Whatever may ask DNS, and the costly steps of
- * handshakes that we begin, run on threads of their own. For the core thread only.
+ * TLS on the election and quorum ports (ELECTION-1.9, ZAB-2.2). DNS lookups and the expensive steps of outgoing handshakes run on dedicated
+ * threads. Call its methods only on the core thread.
  */
 public final class PeerTls implements Gate {
     private final QuorumTls config;
@@ -21,9 +21,9 @@ public final class PeerTls implements Gate {
     private final Handshakes handshakes;
 
     /**
-     * With the keys of {@code context}.
+     * Creates the gate, with the keys of {@code context}.
      *
-     * @param handshakeTimeoutMillis how long the other side may take
+     * @param handshakeTimeoutMillis the handshake timeout
      */
     public PeerTls(
             TlsContext context,
@@ -36,14 +36,14 @@ public final class PeerTls implements Gate {
         this.handshakes = new Handshakes(context, loop, warnings, handshakeTimeoutMillis, null, 0);
     }
 
-    /** Ends what runs beside the event loop. */
+    /** Stops the background threads. */
     public void close() {
         handshakes.close();
     }
 
     /**
-     * On the event loop: a server that only asks to be called back hangs up right behind its opening, and Netty forgets what
-     * came before the end while another thread has a step of the handshake.
+     * Runs the handshake on the event loop. A server that only requests a connection back closes right after its initial message. Netty
+     * would discard that message if the connection closed while another thread was running a handshake step.
      */
     @Override
     public void accepted(Channel channel, Passage passage) {

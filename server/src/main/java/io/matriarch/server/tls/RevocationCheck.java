@@ -22,12 +22,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether the issuer of a certificate has taken it back: by the lists that it publishes (CRL), or by asking its
- * responder (OCSP), as the keys crl and ocsp say (SURFACE-9). The certificate names where. Asks the
- * network, for up to half a minute: never on the core thread. Safe for use by several threads.
+ * Checks whether a certificate is revoked, with a CRL or OCSP as the keys crl and ocsp specify (SURFACE-9). The URLs come from the
+ * certificate. A check can block on the network for up to 30 seconds, so it must not run on the core thread. Thread-safe.
  *
- * <p>Compat: what cannot be found out is refused, and a certificate that is itself in the trust store is not asked
- * about, as in Apache.
+ * <p>Compat: as in ZooKeeper, a certificate with an unknown status is rejected, and a certificate that is itself in the trust store is not
+ * checked.
  */
 final class RevocationCheck {
     private static final int MAX_CAUSES = 10;
@@ -36,7 +35,7 @@ final class RevocationCheck {
     private final QuorumTls.Use use;
     private final Set<PKIXRevocationChecker.Option> options;
 
-    /** For certificates that lead to one in {@code trusted}. */
+    /** Creates a check for certificates that chain to an entry of {@code trusted}. */
     RevocationCheck(KeyStore trusted, QuorumTls.Revocation revocation, QuorumTls.Use use) {
         this.trusted = trusted;
         this.use = use;
@@ -45,16 +44,16 @@ final class RevocationCheck {
             options.add(PKIXRevocationChecker.Option.PREFER_CRLS);
             options.add(PKIXRevocationChecker.Option.NO_FALLBACK);
         }
-        // Compat: Apache asks the same property of the JDK.
+        // Compat: ZooKeeper reads the same JDK security property.
         if (Boolean.parseBoolean(Security.getProperty("com.sun.security.onlyCheckRevocationOfEECert"))) {
             options.add(PKIXRevocationChecker.Option.ONLY_END_ENTITY);
         }
     }
 
     /**
-     * Null if nothing is known against the certificate.
+     * Returns null if the certificate is not revoked, or the reason to reject it.
      *
-     * @param chain what the other side showed, its own certificate first
+     * @param chain the certificates that the other side presented, its own first
      */
     @Nullable
     String objection(List<X509Certificate> chain) {
@@ -63,7 +62,8 @@ final class RevocationCheck {
             if (trusted.getCertificateAlias(shown) != null) {
                 return null;
             }
-            // First the path, then its certificates: a search that fails would not say on which.
+            // Build the path first and validate it separately. A failed path search would not say which certificate
+            // caused the failure.
             PKIXCertPathBuilderResult found = path(chain);
             CertPathValidator validator = CertPathValidator.getInstance("PKIX");
             PKIXRevocationChecker checker = (PKIXRevocationChecker) validator.getRevocationChecker();

@@ -25,7 +25,7 @@ import javax.crypto.EncryptedPrivateKeyInfo;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
-/** Reads keys and certificates from JKS, PKCS 12 and PEM files into a key store in memory. */
+/** Loads keys and certificates from JKS, PKCS #12 and PEM files into an in-memory key store. */
 final class StoredKeys {
     private static final Pattern PEM_BLOCK =
             Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([A-Za-z0-9+/=\\s]+)-----END \\1-----");
@@ -34,10 +34,10 @@ final class StoredKeys {
     private StoredKeys() {}
 
     /**
-     * What the file holds.
+     * Loads {@code file}.
      *
-     * @throws GeneralSecurityException if it makes no sense or the password is wrong
-     * @throws IOException if it cannot be read
+     * @throws GeneralSecurityException if the content is invalid or the password is wrong
+     * @throws IOException if the file cannot be read
      */
     static KeyStore read(KeyStoreFile file) throws GeneralSecurityException, IOException {
         char[] password = file.password().toCharArray();
@@ -67,7 +67,7 @@ final class StoredKeys {
                     throw new InvalidKeySpecException("the private key is not in PKCS #8 format; convert it with"
                             + " 'openssl pkcs8 -topk8 -nocrypt -in old.pem -out new.pem'");
                 default -> {
-                    // Parameters and the like are no use here.
+                    // Ignore other blocks, such as EC parameters.
                 }
             }
         }
@@ -91,7 +91,7 @@ final class StoredKeys {
         EncryptedPrivateKeyInfo encrypted = new EncryptedPrivateKeyInfo(der);
         String algorithm = encrypted.getAlgName();
         if (algorithm.equals("PBES2") || algorithm.equals(PBES2)) {
-            // The JDK names the algorithm proper only as the text of its parameters.
+            // For PBES2, the JDK exposes the actual algorithm name only through toString() of the parameters.
             algorithm = encrypted.getAlgParameters().toString();
         }
         Cipher cipher = Cipher.getInstance(algorithm);
@@ -108,7 +108,7 @@ final class StoredKeys {
             try {
                 return KeyFactory.getInstance(algorithm).generatePrivate(spec);
             } catch (InvalidKeySpecException e) {
-                // Of another algorithm.
+                // The key uses a different algorithm. Try the next one.
                 last.addSuppressed(e);
             }
         }

@@ -6,7 +6,7 @@ import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Judges certificates as another does, and says whose it was that did not convince. */
+/** A trust manager that delegates to another one and adds the certificate's subject to any failure. */
 final class TellingTrust extends X509ExtendedTrustManager {
     private final X509ExtendedTrustManager judge;
 
@@ -14,7 +14,7 @@ final class TellingTrust extends X509ExtendedTrustManager {
         this.judge = judge;
     }
 
-    /** Thrown instead of the judge's own exception, which is its cause. */
+    /** Wraps the delegate's exception and carries the subject of the rejected certificate. */
     static final class Refusal extends CertificateException {
         private static final long serialVersionUID = 1L;
 

@@ -20,13 +20,12 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** Our key and whom we trust, made from the files; read again when these change. Safe for use by several threads. */
+/** The TLS contexts built from the key store and the trust store. They can be reloaded when the files change. Thread-safe. */
 public final class TlsContext {
     private static final String RENEGOTIATION = "jdk.tls.rejectClientInitiatedRenegotiation";
 
     static {
-        // Compat: whoever could begin one handshake after the other on its connection would cost us much and itself
-        // little.
+        // Compat: reject client-initiated renegotiation, which is cheap for the client and expensive for the server.
         if (System.getProperty(RENEGOTIATION) == null) {
             System.setProperty(RENEGOTIATION, "true");
         }
@@ -35,14 +34,14 @@ public final class TlsContext {
     private final QuorumTls config;
     private volatile Contexts contexts;
 
-    /** What one reading of the files gave. */
+    /** The result of loading the stores once. */
     private record Contexts(
             SslContext server, SslContext client, @Nullable RevocationCheck revocation, List<Object> stamps) {}
 
     /**
-     * Reads keys and certificates.
+     * Loads the keys and certificates.
      *
-     * @throws TlsException if the files give no usable key or no certificates to trust; says which and why
+     * @throws TlsException if the stores contain no usable key or no trusted certificates; the message names the file and the cause
      */
     public TlsContext(QuorumTls config) {
         this.config = config;
@@ -61,17 +60,17 @@ public final class TlsContext {
         return contexts.client;
     }
 
-    /** Null if it does not matter whether a certificate was revoked. */
+    /** Returns null if revocation checking is disabled. */
     @Nullable
     RevocationCheck revocation() {
         return contexts.revocation;
     }
 
     /**
-     * Reads the files again if they were touched since.
+     * Reloads the stores if their modification time or size has changed.
      *
-     * @return whether they were
-     * @throws TlsException if they make no sense now; what was read before stays in use
+     * @return whether they were reloaded
+     * @throws TlsException if the new files are invalid; the previous contexts remain in use
      */
     boolean reloadIfChanged() {
         if (stamps().equals(contexts.stamps)) {
@@ -103,7 +102,7 @@ public final class TlsContext {
                             })
                     .build();
             SslContext client = common(SslContextBuilder.forClient().keyManager(keys), judge)
-                    // Names are checked after the handshake, with an explanation.
+                    // Host names are verified after the handshake, which allows a better error message.
                     .endpointIdentificationAlgorithm(null)
                     .build();
             RevocationCheck revocation = config.revocation() == QuorumTls.Revocation.UNCHECKED

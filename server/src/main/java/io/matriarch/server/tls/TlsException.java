@@ -2,7 +2,7 @@ package io.matriarch.server.tls;
 
 import org.jspecify.annotations.Nullable;
 
-/** Keys or certificates with which no TLS is possible; the text says which file, why, and what to do. */
+/** Thrown when a key store or trust store is unusable. The message gives the file, the cause and the fix. */
 public final class TlsException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

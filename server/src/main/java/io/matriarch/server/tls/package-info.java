@@ -1,6 +1,6 @@
 /**
- * TLS on every port: which of TLS and clear text a connection speaks, the handshake, and whether the certificate at the other
- * end convinces. {@link io.matriarch.server.tls.PeerTls} is for other servers, {@link io.matriarch.server.tls.ClientTls} for clients.
+ * TLS for all ports: plaintext detection, handshakes and certificate verification. {@link io.matriarch.server.tls.PeerTls} handles other
+ * servers, and {@link io.matriarch.server.tls.ClientTls} handles clients.
  *
  * <p>Source: ELECTION-1.9, ZAB-2.2, CLIENT-18, SURFACE-9. May use: server.config, server.link, server.metrics, Netty, the JDK's TLS.
  */

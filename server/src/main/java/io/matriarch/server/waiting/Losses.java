@@ -3,9 +3,9 @@ package io.matriarch.server.waiting;
 import io.matriarch.core.port.TraceEvent;
 import java.util.concurrent.TimeUnit;
 
-/** Leaders that this server lost soon after it had found them. Times are monotonic, in nanoseconds. */
+/** Detects flapping: this server repeatedly loses its leader soon after finding it. Times are monotonic nanoseconds. */
 public final class Losses {
-    /** So many in a row are no accident. */
+    /** The number of consecutive losses that counts as flapping. */
     public static final int MANY = 4;
 
     private static final long STEADY_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -14,7 +14,7 @@ public final class Losses {
     private long lastNanos;
     private String last = "";
 
-    /** Counts {@code event} if it tells of a loss. */
+    /** Counts {@code event} if it reports the loss of the leader. */
     public void traced(long now, TraceEvent event) {
         if (event instanceof TraceEvent.LeaderLost lost) {
             count = now - lastNanos < STEADY_NANOS ? count + 1 : 1;
@@ -23,7 +23,7 @@ public final class Losses {
         }
     }
 
-    /** Whether a leader that is there now is not to be relied on. */
+    /** Returns whether leadership is flapping, so that the current leader cannot be considered stable. */
     public boolean areMany(long now) {
         return count >= MANY && now - lastNanos < STEADY_NANOS;
     }

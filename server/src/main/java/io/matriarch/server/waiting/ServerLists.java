@@ -10,20 +10,20 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Compares our server list with what another server says of its own. */
+/** Compares this server's list of members with the list that another server reports. */
 final class ServerLists {
     private ServerLists() {}
 
     /**
-     * What is different in the list of another server, of the same version, if that can keep servers apart; null if nothing is. Hosts
-     * may be written in several ways, so only ids, roles and ports count.
+     * Describes a difference between two configurations of the same version that can prevent an election, or returns null. Only ids, roles
+     * and ports are compared, because a host can be written in several ways.
      *
-     * @param theirs as in its notifications; null or unreadable says nothing
+     * @param theirs the configuration text from the other server's notifications; ignored if null or malformed
      */
     static @Nullable String difference(ServerId self, Configuration ours, @Nullable String theirs) {
         Configuration other = parsed(theirs);
         if (other == null || other.version() != ours.version()) {
-            return null; // the newer one is about to be taken over
+            return null; // the older configuration is about to be replaced by the newer one
         }
         if (other.member(self) == null) {
             return "its server list does not include server " + self;
@@ -42,9 +42,9 @@ final class ServerLists {
     }
 
     /**
-     * What a server that called us says of its own election port, if we look for it elsewhere; null if it says nothing else.
+     * Describes a mismatch between the election port that a server reports and the one configured for it here, or returns null.
      *
-     * @param claimed its own election addresses, as it says
+     * @param claimed the election addresses that the server reported when it connected
      */
     static @Nullable String otherPort(Member member, List<HostPort> claimed) {
         if (claimed.isEmpty() || member.addresses().isEmpty()) {
@@ -61,7 +61,7 @@ final class ServerLists {
                 + (first.quorumPort() == port ? ": the quorum and election ports are swapped" : "");
     }
 
-    /** The ids with commas between. */
+    /** Joins the ids with commas. */
     static String names(List<ServerId> servers) {
         return servers.stream().map(ServerId::toString).collect(Collectors.joining(", "));
     }

@@ -21,13 +21,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The words for one server that does not serve: how many voters are needed and there, and what is wrong with each other one. */
+/** Explains why a server is not serving: how many voters are needed, how many are available, and the problem with each other voter. */
 final class WaitReport {
     private static final String NO_DATABASE =
             "has no database and cannot vote (db.autocreate=false); restore a backup or, for a new ensemble, create"
                     + " an empty file named initialize in its dataDir, then restart it";
 
-    /** Servers that are started one after the other may take so long. */
+    /** The time during which missing servers are assumed to be still starting. */
     private static final int START_SECONDS = 30;
 
     private final PeerStatus status;
@@ -41,10 +41,12 @@ final class WaitReport {
     private final List<ServerId> there = new ArrayList<>();
 
     /**
-     * @param ways what the ports know of the others
-     * @param swapped servers whose election port refuses while their quorum port accepts
-     * @param hasDatabase whether this server's vote counts
-     * @param now monotonic, in nanoseconds
+     * Creates a report of the current state.
+     *
+     * @param ways the state of the connections to the other servers
+     * @param swapped the servers whose election port refuses connections while their quorum port accepts them
+     * @param hasDatabase whether this server has a database and can therefore vote
+     * @param now the monotonic time, in nanoseconds
      */
     WaitReport(PeerStatus status, WaitWatch.Ways ways, Set<ServerId> swapped, boolean hasDatabase, long now) {
         this.status = status;
@@ -65,15 +67,15 @@ final class WaitReport {
         }
     }
 
-    /** Voters that can be talked to and whose votes count, ourselves included. */
+    /** Returns the voters that are reachable and can vote, including this server. */
     List<ServerId> there() {
         return there;
     }
 
     /**
-     * One line, without the server's name.
+     * Returns the report as one line, without this server's name.
      *
-     * @param hasServed whether this server has served since its start
+     * @param hasServed whether this server has served clients since it started
      */
     String text(long seconds, boolean hasServed) {
         StringBuilder text = new StringBuilder(headline(seconds));
@@ -83,7 +85,7 @@ final class WaitReport {
         return text.append(details()).toString();
     }
 
-    /** A sentence, each with a full stop before it, about each server that something is wrong with. */
+    /** Returns one sentence for each server that has a problem. Each is preceded by ". ". */
     String details() {
         StringBuilder text = new StringBuilder();
         IntegrityStatus integrity = status.integrity();
@@ -114,7 +116,7 @@ final class WaitReport {
         return word.state() == PeerState.LOOKING && word.zxid().equals(Zxid.NONE);
     }
 
-    /** Whether nothing is wrong with the other voters but that some were not heard of yet. */
+    /** Returns whether the only problem is that some voters have not responded yet. */
     private boolean areOthersStarting() {
         return hasDatabase
                 && !isQuorumThere()
@@ -131,7 +133,7 @@ final class WaitReport {
                 && (obstacle == null || obstacle.kind().compareTo(Obstacle.Kind.HUNG_UP) < 0);
     }
 
-    // --- the state of things -----------------------------------------------------------------------------------------
+    // --- headline ----------------------------------------------------------------------------------------------------
 
     private String headline(long seconds) {
         return switch (status.role()) {
@@ -165,7 +167,7 @@ final class WaitReport {
         return needed() + " are needed, and " + present + (isQuorumThere() ? ", but they do not agree on a leader" : "");
     }
 
-    /** Who leads by its own word; null if none does. */
+    /** Returns the voter that reports itself as the leader, or null if there is none. */
     private @Nullable ServerId leaderOfOthers() {
         for (ServerId voter : there) {
             Notification word = election.with(voter).word();
@@ -200,7 +202,7 @@ final class WaitReport {
         return Membership.of(self, members).active().isQuorum(there::contains);
     }
 
-    // --- what is wrong with one server -------------------------------------------------------------------------------
+    // --- problems with individual servers ----------------------------------------------------------------------------
 
     private @Nullable String clause(ServerId voter) {
         EnsembleId foreign = status.integrity().foreignPeers().get(voter);
@@ -237,7 +239,7 @@ final class WaitReport {
         return status.role() == PeerState.LOOKING && isQuorumThere() ? opinion(voter, word) : null;
     }
 
-    /** The server that says that it is where {@code voter} should be; null if none does. */
+    /** Returns another server that reports the election address configured for {@code voter}, or null if there is none. */
     private @Nullable ServerId namesake(ServerId voter) {
         Member member = members.member(voter);
         for (ServerId other : members.members().keySet()) {
@@ -269,7 +271,7 @@ final class WaitReport {
         };
     }
 
-    /** Of a server that is there while a quorum is: whom it is for, and whether that one can be joined. */
+    /** Describes an available voter when a quorum is available: its vote or role, and whether its quorum port is unreachable. */
     private String opinion(ServerId voter, Notification word) {
         Obstacle way = quorum.with(voter).obstacle(now);
         String stand =

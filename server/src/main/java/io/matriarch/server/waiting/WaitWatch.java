@@ -23,8 +23,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Warns while this server does not serve: after {@link #FIRST_SECONDS}, then at pauses that double up to {@link #MOST_SECONDS}, and
- * soon after the number of servers that are there has changed; and says when it is over. For the core thread only.
+ * Logs warnings while this server is not serving, and a notice when it serves again. The first warning comes after {@link #FIRST_SECONDS},
+ * and the interval doubles up to {@link #MOST_SECONDS}. The interval is reset when the set of available voters changes. Call its methods
+ * only on the core thread.
  */
 public final class WaitWatch {
     static final int FIRST_SECONDS = 3;
@@ -46,13 +47,17 @@ public final class WaitWatch {
     private List<ServerId> told = List.of();
 
     /**
-     * What is known of the ways to the others.
+     * The state of the connections to the other servers.
      *
-     * @param knocking for a look at whether somebody listens; its timeout is how long a report may wait for that
+     * @param knocking probes whether a port is open; its timeout limits how long a probe can delay a warning
      */
     public record Ways(AddressBook book, Contacts election, Contacts quorum, Dialler knocking) {}
 
-    /** @param status of the core; null while there is none */
+    /**
+     * Creates an inactive watch.
+     *
+     * @param status supplies the core's status, or null if the core has not started
+     */
     public WaitWatch(EventLoop loop, Supplier<@Nullable PeerStatus> status, EventQueue events, Ways ways) {
         this.loop = loop;
         this.status = status;
@@ -60,7 +65,7 @@ public final class WaitWatch {
         this.ways = ways;
     }
 
-    /** This server does not serve from now on, as far as is known; nothing happens if it is watched already. */
+    /** Starts the timer, because this server may have stopped serving. Does nothing if the timer is already running. */
     public void begin() {
         if (alarm == null) {
             sinceNanos = System.nanoTime();
@@ -70,7 +75,7 @@ public final class WaitWatch {
         }
     }
 
-    /** Begins when the role changes: whoever loses it does not serve for a while. */
+    /** Handles a trace event. A role change starts the timer, because the server does not serve during the transition. */
     public void traced(TraceEvent event) {
         losses.traced(System.nanoTime(), event);
         if (event instanceof TraceEvent.RoleChanged) {
@@ -80,13 +85,13 @@ public final class WaitWatch {
         }
     }
 
-    /** Why this server does not serve now, as the next warning would say it; null if there is no core yet. */
+    /** Returns why this server is not serving, in the words of the next warning, or null if the core has not started. */
     public @Nullable String reason() {
         PeerStatus now = status.get();
         return now == null ? null : report(now, Set.of()).text(seconds(), hasServed);
     }
 
-    /** Watches no more. */
+    /** Stops the timer. */
     public void close() {
         if (alarm != null) {
             alarm.cancel(false);
@@ -159,9 +164,12 @@ public final class WaitWatch {
         }
     }
 
-    // --- are the two ports the other way round? ----------------------------------------------------------------------
+    // --- detection of swapped ports ----------------------------------------------------------------------------------
 
-    /** Looks first whether a server that refuses on its election port accepts on its quorum port, as nobody does who is down. */
+    /**
+     * Probes the quorum port of each voter whose election port refuses connections, then warns. If it is open, the ports are probably
+     * swapped.
+     */
     private void knock(PeerStatus now) {
         long nanos = System.nanoTime();
         List<ServerId> refusing = new ArrayList<>();
@@ -183,7 +191,7 @@ public final class WaitWatch {
         refusing.forEach(voter -> ways.knocking().dial(ways.book().quorumAddresses(voter), knocks.at(voter)));
     }
 
-    /** Collects what comes of each dial, and then warns. */
+    /** Collects the results of the probes and warns when all have completed. */
     private final class Knocks {
         private final Set<ServerId> open = new TreeSet<>();
         private int left;
@@ -195,7 +203,7 @@ public final class WaitWatch {
         Dialler.Outcome at(ServerId voter) {
             return new Dialler.Outcome() {
                 @Override
-                @SuppressWarnings("FutureReturnValueIgnored") // a closed connection is gone whatever closing it says
+                @SuppressWarnings("FutureReturnValueIgnored") // the result of closing the connection does not matter
                 public void connected(Channel channel, HostPort address) {
                     channel.close();
                     open.add(voter);

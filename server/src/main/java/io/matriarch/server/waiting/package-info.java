@@ -1,5 +1,5 @@
 /**
- * Says for what a server waits that does not serve: who is missing, what happens on the way there, and what to do.
+ * Explains why a server is not serving: which voters are missing, what is wrong with the connections to them, and how to fix it.
  *
  * <p>Source: docs/troubleshooting.md. May use: wire, core, server.config, server.link.
  */
