@@ -279,8 +279,8 @@ class WaitingServerTest {
                         + " id in dataDir/myid";
         Told left = start(1, List.of(one, at(2, other.quorumPort(), other.electionPort())));
         Told right = start(1, List.of(other, at(2, one.quorumPort(), one.electionPort())));
-        assertThat(left.reportWith("too")).endsWith(twice);
-        assertThat(right.reportWith("too")).endsWith(twice);
+        assertThat(left.reportWith("same id")).endsWith(twice);
+        assertThat(right.reportWith("same id")).endsWith(twice);
     }
 
     // --- TLS and SASL ------------------------------------------------------------------------------------------------
