@@ -1,5 +1,5 @@
-# A service of yours beside a witness: when the container that leads is killed, also for want of memory, the next instance leads at once.
-# Replace the first container by your own, and keep the volume and the variable.
+# Your service with a witness sidecar. If the leader's container is killed, even by the OOM killer, the next instance leads immediately.
+# Replace the first container with your own, and keep the volume and the environment variable.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -1,4 +1,4 @@
-# Drains of nodes take one server at a time. (minAvailable would block every drain where there is one server.)
+# Node drains evict one server at a time. (With a single server, minAvailable would block every drain.)
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
@@ -10,7 +10,7 @@ spec:
   selector:
     matchLabels: {{- include "labels" . | nindent 6 }}
 ---
-# Whoever reaches the quorum and election ports can make a server vote, lead or follow: only servers do.
+# Only servers may reach the quorum and election ports, because anyone with access can make a server vote, lead or follow.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

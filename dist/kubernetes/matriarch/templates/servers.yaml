@@ -7,9 +7,9 @@ metadata:
 spec:
   serviceName: {{ .Release.Name }}-servers
   replicas: {{ .Values.replicas }}
-  # All start at once: the first alone has no majority and never gets ready, and the second would wait for it.
+  # Start all pods at once. The first pod alone has no quorum and never becomes ready, so the second would wait forever.
   podManagementPolicy: Parallel
-  # A change restarts one after the other, the next only when the last one is ready.
+  # An update restarts one pod at a time and waits until it is ready.
   updateStrategy: {type: RollingUpdate}
   selector:
     matchLabels: {{- include "labels" . | nindent 6 }}
@@ -17,15 +17,15 @@ spec:
     metadata:
       labels: {{- include "labels" . | nindent 8 }}
       annotations:
-        # A changed zoo.cfg restarts the servers.
+        # Restarts the servers when zoo.cfg changes.
         matriarch/config: {{ include (print .Template.BasePath "/config.yaml") . | sha256sum | trunc 16 | quote }}
-        # For a Prometheus that finds pods by these.
+        # For annotation-based Prometheus discovery.
         prometheus.io/scrape: "true"
         prometheus.io/port: "8080"
         prometheus.io/path: /metrics
     spec:
       automountServiceAccountToken: false
-      # On SIGTERM a leader hands over, which takes 2 s at most, and then closes its files.
+      # On SIGTERM, a leader transfers leadership, which takes at most 2 s, and then closes its files.
       terminationGracePeriodSeconds: 30
       securityContext:
         runAsNonRoot: true
@@ -49,7 +49,7 @@ spec:
                 labelSelector:
                   matchLabels: {{- include "labels" . | nindent 20 }}
       initContainers:
-        # A server that is added waits until it cannot outvote those that have the data.
+        # A newly added server waits until it can no longer outvote the servers that have the data.
         - name: may-join
           image: {{ .Values.image }}
           command: [may-join, {{ .Values.founders | quote }}]
@@ -67,13 +67,13 @@ spec:
             {{- if .Values.login.secret }}
             - {name: login, mountPath: /login, readOnly: true}
             {{- end }}
-            # The server's sockets need a native library, which is unpacked there.
+            # The server extracts its native socket library into this directory.
             - {name: tmp, mountPath: /tmp}
       containers:
         - name: server
           image: {{ .Values.image }}
           env:
-            # The number in the pod's name plus 1.
+            # The server id is the pod's ordinal plus 1.
             - {name: ZOO_MY_ID, value: ordinal}
             - {name: ZK_SERVER_HEAP, value: {{ .Values.heapMegabytes | quote }}}
             {{- if .Values.login.secret }}
@@ -87,11 +87,11 @@ spec:
             - {name: quorum, containerPort: 2888}
             - {name: election, containerPort: 3888}
             - {name: admin, containerPort: 8080}
-          # Ready is who serves, which takes a majority. An update that went on without would stop them all.
+          # Ready means serving, which requires a quorum. This keeps a rolling update from stopping all servers.
           readinessProbe:
             httpGet: {path: /readyz, port: admin}
             periodSeconds: 5
-          # Alive is also who starts or has no majority: to restart such a server cannot help.
+          # A server that is starting or has no quorum counts as alive, because a restart would not help.
           livenessProbe:
             httpGet: {path: /livez, port: admin}
             initialDelaySeconds: 10

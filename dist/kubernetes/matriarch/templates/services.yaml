@@ -1,4 +1,4 @@
-# For clients: the servers that serve.
+# The client service, which selects only ready servers.
 apiVersion: v1
 kind: Service
 metadata:
@@ -15,7 +15,7 @@ spec:
     - {name: secure-client, port: 2281, targetPort: secure-client}
     {{- end }}
 ---
-# For servers, which must find each other before any of them is ready: none is, until a majority has met.
+# The service for traffic between servers. It includes pods that are not ready, because readiness requires a quorum.
 apiVersion: v1
 kind: Service
 metadata:
