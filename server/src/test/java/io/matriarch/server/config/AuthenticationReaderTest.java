@@ -133,7 +133,7 @@ class AuthenticationReaderTest {
                         .rules()
                         .required())
                 .containsExactly("sasl");
-        assertRefused("", enforced, "needs enforce.auth.schemes");
+        assertRefused("", enforced, "requires enforce.auth.schemes");
         assertRefused("", enforced + "enforce.auth.schemes=digest,kerberos\n", "by kerberos");
         assertRefused(USERS, "sessionRequireClientSASLAuth=true\n", "add authProvider.sasl=");
         assertRefused("", SASL + "sessionRequireClientSASLAuth=true\n", "a Server section");

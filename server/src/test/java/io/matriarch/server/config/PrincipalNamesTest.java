@@ -45,7 +45,7 @@ class PrincipalNamesTest {
     @CsvSource({
         "default, is not a valid rule",
         "DEFAULT RULE, is not a valid rule",
-        "RULE:[1:$2], names $2",
+        "RULE:[1:$2], refers to $2",
         "RULE:[1:$1](*), invalid pattern",
         "RULE:[1:$1]s/a/$1/, invalid replacement"
     })

@@ -155,7 +155,7 @@ class ServerConfigTest {
                                 + " only one group",
                         cfg(11) + "group.2=2:3:4:5: server 4 is an observer and does not vote; remove it from this"
                                 + " group",
-                        cfg(11) + "group.2=2:3:4:5: there is no line server.5; add it, or remove 5 out",
+                        cfg(11) + "group.2=2:3:4:5: there is no line server.5; add it, or remove 5 from this group",
                         cfg(12) + "weight.1=-1: must be a whole number from 0 to 1000000",
                         cfg(13) + "weight.x=1: the suffix after 'weight.' must be a number",
                         cfg(14) + "weight.9=1: there is no line server.9; add it or remove this line",
