@@ -8,9 +8,9 @@
   </parent>
   <artifactId>matriarch-bench</artifactId>
   <name>Matriarch :: bench</name>
-  <description>Measurements side by side with Apache ZooKeeper in one run</description>
+  <description>Benchmarks that compare Matriarch with Apache ZooKeeper</description>
 
-  <!-- The load client has its own few lines of encoding on purpose: the yardstick must not share code with what it measures. -->
+  <!-- The load generator has its own encoding on purpose: it must not share code with the servers that it measures. -->
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-candidate</artifactId></dependency>
@@ -21,7 +21,7 @@
   </dependencies>
 
   <properties>
-    <!-- What Apache's release itself ships with; see its parent pom. -->
+    <!-- The versions that the ZooKeeper release ships with; see its parent pom. -->
     <apache.netty.version>4.1.130.Final</apache.netty.version>
     <apache.slf4j.version>2.0.13</apache.slf4j.version>
     <apache.logback.version>1.3.15</apache.logback.version>
@@ -29,7 +29,7 @@
 
   <build>
     <plugins>
-      <!-- Apache's server runs in a process of its own, on its own class path, with its own versions: target/apache-lib. -->
+      <!-- ZooKeeper runs in a separate process, with its own class path and library versions: target/apache-lib. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -77,12 +77,12 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- bin/matriarch bench builds nothing while this is newer than all sources. -->
+        <!-- bin/matriarch bench skips the build while this stamp is newer than all sources. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
-            <!-- A library whose name or version has changed would stay beside its successor, and come first. -->
+            <!-- Otherwise the old jar of a renamed or upgraded library would remain and shadow the new one. -->
             <id>launcher-class-path-anew</id>
             <phase>prepare-package</phase>
             <goals><goal>run</goal></goals>

@@ -8,7 +8,7 @@
   </parent>
   <artifactId>matriarch-sim</artifactId>
   <name>Matriarch :: sim</name>
-  <description>Whole ensembles in virtual time, from one seed</description>
+  <description>Deterministic simulation of ensembles in virtual time</description>
 
   <dependencies>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-wire</artifactId></dependency>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>matriarch-jmh</artifactId>
   <name>Matriarch :: jmh</name>
-  <description>What one message, one change of the tree and one step of a server cost; docs/testing.md says how to run it</description>
+  <description>JMH microbenchmarks of the codec, the tree and the core; see docs/testing.md</description>
 
   <properties>
     <maven.install.skip>true</maven.install.skip>
@@ -27,7 +27,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The servers around the one that is measured are the scripts that core's tests use. -->
+        <!-- The peers of the measured server are the scripted peers from the tests of core. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <version>3.6.1</version>

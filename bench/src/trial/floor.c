@@ -1,10 +1,10 @@
 /*
- * What one write at a time costs on this machine with no server at all: three processes pass 1 KiB as a follower, a leader
- * and another follower do, over TCP on 127.0.0.1, force it to their logs, and do nothing else. For Linux.
+ * Measures the lower bound of write latency on this machine, without a server. Three processes act as a leader and two
+ * followers: they exchange 1 KiB over TCP on 127.0.0.1, fsync it to their logs, and do nothing else. Linux only.
  *
  *     cc -O2 -pthread bench/src/trial/floor.c -o floor && ./floor DIRECTORY
  *
- * Prints medians twice: with a thread for each disk, as in Matriarch, and with event loops that wait for the disk themselves.
+ * Prints two medians: one with a storage thread per process, as in Matriarch, and one with fsync on the event loop.
  */
 #define _GNU_SOURCE
 #include <arpa/inet.h>
@@ -32,7 +32,7 @@ struct message {
 
 static const char *directory;
 static int has_disk_thread, is_leader, log_file, stored_event, stored_count, acks[WRITES];
-/* The leader's two followers; or a follower's leader, and its client or NONE. */
+/* On the leader: the two followers. On a follower: the leader, and the client or NONE. */
 static int links[2];
 static sem_t to_store;
 
@@ -119,7 +119,7 @@ static void take(struct message message) {
     }
 }
 
-/* Starts a process that serves until it is killed. Its log has no name, and all its blocks from the start. */
+/* Starts a process that serves until it is killed. Its log is an unnamed, preallocated file. */
 static pid_t serve(int leads, int first, int second) {
     log_file = must(open(directory, O_TMPFILE | O_WRONLY, 0600), directory);
     append(WRITES);
@@ -178,13 +178,13 @@ static double median_millis(int with_disk_thread) {
 
 int main(int count, char **arguments) {
     if (count != 2) {
-        fprintf(stderr, "usage: floor DIRECTORY, on the disk to measure\n");
+        fprintf(stderr, "usage: floor DIRECTORY (a directory on the disk to measure)\n");
         return 2;
     }
     directory = arguments[1];
     alarm(600);
     for (int round = 0; round < ROUNDS; round++) {
-        printf("%.2f ms with a thread for the disk, %.2f ms without\n", median_millis(1), median_millis(0));
+        printf("%.2f ms with a storage thread, %.2f ms without\n", median_millis(1), median_millis(0));
         fflush(stdout);
     }
 }

@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
         name = "bench",
         mixinStandardHelpOptions = true,
         subcommands = {CandidatesCommand.class, KillsCommand.class, ReconnectCommand.class},
-        description = "Measures Matriarch and Apache ZooKeeper in turn on this machine and prints the ratio.")
+        description = "Benchmarks Matriarch and Apache ZooKeeper on this machine and compares the results.")
 public final class BenchCommand implements Callable<Integer> {
     private static final Duration QUICK_DURATION = Duration.ofSeconds(2);
 
@@ -43,54 +43,55 @@ public final class BenchCommand implements Callable<Integer> {
     @Nullable
     CommandSpec spec;
 
-    @Option(names = "--quick", description = "One round of short measurements: shows that it works, proves little.")
+    @Option(names = "--quick", description = "Run one short round as a smoke test. The results are not reliable.")
     boolean isQuick;
 
-    @Option(names = "--rounds", paramLabel = "N", description = "Rounds; figures are medians over them (default 5).")
+    @Option(names = "--rounds", paramLabel = "N", description = "Number of rounds; results are medians (default 5).")
     int rounds = 5;
 
     @Option(
             names = "--duration",
             paramLabel = "SECONDS",
-            description = "Measured time of each load in each round (default 5).")
+            description = "Measurement time per workload and round (default 5).")
     int durationSeconds = 5;
 
     @Option(
             names = "--only",
             paramLabel = "WORKLOAD",
             split = ",",
-            description = "Measure only these: write-pipelined, write-one-at-a-time, create-pipelined, read-pipelined,"
+            description = "Run only these workloads: write-pipelined, write-one-at-a-time,"
+                    + " create-pipelined, read-pipelined,"
                     + " read-one-at-a-time, mix-pipelined, mix-one-at-a-time, failover, failover-moved, silence,"
-                    + " hand-over, hand-over-calm (both ours alone), cold-start, first-writes-250 to first-writes-1000;"
-                    + " or a prefix of some, such as write.")
+                    + " hand-over, hand-over-calm (both Matriarch only), cold-start, first-writes-250"
+                    + " to first-writes-1000. A prefix, such as write, selects all that match.")
     List<String> only = new ArrayList<>();
 
     @Option(
             names = "--tls",
-            description = "Measure what TLS costs: write-pipelined and read-pipelined beside tls-write-pipelined and"
-                    + " tls-read-pipelined, and tls-handshake, on servers that take both on one port.")
+            description = "Measure TLS overhead: run write-pipelined, read-pipelined, tls-write-pipelined,"
+                    + " tls-read-pipelined and tls-handshake on a port that accepts both plaintext and TLS.")
     boolean isTls;
 
     @Option(
             names = "--flavour",
             paramLabel = "NAME",
-            description = "Measure only matriarch or only apache; no ratio then.")
+            description = "Measure only one implementation: matriarch or apache. No ratio is printed.")
     @Nullable
     String flavour;
 
     @Option(
             names = "--kills",
             paramLabel = "N",
-            description = "Leaders killed per round for the failover figures (default 3).")
+            description = "Leader kills per round in the failover workloads (default 3).")
     int kills = 3;
 
     @Option(
             names = "--hand-overs",
             paramLabel = "N",
-            description = "Times per round that another server is named to lead (default 6).")
+            description = "Leadership transfers per round (default 6).")
     int handOvers = 6;
 
-    @Option(names = "--servers", paramLabel = "N", description = "Members of each ensemble, 1 to 9 (default 3).")
+    @Option(names = "--servers", paramLabel = "N", description = "Servers per ensemble, 1 to 9 (default 3).")
     int servers = 3;
 
     @Option(names = "--clients", paramLabel = "N", description = "Client connections per server (default 4).")
@@ -99,16 +100,17 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--window",
             paramLabel = "N",
-            description = "Requests outstanding per connection when pipelined, 1 to 256 (default 64).")
+            description = "Requests in flight per connection when pipelined, 1 to 256 (default 64).")
     int window = 64;
 
-    @Option(names = "--heap", paramLabel = "MB", description = "Heap of each server (default 1024).")
+    @Option(names = "--heap", paramLabel = "MB", description = "Heap size per server (default 1024).")
     int heapMegabytes = 1024;
 
     @Option(
             names = "--data-dir",
             paramLabel = "DIR",
-            description = "Where servers keep data, on the disk to measure; kept afterwards. Default: a temporary one.")
+            description = "Directory for server data, on the disk to measure. It is kept after the run."
+                    + " Default: a temporary directory.")
     @Nullable
     Path dataDirectory;
 
@@ -120,18 +122,19 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--report",
             paramLabel = "DIR",
             description =
-                    "Measure what docs/performance.md has in its table, and write DIR/index.html with pictures. What"
-                            + " DIR holds already is not measured again. Takes --quick, --only, --flavour and --data-dir too.")
+                    "Run the benchmarks of docs/performance.md and write DIR/index.html with charts."
+                            + " Results already in DIR are reused. Can be combined with --quick, --only, --flavour"
+                            + " and --data-dir.")
     @Nullable
     Path report;
 
-    @Option(names = "--full", description = "With --report: all rows, and the curves; takes half an hour.")
+    @Option(names = "--full", description = "With --report: run all benchmarks, including curves (30 minutes).")
     boolean isFull;
 
-    @Option(names = "--runs", paramLabel = "N", description = "With --report: runs of each measurement (default 3).")
+    @Option(names = "--runs", paramLabel = "N", description = "With --report: runs per benchmark (default 3).")
     int runs = 3;
 
-    @Option(names = "--etcd", paramLabel = "DIR", description = "With --report: where etcd is; default: on the PATH.")
+    @Option(names = "--etcd", paramLabel = "DIR", description = "With --report: directory of etcd (default: the PATH).")
     @Nullable
     Path etcd;
 
@@ -157,7 +160,7 @@ public final class BenchCommand implements Callable<Integer> {
         }
         Machine machine = Machine.look(settings.directory());
         if (machine.fileSystem().equals("tmpfs")) {
-            err.println("note: " + settings.directory() + " is in memory; forcing a log costs nothing there");
+            err.println("note: " + settings.directory() + " is on tmpfs, so the results exclude fsync latency");
         }
         BenchRun run = new BenchRun(settings, line -> {
             err.println(line);
@@ -183,7 +186,8 @@ public final class BenchCommand implements Callable<Integer> {
         for (String prefix : only) {
             require(
                     ReportRun.names().stream().anyMatch(name -> name.startsWith(prefix)),
-                    "--only: with --report there are " + String.join(", ", ReportRun.names()));
+                    "Unknown benchmark '" + prefix + "' for --only: with --report, expected one of "
+                            + String.join(", ", ReportRun.names()));
         }
         List<Flavour> chosen = flavours();
         Installation.prepare(err::println);
@@ -204,7 +208,7 @@ public final class BenchCommand implements Callable<Integer> {
                     err.flush();
                 });
         int broken = run.run();
-        err.println("the page is " + directory.resolve("index.html").toAbsolutePath());
+        err.println("report written to " + directory.resolve("index.html").toAbsolutePath());
         return broken == 0 ? 0 : 1;
     }
 
@@ -255,7 +259,8 @@ public final class BenchCommand implements Callable<Integer> {
                     .collect(Collectors.toSet());
             require(
                     !matching.isEmpty(),
-                    "--only: no workload " + (isTls ? "of --tls" : "without --tls") + " is called " + prefix);
+                    "Unknown workload '" + prefix + "' for --only " + (isTls ? "with" : "without")
+                            + " --tls: see --help for the names");
             chosen.addAll(matching);
         }
         return chosen;
@@ -269,7 +274,7 @@ public final class BenchCommand implements Callable<Integer> {
         for (Flavour each : chosen) {
             require(
                     Installation.offers(each),
-                    "servers of " + each.label() + " cannot be started from here; is the project built?");
+                    "Cannot start " + each.label() + " servers: run this command in a built checkout of Matriarch");
         }
         return chosen;
     }
@@ -282,7 +287,7 @@ public final class BenchCommand implements Callable<Integer> {
 
     private CommandSpec spec() {
         if (spec == null) {
-            throw new IllegalStateException("not run by a command line");
+            throw new IllegalStateException("the command was not started by picocli");
         }
         return spec;
     }

@@ -62,7 +62,7 @@ final class BenchRun {
                     round(flavour, directory);
                 } catch (IOException | IllegalStateException e) {
                     failures.add(name + ": " + e.getMessage());
-                    progress.accept("  broke off: " + e.getMessage());
+                    progress.accept("  failed: " + e.getMessage());
                 }
                 if (!settings.isDataKept()) {
                     delete(directory);

@@ -47,7 +47,7 @@ final class HandOverRun {
                 client.slowestMillis(WRITES, WARM_UP, () -> answer.completeAsync(() -> wish(leader, next)), MEASURED);
         String told = answer.join();
         if (!told.startsWith("done: ") || ensemble.leader() != next) {
-            throw new IOException("server " + next.sid() + " was to lead, and does not: " + told.strip());
+            throw new IOException("leadership transfer to server " + next.sid() + " failed: " + told.strip());
         }
         return slowest;
     }
@@ -61,7 +61,7 @@ final class HandOverRun {
         try {
             return FourLetterWord.ask(leader.clientAddress(), "lead " + next.sid() + "\n", ANSWER_BOUND);
         } catch (IOException e) {
-            throw new UncheckedIOException("the wish that server " + next.sid() + " leads had no answer", e);
+            throw new UncheckedIOException("no response to the leadership transfer to server " + next.sid(), e);
         }
     }
 }

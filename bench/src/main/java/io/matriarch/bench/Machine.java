@@ -40,7 +40,7 @@ record Machine(int processors, String system, String java, String fileSystem, do
     String line() {
         return String.format(
                 Locale.ROOT,
-                "%d processors, %s, %s, %s; to append 1 KiB to a file and force it takes %.0f µs",
+                "%d CPUs, %s, %s, %s; fsync latency for a 1 KiB append: %.0f µs",
                 processors,
                 system,
                 java,

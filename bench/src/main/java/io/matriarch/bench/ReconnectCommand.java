@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "reconnect",
         mixinStandardHelpOptions = true,
-        description = "Measures how soon all clients are back that come at once after a restart of all servers.")
+        description = "Measures how long clients take to reconnect after a restart of all servers.")
 public final class ReconnectCommand implements Callable<Integer> {
     private static final Duration BOUND = Duration.ofMinutes(2);
     private static final String LINE = "%-16s  %7s  %12s  %8s  %13s  %11s  %14s  %13s%n";
@@ -42,13 +42,13 @@ public final class ReconnectCommand implements Callable<Integer> {
             paramLabel = "N",
             split = ",",
             defaultValue = "500,5000",
-            description = "How many have a session, one crowd after the other (default 500,5000).")
+            description = "Client counts to measure, separated by commas (default 500,5000).")
     private List<Integer> crowds;
 
-    @Option(names = "--rounds", paramLabel = "N", defaultValue = "3", description = "Restarts for each (default 3).")
+    @Option(names = "--rounds", paramLabel = "N", defaultValue = "3", description = "Restarts per client count (default 3).")
     private int rounds;
 
-    @Option(names = "--servers", paramLabel = "N", defaultValue = "3", description = "Of each ensemble (default 3).")
+    @Option(names = "--servers", paramLabel = "N", defaultValue = "3", description = "Ensemble size (default 3).")
     private int servers;
 
     @Option(names = "--flavour", paramLabel = "NAME", description = "Measure only matriarch or only apache.")
@@ -61,13 +61,14 @@ public final class ReconnectCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         if (rounds < 1 || servers < 1 || servers > 9 || crowds.stream().anyMatch(size -> size < 1 || size > 15_000)) {
             throw new ParameterException(
-                    spec.commandLine(), "--rounds is at least 1, --servers 1 to 9, --clients 1 to 15000 each");
+                    spec.commandLine(), "--rounds must be at least 1, --servers from 1 to 9, and each --clients"
+                            + " value from 1 to 15000");
         }
         PrintWriter out = spec.commandLine().getOut();
         Installation.prepare(spec.commandLine().getErr()::println);
         out.printf(
                 Locale.ROOT,
-                "%d servers, killed and started again; medians of %d rounds, milliseconds since all came%n%n",
+                "%d servers, killed and restarted; medians of %d rounds, in ms from the first connection attempt%n%n",
                 servers,
                 rounds);
         out.printf(
@@ -75,11 +76,11 @@ public final class ReconnectCommand implements Callable<Integer> {
                 LINE,
                 "server",
                 "clients",
-                "all are back",
-                "for each",
-                "half are back",
-                "half of new",
-                "processor each",
+                "all resumed",
+                "/client",
+                "p50 resumed",
+                "p50 new",
+                "CPU/client",
                 "lost sessions");
         int lost = 0;
         for (int size : crowds) {

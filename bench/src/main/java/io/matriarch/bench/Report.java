@@ -68,7 +68,7 @@ final class Report {
         StringBuilder text = new StringBuilder();
         text.append(String.format(
                 Locale.ROOT,
-                "%d servers, %d rounds, %d clients, pipelined %d deep, %d bytes; %d processors, %s, force %.0f us%n%n",
+                "%d servers, %d rounds, %d clients, %d in flight per client, %d bytes; %d CPUs, %s, fsync %.0f us%n%n",
                 settings.servers(),
                 settings.rounds(),
                 settings.connectionsPerServer() * settings.servers(),
@@ -85,7 +85,7 @@ final class Report {
                 Flavour.MATRIARCH.label(),
                 Flavour.APACHE.label(),
                 "ratio",
-                "p50/p99 ms, ours | Apache's"));
+                "p50/p99 ms, Matriarch | ZooKeeper"));
         for (Workload workload : Workload.values()) {
             if (settings.workloads().contains(workload)) {
                 text.append(row(workload));
@@ -95,15 +95,15 @@ final class Report {
         text.append(left(Workload.READ_PIPELINED, Workload.TLS_READ_PIPELINED));
         text.append(String.format(
                 Locale.ROOT,
-                "%nratio: Matriarch / Apache ZooKeeper; per second: more is better, ms: less is better%n"));
+                "%nratio: Matriarch / Apache ZooKeeper; per second: higher is better, ms: lower is better%n"));
         if (machine.isBusy()) {
             text.append(String.format(
                     Locale.ROOT,
-                    "note: the machine was busy before the run began (load average %.1f)%n",
+                    "note: the machine was busy before the run (load average %.1f)%n",
                     machine.loadAverage()));
         }
         for (String failure : failures) {
-            text.append("broke off: ")
+            text.append("failed: ")
                     .append(failure.lines().findFirst().orElse(""))
                     .append(System.lineSeparator());
         }
@@ -205,7 +205,8 @@ final class Report {
             if (before.isPresent() && after.isPresent()) {
                 text.append(String.format(
                         Locale.ROOT,
-                        "%s, %s: TLS leaves %.0f %%; servers need %.1f us of a processor for each, over TLS %.1f us%n",
+                        "%s, %s: TLS reaches %.0f %% of plaintext throughput;"
+                                + " server CPU time per request: %.1f us plaintext, %.1f us TLS%n",
                         flavour.label(),
                         clear.label(),
                         100 * after.get().median() / before.get().median(),

@@ -23,7 +23,7 @@ public record SeedFailure(
         @Nullable Throwable cause) {
     @Override
     public String toString() {
-        return "seed " + seed + " breaks " + invariant + "\n  after " + virtualMillis + " ms of virtual time: "
+        return "seed " + seed + " violates " + invariant + "\n  after " + virtualMillis + " ms of virtual time: "
                 + message + "\n  in " + world + "\n  replay: " + replayCommand;
     }
 }

@@ -32,7 +32,8 @@ public record SimulationOptions(
     public SimulationOptions {
         if (seeds < 1 || durationMillis < 0 || limitMillis < 0 || jobs < 1) {
             throw new IllegalArgumentException(
-                    seeds + " seeds of " + durationMillis + " ms, for " + limitMillis + " ms, with " + jobs + " jobs");
+                    "seeds (" + seeds + ") and jobs (" + jobs + ") must be at least 1, and duration (" + durationMillis
+                            + " ms) and time limit (" + limitMillis + " ms) must not be negative");
         }
         faults = Set.copyOf(faults);
     }

@@ -80,10 +80,10 @@ class SimulationTest {
     void whatWasReachedIsCounted() {
         SimulationReport report = SimulationRunner.run(
                 SimulationOptions.of(40, 1).withDurationMillis(DURATION_MILLIS), SimulationProgress.NONE);
-        assertThat(report.reached().of(Tally.SERVERS, "ours")).isGreaterThan(40);
+        assertThat(report.reached().of(Tally.SERVERS, "Matriarch")).isGreaterThan(40);
         assertThat(report.reached().of(Tally.SERVERS, "R3_9_5")).isPositive();
-        assertThat(report.reached().of(Tally.SYNCS, "ours DIFF")).isPositive();
-        assertThat(report.reached().of(Tally.LED, "ours")).isPositive();
+        assertThat(report.reached().of(Tally.SYNCS, "Matriarch DIFF")).isPositive();
+        assertThat(report.reached().of(Tally.LED, "Matriarch")).isPositive();
         assertThat(report.reached().of(Tally.FAULTS, "KILL")).isPositive();
     }
 
@@ -95,8 +95,8 @@ class SimulationTest {
                 WorldParts.CORRECT.withBias(WorldParts.Bias.MIXED_RECONFIGURED),
                 SimulationProgress.NONE);
         assertThat(report.failures()).isEmpty();
-        assertThat(report.reached().of(Tally.CONFIGURATIONS, "ours")).isPositive();
-        assertThat(report.reached().of(Tally.CONFIGURATIONS, "ours hands over")).isPositive();
+        assertThat(report.reached().of(Tally.CONFIGURATIONS, "Matriarch")).isPositive();
+        assertThat(report.reached().of(Tally.CONFIGURATIONS, "Matriarch hands over")).isPositive();
         for (ApacheRelease release : ApacheRelease.values()) {
             assertThat(report.reached().of(Tally.CONFIGURATIONS, release.name()))
                     .as(release.name())
@@ -117,10 +117,10 @@ class SimulationTest {
         assertThat(report.failures()).isEmpty();
         for (ApacheRelease release : ApacheRelease.values()) {
             if (release.servesObservers()) {
-                assertThat(report.reached().of(Tally.OBSERVING, "ours at " + release))
+                assertThat(report.reached().of(Tally.OBSERVING, "Matriarch at " + release))
                         .as(release.name())
                         .isPositive();
-                assertThat(report.reached().of(Tally.OBSERVING, release + " at ours"))
+                assertThat(report.reached().of(Tally.OBSERVING, release + " at Matriarch"))
                         .as(release.name())
                         .isPositive();
             }
@@ -135,12 +135,12 @@ class SimulationTest {
                 WorldParts.CORRECT.withBias(WorldParts.Bias.MIXED_SESSIONS),
                 SimulationProgress.NONE);
         assertThat(report.failures()).isEmpty();
-        assertThat(report.reached().of(Tally.READERS, "ours")).isPositive();
+        assertThat(report.reached().of(Tally.READERS, "Matriarch")).isPositive();
         for (ApacheRelease release : ApacheRelease.values()) {
-            assertThat(report.reached().of(Tally.UPGRADES, release + " under ours"))
+            assertThat(report.reached().of(Tally.UPGRADES, release + " under Matriarch"))
                     .as(release.name())
                     .isPositive();
-            assertThat(report.reached().of(Tally.UPGRADES, "ours under " + release))
+            assertThat(report.reached().of(Tally.UPGRADES, "Matriarch under " + release))
                     .as(release.name())
                     .isPositive();
             assertThat(report.reached().of(Tally.READERS, release.name()))

@@ -94,7 +94,7 @@ public class ServerBenchmark {
             host.step(new Event.PacketReceived(learner.link(), ack));
         }
         if (host.replies != repliesBefore + 1) {
-            throw new IllegalStateException("the write was not answered");
+            throw new IllegalStateException("the write received no reply");
         }
         return host.packets;
     }

@@ -20,14 +20,14 @@ final class CandidateList {
         ZooKeeper client = connect(servers, connected);
         try {
             if (!connected.await(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) {
-                throw new IllegalStateException(servers + " does not answer");
+                throw new IllegalStateException("timed out connecting to " + servers);
             }
             while (client.getChildren(path, false).size() < size) {
                 TimeUnit.MILLISECONDS.sleep(LOOK_AGAIN_MILLIS);
             }
             TimeUnit.MILLISECONDS.sleep(5 * LOOK_AGAIN_MILLIS);
         } catch (KeeperException e) {
-            throw new IllegalStateException("looking at " + path, e);
+            throw new IllegalStateException("cannot list the children of " + path, e);
         } finally {
             client.close();
         }
@@ -41,7 +41,7 @@ final class CandidateList {
                 }
             });
         } catch (IOException e) {
-            throw new IllegalStateException("connecting to " + servers, e);
+            throw new IllegalStateException("cannot connect to " + servers, e);
         }
     }
 }

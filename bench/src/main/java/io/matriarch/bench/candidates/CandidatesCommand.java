@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "candidates",
         mixinStandardHelpOptions = true,
-        description = "Measures elections among clients: our candidates and Curator's LeaderLatch on the same server.")
+        description = "Compares client elections with Matriarch's candidate library and Curator's LeaderLatch.")
 public final class CandidatesCommand implements Callable<Integer> {
     private static final int WARM_UPS = 20;
     private static final String LINE = "%-16s  %-11s  %16s  %16s  %20s%n";
@@ -36,24 +36,24 @@ public final class CandidatesCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--runs", paramLabel = "N", defaultValue = "20", description = "Resignations each (default 20).")
+    @Option(names = "--runs", paramLabel = "N", defaultValue = "20", description = "Resignations per library (default 20).")
     private int runs;
 
-    @Option(names = "--crashes", paramLabel = "N", defaultValue = "5", description = "Crashes each (default 5).")
+    @Option(names = "--crashes", paramLabel = "N", defaultValue = "5", description = "Crashes per library (default 5).")
     private int crashes;
 
     @Option(
             names = "--session-timeout",
             paramLabel = "MILLIS",
             defaultValue = "4000",
-            description = "Of all candidates (default 4000).")
+            description = "Session timeout of the candidates (default 4000).")
     private int timeoutMillis;
 
     @Option(
             names = "--tick",
             paramLabel = "MILLIS",
             defaultValue = "500",
-            description = "tickTime of the server, to which it rounds the ends of sessions (default 500).")
+            description = "tickTime of the server, to which session expiry is rounded (default 500).")
     private int tickMillis;
 
     /** For the command line, which fills in the options. */
@@ -63,14 +63,16 @@ public final class CandidatesCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         if (runs < 1 || crashes < 1 || timeoutMillis < 2 * tickMillis || tickMillis < 1) {
             throw new ParameterException(
-                    spec.commandLine(), "--runs and --crashes are at least 1, --session-timeout two ticks or more");
+                    spec.commandLine(), "--runs, --crashes and --tick must be at least 1, and --session-timeout"
+                            + " at least two ticks");
         }
         System.setProperty("slf4j.internal.verbosity", "ERROR"); // nobody wants the clients' logs here
         PrintWriter out = spec.commandLine().getOut();
         Installation.prepare(spec.commandLine().getErr()::println);
         out.printf(
                 Locale.ROOT,
-                "one server, tick %d ms, session timeout %d ms; %d resignations after %d to warm up; milliseconds, median (worst)%n%n",
+                "one server, tick %d ms, session timeout %d ms; %d resignations after %d for"
+                        + " warm-up; milliseconds, median (max)%n%n",
                 tickMillis,
                 timeoutMillis,
                 runs,
@@ -81,8 +83,8 @@ public final class CandidatesCommand implements Callable<Integer> {
                 "server",
                 "candidates",
                 "after resigning",
-                "one forced write",
-                "after timeout, crash");
+                "fsync latency",
+                "crash, after timeout");
         for (Flavour flavour : Flavour.values()) {
             measure(flavour, out);
         }

@@ -33,11 +33,11 @@ import picocli.CommandLine.Spec;
         name = "kills",
         mixinStandardHelpOptions = true,
         description = {
-            "Measures the time from kill -9 of a service's leader until the next one is called.%n",
-            "Candidates with a last will on three servers of ours and three of Apache's; beside them Curator's"
-                    + " LeaderLatch and, where they are installed, kazoo's Election and etcdctl elect. Those wait for"
-                    + " their sessions' timeouts, so they are killed less often, all at once, while nothing else is"
-                    + " measured."
+            "Measures the time from kill -9 of a service's leader until its successor is notified.%n",
+            "Runs candidates with a last will on three Matriarch servers and on three ZooKeeper servers."
+                    + " Compares them with Curator's LeaderLatch and, if installed, kazoo's Election and etcdctl"
+                    + " elect. These three wait for a session timeout, so they are measured fewer times, in"
+                    + " parallel, after the other measurements."
         })
 public final class KillsCommand implements Callable<Integer> {
     private static final String KAZOO = "import sys,time\n"
@@ -52,14 +52,14 @@ public final class KillsCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--kills", paramLabel = "N", defaultValue = "50", description = "Of our leaders (default 50).")
+    @Option(names = "--kills", paramLabel = "N", defaultValue = "50", description = "Kills of Matriarch candidates (default 50).")
     private int kills;
 
     @Option(
             names = "--others",
             paramLabel = "N",
             defaultValue = "2",
-            description = "Kills of the others' leaders, up to a minute each; 0 leaves them out (default 2).")
+            description = "Kills per other library, up to a minute each; 0 skips them (default 2).")
     private int others;
 
     @Option(
@@ -67,13 +67,13 @@ public final class KillsCommand implements Callable<Integer> {
             paramLabel = "SECONDS",
             defaultValue = "10",
             description =
-                    "How long other clients have used the servers before; 0: they have just started (default 10).")
+                    "Warm-up time for the servers; 0 measures freshly started servers (default 10).")
     private int warmUpSeconds;
 
-    @Option(names = "--etcd", paramLabel = "DIR", description = "Where etcd and etcdctl are; default: on the PATH.")
+    @Option(names = "--etcd", paramLabel = "DIR", description = "Directory of etcd and etcdctl (default: the PATH).")
     private @Nullable Path etcd;
 
-    @Option(names = "--picture", paramLabel = "FILE", description = "Draw it, as SVG.")
+    @Option(names = "--picture", paramLabel = "FILE", description = "Write a chart of the results as SVG.")
     private @Nullable Path picture;
 
     private final KillsPicture drawn = new KillsPicture();
@@ -85,11 +85,11 @@ public final class KillsCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         if (kills < 1 || others < 0 || warmUpSeconds < 0) {
             throw new ParameterException(
-                    spec.commandLine(), "--kills is at least 1, and --others and --warm-up are at least 0");
+                    spec.commandLine(), "--kills must be at least 1, and --others and --warm-up at least 0");
         }
         PrintWriter out = spec.commandLine().getOut();
         Installation.prepare(spec.commandLine().getErr()::println);
-        out.printf(Locale.ROOT, LINE, "candidates", "servers", "kills", "median ms", "worst ms");
+        out.printf(Locale.ROOT, LINE, "candidates", "servers", "kills", "median ms", "max ms");
         for (Flavour flavour : Flavour.values()) {
             try (EnsembleProcess servers = start(flavour)) {
                 new CycleLoad(

@@ -49,8 +49,8 @@ final class KillsPicture {
         add(svg, "<rect width='100%%' height='100%%' fill='#fff'/>");
         add(
                 svg,
-                "<text x='20' y='30' font-size='17' font-weight='bold' fill='#222'>From kill -9 of a service&#39;s"
-                        + " leader until the next one leads</text>");
+                "<text x='20' y='30' font-size='17' font-weight='bold' fill='#222'>Failover"
+                        + " time after kill -9 of a service&#39;s leader</text>");
         for (int i = 0; i <= DECADES; i++) {
             double x = x(Math.pow(10, i));
             add(svg, "<line x1='%.0f' y1='%d' x2='%.0f' y2='%d' stroke='#ddd'/>", x, TOP - 8, x, height - 26);
@@ -61,8 +61,8 @@ final class KillsPicture {
         }
         add(
                 svg,
-                "<text x='%d' y='%d' fill='#666' font-size='12'>bar: median; line: worst. Three servers, of etcd one;"
-                        + " all at their defaults.</text>",
+                "<text x='%d' y='%d' fill='#666' font-size='12'>Bar: median; line: maximum."
+                        + " Three servers (etcd: one), default settings.</text>",
                 LEFT,
                 height - 8);
         return svg.append("</svg>\n").toString();
@@ -73,7 +73,7 @@ final class KillsPicture {
         double median = x(row.medianMillis());
         double worst = x(row.worstMillis());
         add(svg, "<text x='20' y='%d' fill='#222'>%s</text>", y + 14, row.candidates());
-        add(svg, "<text x='20' y='%d' fill='#666' font-size='12'>on %s&#39;s servers</text>", y + 29, row.servers());
+        add(svg, "<text x='20' y='%d' fill='#666' font-size='12'>on %s servers</text>", y + 29, row.servers());
         add(
                 svg,
                 "<rect x='%d' y='%d' width='%.1f' height='18' fill='%s'/>",

@@ -68,7 +68,7 @@ final class Resignation {
         try {
             return moment.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            throw new IllegalStateException("nobody was called to lead within " + PATIENCE_SECONDS + " s", e);
+            throw new IllegalStateException("no candidate became leader within " + PATIENCE_SECONDS + " s", e);
         }
     }
 }

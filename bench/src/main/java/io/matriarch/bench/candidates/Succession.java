@@ -84,7 +84,7 @@ final class Succession {
             line = said.readLine();
         }
         if (line == null) {
-            throw new IOException(label + ": a candidate has ended: " + String.join(" ", command));
+            throw new IOException(label + ": a candidate process exited: " + String.join(" ", command));
         }
     }
 }

@@ -45,7 +45,7 @@ public final class Certificates {
             trusted.setCertificateEntry("ca", authority().getCertificate("ca"));
             save(trusted, "trust");
         } catch (IOException | GeneralSecurityException e) {
-            throw new IllegalStateException("cannot make certificates in " + directory, e);
+            throw new IllegalStateException("cannot create certificates in " + directory, e);
         }
     }
 
@@ -169,7 +169,7 @@ public final class Certificates {
                 throw new IllegalStateException("keytool " + arguments + ": " + said);
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("keytool cannot be run", e);
+            throw new UncheckedIOException("cannot run keytool", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while keytool ran", e);

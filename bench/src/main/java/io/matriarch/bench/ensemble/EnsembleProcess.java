@@ -61,7 +61,7 @@ public final class EnsembleProcess implements AutoCloseable {
                 servers.add(server);
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot lay out servers under " + options.directory(), e);
+            throw new UncheckedIOException("cannot create the server directories under " + options.directory(), e);
         }
         return new EnsembleProcess(servers);
     }
@@ -96,10 +96,10 @@ public final class EnsembleProcess implements AutoCloseable {
     public void awaitServing(Duration bound) {
         boolean isDecided = Await.isTrueWithin(bound, () -> hasFailed() || isServing());
         if (hasFailed()) {
-            throw new IllegalStateException("a server ended by itself\n" + logTails());
+            throw new IllegalStateException("a server exited unexpectedly\n" + logTails());
         }
         if (!isDecided) {
-            throw new IllegalStateException("not every server serves after " + bound + "\n" + logTails());
+            throw new IllegalStateException("not all servers are serving after " + bound + "\n" + logTails());
         }
     }
 
@@ -133,12 +133,12 @@ public final class EnsembleProcess implements AutoCloseable {
 
     /** The member that says it leads; waits for one up to ten seconds. */
     public ServerProcess leader() {
-        return withStatus(ServerStatus::isLeader, "no server leads");
+        return withStatus(ServerStatus::isLeader, "no server is the leader");
     }
 
     /** The first member that says it follows; waits for one up to ten seconds. */
     public ServerProcess follower() {
-        return withStatus(ServerStatus::isFollower, "no server follows");
+        return withStatus(ServerStatus::isFollower, "no server is a follower");
     }
 
     /** Host and port of every member's client port, as ZooKeeper's clients want it. */

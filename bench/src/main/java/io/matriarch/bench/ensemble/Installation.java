@@ -68,11 +68,11 @@ public final class Installation {
                 output.accept(line);
             }
             if (!process.waitFor(10, TimeUnit.MINUTES) || process.exitValue() != 0) {
-                throw new IOException(launcher() + " --version did not end well");
+                throw new IOException(launcher() + " --version failed or timed out");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while the launcher prepared itself");
+            throw new InterruptedIOException("interrupted while waiting for the launcher");
         } finally {
             process.destroyForcibly();
             ChildProcesses.ended(process);
@@ -93,8 +93,8 @@ public final class Installation {
     }
 
     private static Path existing(Path relative, String advice) {
-        Path home = home().orElseThrow(() -> new IllegalStateException("no checkout of Matriarch found around "
-                + Path.of("").toAbsolutePath() + "; name it with -D" + HOME_PROPERTY + "=DIR"));
+        Path home = home().orElseThrow(() -> new IllegalStateException("no checkout of Matriarch found at or above "
+                + Path.of("").toAbsolutePath() + "; specify it with -D" + HOME_PROPERTY + "=DIR"));
         Path path = home.resolve(relative);
         if (!Files.exists(path)) {
             throw new IllegalStateException(path + " is missing; " + advice);

@@ -146,7 +146,7 @@ public final class ServerProcess implements AutoCloseable {
      */
     public int awaitOwnEnd(Duration bound) {
         if (process == null || !awaitEnd(bound)) {
-            throw new IllegalStateException(this + " has not ended within " + bound + "; " + logTail());
+            throw new IllegalStateException(this + " did not exit within " + bound + "; " + logTail());
         }
         // Known now; what waits for others to serve need not complain of it.
         isEndWanted = true;
@@ -157,7 +157,7 @@ public final class ServerProcess implements AutoCloseable {
      * SIGTERM; returns when the process is gone.
      *
      * @return its exit code; 143 is a JVM ended by the signal
-     * @throws IllegalStateException if it did not end within ten seconds; it was killed then
+     * @throws IllegalStateException if it did not exit within ten seconds; it was killed then
      */
     public int stop() {
         if (process == null) {
@@ -167,7 +167,7 @@ public final class ServerProcess implements AutoCloseable {
         process.destroy();
         if (!awaitEnd(STOP_BOUND)) {
             kill();
-            throw new IllegalStateException(this + " did not end within " + STOP_BOUND + " of SIGTERM; " + logTail());
+            throw new IllegalStateException(this + " did not exit within " + STOP_BOUND + " of SIGTERM; " + logTail());
         }
         return process.exitValue();
     }
@@ -218,7 +218,7 @@ public final class ServerProcess implements AutoCloseable {
         boolean decided = Await.isTrueWithin(bound, () -> !isAlive() || status().isPresent());
         Optional<ServerStatus> status = status();
         if (!decided || status.isEmpty()) {
-            String what = isAlive() ? " does not serve after " + bound : " ended instead of serving";
+            String what = isAlive() ? " is not serving after " + bound : " exited during startup";
             throw new IllegalStateException(this + what + "; " + logTail());
         }
         return status.get();

@@ -54,7 +54,7 @@ public final class EtcdLoad {
                 return;
             } catch (IOException notYet) {
                 if (System.nanoTime() - deadlineNanos >= 0) {
-                    throw new IOException("etcd does not serve after " + bound, notYet);
+                    throw new IOException("etcd is not serving after " + bound, notYet);
                 }
                 LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
             }
@@ -82,7 +82,7 @@ public final class EtcdLoad {
             }
             return new LoadResult(Duration.ofNanos(System.nanoTime() - startNanos), Duration.ZERO, all, 0);
         } catch (ExecutionException e) {
-            throw new IOException("a client of etcd failed: " + e.getCause(), e);
+            throw new IOException("an etcd client failed: " + e.getCause(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);

@@ -147,12 +147,12 @@ final class GrpcConnection implements AutoCloseable {
                 // One may follow a whole answer, which stands (RFC 9113, 8.1).
                 if (unanswered.contains(stream)) {
                     int code = ByteBuffer.wrap(content).getInt();
-                    throw new IOException("etcd reset a call, with error " + code + " of HTTP/2");
+                    throw new IOException("etcd reset a call with HTTP/2 error " + code);
                 }
             }
             case GOAWAY -> {
                 int code = ByteBuffer.wrap(content).getInt(Integer.BYTES);
-                throw new IOException("etcd ended the connection, with error " + code + " of HTTP/2");
+                throw new IOException("etcd closed the connection with HTTP/2 error " + code);
             }
             default -> {}
         }

@@ -73,7 +73,7 @@ final class FrameConnection implements AutoCloseable {
     /** Keeps a frame for the next flush. */
     void write(byte[] frame) throws IOException {
         if (out.remaining() < frame.length) {
-            throw new IOException("more requests outstanding than the buffer of a connection holds");
+            throw new IOException("the requests in flight exceed the connection's send buffer");
         }
         out.put(frame);
     }
@@ -118,7 +118,7 @@ final class FrameConnection implements AutoCloseable {
         while (in.remaining() >= Frames.LENGTH_BYTES) {
             int length = in.getInt(in.position());
             if (length < 0 || length > in.capacity() - Frames.LENGTH_BYTES) {
-                throw new IOException("a frame of " + length + " bytes");
+                throw new IOException("invalid frame length: " + length + " bytes");
             }
             if (in.remaining() < Frames.LENGTH_BYTES + length) {
                 break;

@@ -55,7 +55,7 @@ final class Frames {
         int timeoutMillis = content.getInt();
         long id = content.getLong();
         if (content.getInt() != PASSWORD_BYTES) {
-            throw new IOException("a session password that is not of " + PASSWORD_BYTES + " bytes");
+            throw new IOException("invalid session password: expected " + PASSWORD_BYTES + " bytes");
         }
         return new Session(timeoutMillis, id, content.getLong(), content.getLong());
     }

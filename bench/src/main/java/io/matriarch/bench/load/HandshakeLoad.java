@@ -38,7 +38,7 @@ public final class HandshakeLoad {
             socket.setSoTimeout(PATIENCE_MILLIS);
             socket.getOutputStream().write(QUESTION);
             if (socket.getInputStream().readNBytes(QUESTION.length).length < QUESTION.length) {
-                throw new IOException("no answer of " + server);
+                throw new IOException("no response from " + server);
             }
         }
     }

@@ -129,11 +129,11 @@ public final class LoadClient implements AutoCloseable {
     }
 
     private void drain() throws IOException {
-        await("all answers", () -> connections.stream().allMatch(connection -> connection.outstanding() == 0));
+        await("all responses", () -> connections.stream().allMatch(connection -> connection.outstanding() == 0));
         for (LoadConnection connection : connections) {
             int error = connection.lastError();
             if (error != 0 && error != Frames.NODE_EXISTS) {
-                throw new IOException("a request was answered with error " + error);
+                throw new IOException("a request failed with error " + error);
             }
         }
     }
@@ -142,7 +142,7 @@ public final class LoadClient implements AutoCloseable {
         long deadlineNanos = System.nanoTime() + ANSWER_BOUND.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadlineNanos >= 0) {
-                throw new IOException("not " + what + " within " + ANSWER_BOUND);
+                throw new IOException("timed out waiting for " + what + " after " + ANSWER_BOUND);
             }
             selector.select(SELECT_MILLIS);
             for (Iterator<SelectionKey> ready = selector.selectedKeys().iterator(); ready.hasNext(); ready.remove()) {

@@ -120,7 +120,7 @@ final class LoadConnection implements AutoCloseable {
 
     private void send(byte[] frame) throws IOException {
         if (outstanding() == MAX_WINDOW) {
-            throw new IllegalArgumentException("more than " + MAX_WINDOW + " requests outstanding");
+            throw new IllegalArgumentException("more than " + MAX_WINDOW + " requests in flight");
         }
         ByteBuffer.wrap(frame).putInt(Frames.XID_OFFSET, nextXid++);
         isReading[sent % MAX_WINDOW] = Frames.isGetData(frame);
@@ -140,10 +140,10 @@ final class LoadConnection implements AutoCloseable {
         content.getLong();
         int error = content.getInt();
         if (xid != answered + 1) {
-            throw new IOException("answer to request " + xid + " where " + (answered + 1) + " was due");
+            throw new IOException("received a response to request " + xid + ", expected " + (answered + 1));
         }
         if (error == 0 && isReading[answered % MAX_WINDOW] && content.remaining() < payload.length) {
-            throw new IOException("the answer to a read lacks the data");
+            throw new IOException("the response to a read is missing its data");
         }
         long latencyNanos = System.nanoTime() - sentNanos[answered++ % MAX_WINDOW];
         if (error == 0) {

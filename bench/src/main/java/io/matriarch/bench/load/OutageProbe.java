@@ -86,7 +86,7 @@ public final class OutageProbe implements AutoCloseable {
         while (!condition.getAsBoolean()) {
             long nowNanos = System.nanoTime();
             if (nowNanos - deadlineNanos >= 0) {
-                throw new IOException("not " + what + " got through within " + bound);
+                throw new IOException("timed out waiting for " + what + " after " + bound);
             }
             all().forEach(prober -> prober.timePassed(nowNanos));
             selector.select(SELECT_MILLIS);

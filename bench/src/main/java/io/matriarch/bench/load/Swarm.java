@@ -53,7 +53,7 @@ public final class Swarm implements AutoCloseable {
         for (SwarmClient client : clients) {
             client.ask(question, window, each);
         }
-        await("all answers", SwarmClient::isDone, bound);
+        await("all responses", SwarmClient::isDone, bound);
         return (System.nanoTime() - startNanos) / 1e6;
     }
 
@@ -72,7 +72,7 @@ public final class Swarm implements AutoCloseable {
         Histogram result = latencies;
         latencies = LoadClient.newHistogram();
         clients.forEach(SwarmClient::stop);
-        await("the last answers", SwarmClient::isDone, Duration.ofSeconds(60));
+        await("the last responses", SwarmClient::isDone, Duration.ofSeconds(60));
         return new LoadResult(elapsed, cpu, result, 0);
     }
 
@@ -111,7 +111,7 @@ public final class Swarm implements AutoCloseable {
                 return;
             }
             if (System.nanoTime() - deadlineNanos >= 0) {
-                throw new IOException("not " + what + " within " + bound);
+                throw new IOException("timed out waiting for " + what + " after " + bound);
             }
             step();
         }

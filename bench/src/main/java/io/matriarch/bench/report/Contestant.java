@@ -30,7 +30,7 @@ enum Contestant {
         return switch (this) {
             case MATRIARCH -> Flavour.MATRIARCH;
             case APACHE -> Flavour.APACHE;
-            case ETCD -> throw new IllegalStateException("etcd speaks a protocol of its own");
+            case ETCD -> throw new IllegalStateException("etcd does not implement the ZooKeeper protocol");
         };
     }
 }

@@ -32,11 +32,12 @@ record LiveMemory(long heapBytes, long residentBytes) {
                     .lines()
                     .toList();
             if (!process.waitFor(1, TimeUnit.MINUTES) || process.exitValue() != 0 || lines.isEmpty()) {
-                throw new IOException("jcmd did not tell the heap of " + server + ": " + lines);
+                throw new IOException("jcmd did not report the heap of " + server + ": " + lines);
             }
             String[] words = lines.get(lines.size() - 1).strip().split("\\s+");
             if (words.length != 3 || !words[0].equals("Total")) {
-                throw new IOException("jcmd did not end with a total, but " + lines.get(lines.size() - 1));
+                throw new IOException("expected a total in the last line of jcmd output, found: "
+                        + lines.get(lines.size() - 1));
             }
             return new LiveMemory(Long.parseLong(words[2]), residentBytes(server.pid()));
         } catch (InterruptedException e) {

@@ -17,7 +17,7 @@ final class Notes {
     static Map<String, String> read() {
         try (InputStream in = Notes.class.getResourceAsStream(FILE)) {
             if (in == null) {
-                throw new IllegalStateException(FILE + " is missing beside " + Notes.class);
+                throw new IllegalStateException(FILE + " is missing from the package of " + Notes.class);
             }
             return parse(new String(in.readAllBytes(), StandardCharsets.UTF_8));
         } catch (IOException e) {

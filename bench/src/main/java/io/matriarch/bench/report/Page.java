@@ -31,9 +31,9 @@ final class Page {
         StringBuilder html = new StringBuilder();
         html.append("<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">")
                 .append("<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">")
-                .append("<title>Matriarch beside ZooKeeper</title><style>")
+                .append("<title>Matriarch compared with ZooKeeper</title><style>")
                 .append(style())
-                .append("</style></head><body>\n<h1>Matriarch beside ZooKeeper</h1>\n");
+                .append("</style></head><body>\n<h1>Matriarch compared with ZooKeeper</h1>\n");
         head(html);
         for (Figure.Section section : Figure.Section.values()) {
             List<Figure> figures = Arrays.stream(Figure.values())
@@ -56,14 +56,15 @@ final class Page {
         html.append("<p>").append(escape(machine)).append("</p>\n");
         if (outcomes.stream().anyMatch(Outcome::isQuick)) {
             html.append(
-                    "<p class=\"warning\">Measured with <code>--quick</code>: this shows that the measurements work,"
-                            + " and proves nothing else.</p>\n");
+                    "<p class=\"warning\">Measured with <code>--quick</code>. This is a smoke test,"
+                            + " and the results are not reliable.</p>\n");
         }
         double load = outcomes.stream().mapToDouble(Outcome::loadAverage).max().orElse(0);
         html.append(format(
-                "<p>Each figure is the median of all runs, with the least and the greatest. <i>CPU</i> is processor time"
-                        + " of all servers for each operation: it changes little when the machine is busy with other"
-                        + " things. Its load average was %.1f at most before a measurement.</p>%n",
+                "<p>Each result is the median of all runs, followed by the minimum and"
+                        + " maximum. <i>CPU</i> is the CPU"
+                        + " time of all servers per operation, which other load on the machine barely affects."
+                        + " The highest load average before a measurement was %.1f.</p>%n",
                 load));
         html.append("<p class=\"legend\">");
         for (Contestant contestant : Contestant.values()) {
@@ -75,7 +76,7 @@ final class Page {
     }
 
     private void table(StringBuilder html, List<Figure> figures) {
-        html.append("<table><thead><tr><th>what</th>");
+        html.append("<table><thead><tr><th>benchmark</th>");
         for (Contestant contestant : Contestant.values()) {
             html.append("<th>").append(contestant.label()).append("</th>");
         }
@@ -140,9 +141,9 @@ final class Page {
                 .append(new CurvePlot(figure, curves).svg());
         String note = notes.get(figure.key());
         if (note != null) {
-            html.append("<p><b>Why it bends:</b> ").append(escape(note)).append("</p>");
+            html.append("<p><b>Explanation:</b> ").append(escape(note)).append("</p>");
         }
-        html.append("<details><summary>Figures</summary><table><thead><tr><th>")
+        html.append("<details><summary>Results</summary><table><thead><tr><th>")
                 .append(escape(figure.axis()))
                 .append("</th>");
         curves.keySet()
@@ -162,7 +163,7 @@ final class Page {
     private void failures(StringBuilder html) {
         List<Outcome> broken = outcomes.stream().filter(o -> !o.isSound()).toList();
         if (!broken.isEmpty()) {
-            html.append("<h2>Broke off</h2>\n<p>The next run of the same command tries these again.</p><ul>");
+            html.append("<h2>Failed benchmarks</h2>\n<p>Run the same command again to retry them.</p><ul>");
             for (Outcome each : broken) {
                 html.append(format(
                         "<li>%s, %s, run %d: <pre>%s</pre></li>",
@@ -200,7 +201,7 @@ final class Page {
     private static String style() {
         try (InputStream in = Page.class.getResourceAsStream("page.css")) {
             if (in == null) {
-                throw new IllegalStateException("page.css is missing beside " + Page.class);
+                throw new IllegalStateException("page.css is missing from the package of " + Page.class);
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

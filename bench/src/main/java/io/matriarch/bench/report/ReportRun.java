@@ -124,7 +124,7 @@ public final class ReportRun {
             experiment.measuring().run(site);
         } catch (IOException | RuntimeException e) {
             failure = e.getMessage() == null ? e.toString() : e.getMessage();
-            progress.accept("  broke off: " + failure);
+            progress.accept("  failed: " + failure);
         } finally {
             delete(data.toFile());
         }

@@ -89,7 +89,7 @@ final class Site {
         static Rate of(LoadResult result, double usedMicros) throws IOException {
             long count = result.latencies().getTotalCount();
             if (count == 0) {
-                throw new IOException("no answer came in " + result.elapsed());
+                throw new IOException("no response received in " + result.elapsed());
             }
             return new Rate(result, usedMicros / count);
         }

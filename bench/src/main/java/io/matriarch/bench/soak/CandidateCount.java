@@ -15,7 +15,7 @@ final class CandidateCount implements AutoCloseable {
         try {
             client = new ZooKeeper(servers, TIMEOUT_MILLIS, event -> {});
         } catch (IOException e) {
-            throw new UncheckedIOException("connecting to " + servers, e);
+            throw new UncheckedIOException("cannot connect to " + servers, e);
         }
     }
 

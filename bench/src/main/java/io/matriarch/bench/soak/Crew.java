@@ -135,7 +135,7 @@ final class Crew implements AutoCloseable {
         tell("size");
         Size size = sizes.poll(ANSWER_SECONDS, TimeUnit.SECONDS);
         if (size == null) {
-            throw new IllegalStateException(name + " does not answer");
+            throw new IllegalStateException(name + " did not respond");
         }
         return size;
     }
@@ -175,7 +175,7 @@ final class Crew implements AutoCloseable {
             in.write(command + "\n");
             in.flush();
         } catch (IOException e) {
-            throw new UncheckedIOException(name + " ended by itself", e);
+            throw new UncheckedIOException(name + " exited unexpectedly", e);
         }
     }
 
@@ -203,13 +203,13 @@ final class Crew implements AutoCloseable {
             case "ceased" -> witness.ceased(words[1], Long.parseLong(words[2]), Long.parseLong(words[3]), words[4]);
             case "late" -> witness.writesLate(Long.parseLong(words[1]));
             case "size" -> sizes.put(new Size(Long.parseLong(words[1]), Integer.parseInt(words[2])));
-            default -> witness.cannotJudge(name + " says " + String.join(" ", words));
+            default -> witness.cannotJudge(name + " printed an unknown line: " + String.join(" ", words));
         }
     }
 
     private void compareClock(long nanos) {
         if (Math.abs(System.nanoTime() - nanos) > CLOCK_DIFFERENCE_NANOS) {
-            witness.cannotJudge("processes of this machine do not share System.nanoTime");
+            witness.cannotJudge("the processes on this machine do not share System.nanoTime");
         }
     }
 

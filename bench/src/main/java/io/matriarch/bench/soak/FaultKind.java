@@ -13,7 +13,7 @@ public enum FaultKind {
     /** SIGSTOP of a process with all its candidates, and SIGCONT later. */
     CANDIDATES_PAUSED("candidates paused", 5),
     /** What a process and the servers send each other vanishes for a while. */
-    CANDIDATES_SILENCED("candidates cut off, silently", 4),
+    CANDIDATES_SILENCED("candidates partitioned", 4),
     /** All connections of a process end; it can connect again at once. */
     CONNECTIONS_BROKEN("candidates' connections broken", 2),
     /** Whoever leads is told to resign. */

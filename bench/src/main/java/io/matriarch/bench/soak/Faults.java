@@ -112,7 +112,7 @@ final class Faults {
             case SERVER_KILLED, SERVER_PAUSED -> strikeServer(kind);
             case QUORUM_PAUSED -> pauseServers();
             case RESIGNED -> {
-                begins(kind, "whoever leads");
+                begins(kind, "the current leader");
                 crews.stream().filter(crew -> !ill.contains(crew)).forEach(Crew::resign);
             }
             default -> strikeCrew(kind);
@@ -134,16 +134,16 @@ final class Faults {
     private void lookForEnded() {
         for (ServerProcess server : ensemble.servers()) {
             if (server.hasEndedByItself()) {
-                ended.add(server + " ended by itself; " + server.logTail());
-                story.accept(server + " ended by itself, and is started again");
+                ended.add(server + " exited unexpectedly; " + server.logTail());
+                story.accept(server + " exited unexpectedly; restarting it");
                 moments.add(System.nanoTime());
                 server.start();
             }
         }
         for (Crew crew : crews) {
             if (!ill.contains(crew) && !crew.isAlive()) {
-                String how = crew + " ended by itself with exit code " + crew.exitCode();
-                story.accept(how + ", and is started again");
+                String how = crew + " exited unexpectedly with exit code " + crew.exitCode();
+                story.accept(how + "; restarting it");
                 ended.add(how + "; see its log in " + settings.directory());
                 moments.add(System.nanoTime());
                 crew.start();

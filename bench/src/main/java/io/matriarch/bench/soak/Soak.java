@@ -68,14 +68,14 @@ public final class Soak {
         }
         if (!isWhole(line, TimeUnit.SECONDS.toNanos(READY_SECONDS))) {
             throw new IllegalStateException("only " + line.size() + " of " + settings.candidates()
-                    + " candidates entered, or nobody leads; see the logs in " + settings.directory());
+                    + " candidates joined, or there is no leader; see the logs in " + settings.directory());
         }
-        story.accept(settings.candidates() + " candidates stand, and one leads");
+        story.accept(settings.candidates() + " candidates joined, and one is the leader");
         Crew.Size firstSize = crews.get(0).size();
         Optional<Footprint> firstServers = servers(ensemble);
         Faults faults = new Faults(settings, ensemble, crews, witness, story);
         faults.strikeUntil(System.nanoTime() + settings.duration().toNanos());
-        story.accept("no more faults");
+        story.accept("fault injection stopped");
         boolean isWhole = isWhole(line, settings.bound().multipliedBy(2).toNanos());
         long endNanos = System.nanoTime();
         return new SoakReport(

@@ -30,7 +30,7 @@ import picocli.CommandLine.TypeConversionException;
         name = "soak",
         mixinStandardHelpOptions = true,
         description =
-                "Kills, pauses and cuts off servers and candidates at random, and has a witness look for two leaders.",
+                "Randomly kills, pauses and partitions servers and candidates, and checks for two leaders.",
         footer = {
             "",
             "Examples:",
@@ -47,62 +47,62 @@ public final class SoakCommand implements Callable<Integer> {
             paramLabel = "TIME",
             defaultValue = "10m",
             converter = Span.class,
-            description = "How long faults strike, such as 90s or 10m (default 10m).")
+            description = "How long to inject faults, such as 90s or 10m (default 10m).")
     private Duration duration;
 
-    @Option(names = "--seed", paramLabel = "N", description = "Of all that is drawn; printed if it is not given.")
+    @Option(names = "--seed", paramLabel = "N", description = "Random seed (default: chosen and printed).")
     private @Nullable Long seed;
 
-    @Option(names = "--candidates", paramLabel = "N", defaultValue = "100", description = "Sessions (default 100).")
+    @Option(names = "--candidates", paramLabel = "N", defaultValue = "100", description = "Number of candidates, one session each (default 100).")
     private int candidates;
 
     @Option(
             names = "--processes",
             paramLabel = "N",
             defaultValue = "10",
-            description = "Processes that the candidates are spread over, 2 or more (default 10).")
+            description = "Number of candidate processes, at least 2 (default 10).")
     private int processes;
 
-    @Option(names = "--servers", paramLabel = "N", defaultValue = "3", description = "1 to 9 (default 3).")
+    @Option(names = "--servers", paramLabel = "N", defaultValue = "3", description = "Ensemble size, 1 to 9 (default 3).")
     private int servers;
 
     @Option(
             names = "--flavour",
             paramLabel = "NAME",
             defaultValue = "matriarch",
-            description = "Whose servers: matriarch or apache (default matriarch).")
+            description = "Server implementation: matriarch or apache (default matriarch).")
     private Flavour flavour;
 
     @Option(
             names = "--session-timeout",
             paramLabel = "MILLIS",
             defaultValue = "4000",
-            description = "Of all candidates (default 4000).")
+            description = "Session timeout of the candidates (default 4000).")
     private int timeoutMillis;
 
-    @Option(names = "--tick", paramLabel = "MILLIS", defaultValue = "500", description = "tickTime (default 500).")
+    @Option(names = "--tick", paramLabel = "MILLIS", defaultValue = "500", description = "tickTime of the servers (default 500).")
     private int tickMillis;
 
     @Option(
             names = "--faults",
             paramLabel = "KIND",
             split = ",",
-            description = "Only these of: ${COMPLETION-CANDIDATES}.")
+            description = "Inject only these faults: ${COMPLETION-CANDIDATES}.")
     private @Nullable Set<FaultKind> kinds;
 
-    @Option(names = "--story", description = "Print each fault as it strikes and as it ends.")
+    @Option(names = "--story", description = "Print each fault when it starts and when it ends.")
     private boolean isStoryWanted;
 
     @Option(
             names = "--data-dir",
             paramLabel = "DIR",
-            description = "For the servers' files and all logs. Default: a temporary one.")
+            description = "Directory for server data and all logs. Default: a temporary directory.")
     private @Nullable Path directory;
 
     @Option(
             names = "--ignore-leases",
             hidden = true,
-            description = "Let candidates lead on after the end of their lease: the witness must see it.")
+            description = "Let candidates keep leading after their lease expires. The check must detect this.")
     private boolean ignoresLeases;
 
     /** For the command line, which fills in the options. */
@@ -126,7 +126,7 @@ public final class SoakCommand implements Callable<Integer> {
         require(tickMillis >= 1 && timeoutMillis >= 2 * tickMillis, "--session-timeout must be two ticks or more");
         require(
                 Installation.offers(flavour),
-                "servers of " + flavour.label() + " cannot be started from here; is the project built?");
+                "Cannot start " + flavour.label() + " servers: run this command in a built checkout of Matriarch");
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();
         if (flavour == Flavour.MATRIARCH) {
@@ -184,7 +184,7 @@ public final class SoakCommand implements Callable<Integer> {
         @Override
         public Duration convert(String text) {
             if (!text.matches("[0-9]{1,6}[smhSMH]")) {
-                throw new TypeConversionException("'" + text + "' is no time; write it as 90s, 10m or 2h");
+                throw new TypeConversionException("'" + text + "' is not a duration; use a form like 90s, 10m or 2h");
             }
             return Duration.parse("PT" + text);
         }

@@ -52,7 +52,8 @@ public record SoakReport(
             if (each.quietNanos() > bound) {
                 failures.add(String.format(
                         Locale.ROOT,
-                        "nobody led for %.3f s while nothing happened, at most %.3f s are allowed (the one before %s)",
+                        "no leader for %.3f s while no fault started or ended; the limit is %.3f s"
+                                + " (previous leader: %s)",
                         each.quietNanos() / 1e9,
                         bound / 1e9,
                         each.reason()));
@@ -60,19 +61,20 @@ public record SoakReport(
         }
         if (!isWhole) {
             failures.add(
-                    "in the end " + lineSize + " of " + settings.candidates() + " candidates stood in the line, led by "
-                            + witness.leader().orElse("nobody"));
+                    "at the end, " + lineSize + " of " + settings.candidates()
+                            + " candidates were in the queue; leader: "
+                            + witness.leader().orElse("none"));
         }
         if (process.after().threads() > process.before().threads() + MORE_THREADS
                 || process.after().heapBytes() > process.before().heapBytes() + MORE_HEAP_BYTES) {
-            failures.add("the process of candidates that lived throughout has grown: " + sizes());
+            failures.add("possible leak in the candidate process that was never killed: " + sizes());
         }
         if (servers.before().isPresent() && servers.after().isPresent()) {
             Footprint before = servers.before().get();
             Footprint after = servers.after().get();
             if (after.threads() > before.threads() + (long) MORE_THREADS * settings.servers()
                     || after.files() > before.files() + (long) MORE_FILES * settings.servers()) {
-                failures.add("the servers have grown: " + before + ", then " + after);
+                failures.add("possible leak in the servers: " + before + ", then " + after);
             }
         }
         return failures;
@@ -81,7 +83,7 @@ public record SoakReport(
     private String sizes() {
         return String.format(
                 Locale.ROOT,
-                "%d threads, then %d; %.1f MB of heap after a collection, then %.1f",
+                "%d threads, then %d; %.1f MB of heap after GC, then %.1f",
                 process.before().threads(),
                 process.after().threads(),
                 process.before().heapBytes() / 1e6,
@@ -93,22 +95,22 @@ public record SoakReport(
         StringBuilder text = new StringBuilder();
         List<Reign> reigns = witness.reigns();
         long changes = interregna.stream().filter(i -> !i.isSameCandidate()).count();
-        line(text, "leaderships", "%d, %d of them of another candidate than before", reigns.size(), changes);
+        line(text, "leaderships", "%d, including %d changes to another candidate", reigns.size(), changes);
         line(
                 text,
                 "violations",
-                "%d: no two leaders at one moment, no lower token after a higher",
+                "%d (overlapping leaders, or a decreasing fencing token)",
                 witness.violations().size());
         line(
                 text,
                 "writes",
-                "%d taken, %d refused that a later leader's had overtaken",
+                "%d accepted, %d rejected because a later leader wrote first",
                 witness.counter(),
                 witness.overtaken());
         line(
                 text,
                 "stale writes",
-                "%d refused of %d; the others came before any later leader's",
+                "%d of %d rejected; the rest arrived before a later leader wrote",
                 witness.lateRefused(),
                 witness.lateRefused() + witness.lateTaken());
         line(text, "without leader", "%s", longest());
@@ -135,9 +137,9 @@ public record SoakReport(
                         ? "not measured on this system"
                         : servers.before().get() + "; then "
                                 + servers.after().map(Footprint::toString).orElse("?"));
-        failures().forEach(failure -> text.append("NOT SOUND: ").append(failure).append('\n'));
+        failures().forEach(failure -> text.append("FAILED: ").append(failure).append('\n'));
         if (isSound()) {
-            text.append("sound\n");
+            text.append("passed\n");
         }
         return text.toString();
     }
@@ -154,7 +156,7 @@ public record SoakReport(
                 interregna.stream().mapToLong(Interregnum::quietNanos).max().orElse(0);
         return String.format(
                 Locale.ROOT,
-                "at most %.3f s at once; at most %.3f s while nothing happened, where %.3f s are allowed",
+                "longest %.3f s; longest with no fault starting or ending %.3f s (limit %.3f s)",
                 longest / 1e9,
                 quiet / 1e9,
                 settings.bound().toMillis() / 1e3);
@@ -165,7 +167,7 @@ public record SoakReport(
         Map<String, List<Double>> gaps = new TreeMap<>();
         for (Interregnum each : interregna) {
             if (each.disturbances() == 0) {
-                String reason = each.reason().isEmpty() ? "unheard of" : each.reason();
+                String reason = each.reason().isEmpty() ? "unknown reason" : each.reason();
                 gaps.computeIfAbsent(reason, r -> new ArrayList<>()).add(each.nanos() / 1e6);
             }
         }

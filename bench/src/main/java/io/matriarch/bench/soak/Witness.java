@@ -80,7 +80,7 @@ public final class Witness {
 
     /** Something keeps it from seeing. */
     synchronized void cannotJudge(String why) {
-        violations.add("the witness cannot judge: " + why);
+        violations.add("cannot check for violations: " + why);
     }
 
     /** Who led last, if its leadership is not known to be over. */
@@ -135,7 +135,7 @@ public final class Witness {
 
     private void compare(Reign one, Reign other) {
         if (one.overlaps(other)) {
-            report("two led at one moment: " + one + " and " + other, one, other);
+            report("two leaders at the same time: " + one + " and " + other, one, other);
         } else {
             Reign earlier = one.fromNanos() < other.fromNanos() ? one : other;
             Reign later = earlier == one ? other : one;

@@ -43,6 +43,6 @@ class CableTest {
                 .setErr(new PrintWriter(err))
                 .execute("--session-timeout", "900", "--tick", "500");
         assertThat(status).isEqualTo(2);
-        assertThat(err.toString()).contains("--session-timeout two ticks or more");
+        assertThat(err.toString()).contains("--session-timeout", "two ticks");
     }
 }

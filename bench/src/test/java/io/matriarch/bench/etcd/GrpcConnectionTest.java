@@ -51,7 +51,7 @@ class GrpcConnectionTest {
     void aResetInThePlaceOfAnAnswer_isToldWithItsCode() throws IOException {
         send(RST_STREAM, 0, 7);
 
-        assertThatThrownBy(connection::receive).hasMessage("etcd reset a call, with error 7 of HTTP/2");
+        assertThatThrownBy(connection::receive).hasMessageContainingAll("reset", "error 7");
     }
 
     private void send(int type, int flags, int content) throws IOException {

@@ -55,7 +55,7 @@ class PageTest {
                 .newDocumentBuilder()
                 .parse(new InputSource(new StringReader(pictures.get("curve-servers"))))
                 .getDocumentElement();
-        assertThat(picture.getTextContent()).contains("16 clients × 16 under way", "Matriarch", "Apache ZooKeeper");
+        assertThat(picture.getTextContent()).contains("16 clients × 16 in flight", "Matriarch", "Apache ZooKeeper");
         assertThat(picture.getElementsByTagName("circle").getLength()).isEqualTo(2);
     }
 

@@ -16,7 +16,7 @@ class SoakCommandTest {
         "--candidates 10001, at most 10000",
         "--servers 10, from 1 to 9",
         "--session-timeout 900 --tick 500, two ticks or more",
-        "--for 10, is no time",
+        "--for 10, is not a duration",
         "--flavour zab, --flavour"
     })
     void wrongOptions_areRefusedWithAReason(String options, String reason) {

@@ -12,7 +12,7 @@ class WitnessTest {
         witness.leads("a/1", 10, 100, 200);
         witness.leads("b/1", 11, 150, 160);
         witness.leads("b/1", 11, 150, 170);
-        assertThat(witness.violations()).hasSize(1).first().asString().contains("a/1", "b/1", "at one moment");
+        assertThat(witness.violations()).hasSize(1).first().asString().contains("a/1", "b/1", "two leaders");
     }
 
     @Test

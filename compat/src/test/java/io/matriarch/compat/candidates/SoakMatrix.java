@@ -40,7 +40,7 @@ class SoakMatrix {
         SoakReport report = soak(EnumSet.of(FaultKind.CANDIDATES_PAUSED, FaultKind.CANDIDATES_SILENCED), true);
         assertThat(report.failures())
                 .as(report.text())
-                .anyMatch(failure -> failure.startsWith("two led at one moment"));
+                .anyMatch(failure -> failure.startsWith("two leaders"));
     }
 
     private SoakReport soak(Set<FaultKind> kinds, boolean ignoresLeases) throws Exception {

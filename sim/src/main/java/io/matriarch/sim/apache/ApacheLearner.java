@@ -176,7 +176,7 @@ final class ApacheLearner implements StreamEnd, VirtualNetwork.Dialler, Inbound.
         if (around.isOurs(leader)) {
             throw new InvariantViolation(
                     Invariant.PEER_UNHARMED,
-                    "server " + server.sid() + ", an Apache " + server.release() + ", " + what + " under server "
+                    "server " + server.sid() + ", ZooKeeper " + server.release() + ", " + what + " under server "
                             + leader);
         }
         leave(what);
@@ -187,7 +187,7 @@ final class ApacheLearner implements StreamEnd, VirtualNetwork.Dialler, Inbound.
         if (isLedByOurs()) {
             throw new InvariantViolation(
                     Invariant.PEER_UNHARMED,
-                    "server " + server.sid() + ", an Apache " + server.release() + ", " + what + " by server " + leader
+                    "server " + server.sid() + ", ZooKeeper " + server.release() + ", " + what + " by server " + leader
                             + " in epoch " + epoch);
         }
         leave(what);

@@ -69,7 +69,8 @@ final class FinalWait {
         if (needless.merge(from, 1, Integer::sum) > NEEDLESS_WORDS) {
             throw new InvariantViolation(
                     Invariant.LEFT_ALONE,
-                    "server " + from + " tells server " + server.sid() + " once more in its final wait: " + word);
+                    "server " + from + " repeats a notification during the finalize wait of server " + server.sid()
+                            + ": " + word);
         }
     }
 }

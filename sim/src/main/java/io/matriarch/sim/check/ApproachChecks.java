@@ -88,7 +88,8 @@ final class ApproachChecks {
                         || decision.rule() == TraceEvent.DecisionRule.LEADER_WORD
                         || !now.leader().equals(before.leader()),
                 Invariant.UNREACHABLE_PASSED_OVER,
-                () -> "server " + sid + " decides for " + now + " at once, whom it could not join after " + before);
+                () -> "server " + sid + " immediately elects " + now + " although it could not reach that leader after "
+                        + before);
     }
 
     /** Whoever did not run for a while learns in the next step in which time passes that it is late. */
@@ -98,7 +99,7 @@ final class ApproachChecks {
             require(
                     millis < boundMillis,
                     Invariant.APPROACH_GIVEN_UP,
-                    () -> "server " + sid + " has tried for " + millis + " ms to reach the leader it decided for");
+                    () -> "server " + sid + " has tried for " + millis + " ms to reach the elected leader");
         }
     }
 }

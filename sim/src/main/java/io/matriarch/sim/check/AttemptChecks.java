@@ -74,7 +74,7 @@ final class AttemptChecks {
         require(
                 told == looked,
                 Invariant.ELECTION_TIMED,
-                () -> "server " + sid + " says that it looked for " + told + " ms, and it was " + looked);
+                () -> "server " + sid + " reports an election time of " + told + " ms, expected " + looked + " ms");
     }
 
     /** Where members change, what is a quorum may be another than this server knew when it began to look. */
@@ -92,8 +92,8 @@ final class AttemptChecks {
         require(
                 !isLeading || !quorums.isQuorumOfVotes(voter -> follows(settled.get(voter), own)),
                 Invariant.LEADER_JOINED,
-                () -> "server " + sid + " heard that server " + leader
-                        + " leads, and a quorum that follows it, and looks on: " + settled.values());
+                () -> "server " + sid + " keeps looking although server " + leader + " leads and a quorum follows it: "
+                        + settled.values());
     }
 
     private static boolean follows(TraceEvent.@Nullable VoteReceived word, TraceEvent.VoteReceived leaderWord) {

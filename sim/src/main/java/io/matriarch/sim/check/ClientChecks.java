@@ -61,11 +61,11 @@ public final class ClientChecks {
         require(
                 reply.xid() == operation.xid(),
                 Invariant.CLIENT_ORDER,
-                () -> operation + " is next to be answered, but the reply is to " + reply.xid());
+                () -> operation + " is the oldest pending request, but the reply has xid " + reply.xid());
         require(
                 reply.zxid() >= lastZxidSeen,
                 Invariant.CLIENT_ORDER,
-                () -> operation + " is answered at " + Zxids.show(reply.zxid()) + " after this client saw "
+                () -> operation + " gets a reply at " + Zxids.show(reply.zxid()) + " after this client saw "
                         + Zxids.show(lastZxidSeen));
         watches.replied(operation, reply);
         rules.check(operation, reply);
@@ -77,14 +77,14 @@ public final class ClientChecks {
     /** The violation that a reply is to which nothing unanswered belongs. */
     public InvariantViolation unasked(int client, int xid) {
         return new InvariantViolation(
-                Invariant.CLIENT_ORDER, "client " + client + " gets a reply to " + xid + " and has asked nothing");
+                Invariant.CLIENT_ORDER, "client " + client + " gets a reply to " + xid + " but has no pending request");
     }
 
     /** A reply is none that its request can have. */
     public InvariantViolation malformed(Operation operation, boolean isReadOnly, Exception cause) {
         return new InvariantViolation(
                 isReadOnly ? Invariant.READ_ONLY : Invariant.CORRECT_REPLY,
-                operation + " gets a reply that it cannot read: " + cause.getMessage(),
+                operation + " gets a malformed reply: " + cause.getMessage(),
                 cause);
     }
 
@@ -98,13 +98,13 @@ public final class ClientChecks {
         require(
                 reply.xid() == operation.xid() && reply.zxid() >= lastZxidSeen,
                 Invariant.CLIENT_ORDER,
-                () -> operation + " is answered out of order by " + reply);
+                () -> operation + " gets an out-of-order reply: " + reply);
         boolean isRefusable = ReplyRules.isWrite(operation.request()) || operation.request() instanceof Request.Sync;
         boolean isRefused = reply.err() == ErrorCode.NOT_READ_ONLY;
         require(
                 isRefused == (isRefusable && !(operation.request() instanceof Request.CloseSession)),
                 Invariant.READ_ONLY,
-                () -> operation + " is answered by " + reply + " without a quorum");
+                () -> operation + " gets the reply " + reply + " from a read-only server");
     }
 
     /**
@@ -117,7 +117,7 @@ public final class ClientChecks {
         require(
                 history.isClosing(sessionId) || (homes.containsKey(sessionId) && !isGlobal),
                 Invariant.SESSION_ANSWER,
-                () -> "session 0x" + Long.toHexString(sessionId) + " is refused though nobody closed it");
+                () -> "session 0x" + Long.toHexString(sessionId) + " is rejected although it was not closed");
     }
 
     /** Whether this session lives, as far as anybody has delivered. */

@@ -84,7 +84,7 @@ public final class ConnectionWatches {
         require(
                 isKnown,
                 Invariant.TRUE_WATCH_EVENT,
-                () -> "client " + client + " is told " + event + " at " + Zxids.show(zxid) + " but watches only "
+                () -> "client " + client + " receives " + event + " at " + Zxids.show(zxid) + " but watches only "
                         + armed);
     }
 
@@ -98,7 +98,7 @@ public final class ConnectionWatches {
             require(
                     first != null && first.zxid() == zxid && first.type() == event.type(),
                     Invariant.TRUE_WATCH_EVENT,
-                    () -> "client " + client + " is told " + event + " at " + Zxids.show(zxid) + " for a watch set at "
+                    () -> "client " + client + " receives " + event + " at " + Zxids.show(zxid) + " for a watch set at "
                             + Zxids.show(since) + "; the first change after it is " + first);
         }
         return true;
@@ -120,8 +120,9 @@ public final class ConnectionWatches {
             }
             throw new InvariantViolation(
                     Invariant.WATCH_BEFORE_REPLY,
-                    operation + " is answered at " + Zxids.show(reply.zxid()) + " and " + missed + " of "
-                            + entry.getKey() + ", watched since " + Zxids.show(entry.getValue()) + ", was not told");
+                    operation + " gets a reply at " + Zxids.show(reply.zxid()) + " before the event for " + missed
+                            + " of "
+                            + entry.getKey() + ", watched since " + Zxids.show(entry.getValue()) );
         }
         arm(operation.request(), reply);
     }

@@ -32,13 +32,14 @@ final class DatabaseChecks {
             require(
                     isCut,
                     Invariant.DATABASE_KEPT,
-                    () -> "server " + sid + " reads its database anew, though nothing was cut from it");
+                    () -> "server " + sid + " reloads its database although nothing was truncated");
             isCut = false;
         } else if (effect instanceof Effect.FinishSnapshot finish) {
             require(
                     finish.zxid().counter() == 0 || finish.zxid().value() <= history.last(),
                     Invariant.SNAPSHOT_COMMITTED,
-                    () -> "server " + sid + " keeps a snapshot at " + finish.zxid() + ", and committed is "
+                    () -> "server " + sid + " keeps a snapshot at " + finish.zxid()
+                            + ", but the last committed zxid is "
                             + Zxids.show(history.last()));
         }
     }

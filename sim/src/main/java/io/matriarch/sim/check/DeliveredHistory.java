@@ -108,7 +108,7 @@ public final class DeliveredHistory {
         require(
                 isDelivered,
                 Invariant.PREFIX_CONSISTENCY,
-                () -> "server " + sid + ", an observer, is at " + Zxids.show(upTo) + ", which nobody delivered before");
+                () -> "server " + sid + ", an observer, is at " + Zxids.show(upTo) + ", which no server has delivered");
     }
 
     /** A tree at {@code zxid} has this digest. */

@@ -53,7 +53,7 @@ public final class EpochFiles {
         require(
                 logged <= accepted,
                 Invariant.EPOCHS_ON_DISK,
-                () -> "server " + sid + " has forced " + Zxids.show(log.lastForced()) + " with acceptedEpoch "
+                () -> "server " + sid + " has fsynced " + Zxids.show(log.lastForced()) + " with acceptedEpoch "
                         + accepted + " on disk");
         highestAccepted = accepted;
         highestCurrent = current;

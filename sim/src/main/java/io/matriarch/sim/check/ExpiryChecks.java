@@ -69,7 +69,7 @@ public final class ExpiryChecks {
                     silentMillis >= timeoutMillis,
                     Invariant.SESSION_EXPIRY,
                     () -> "server " + sid + " expires session 0x" + Long.toHexString(header.clientId()) + " "
-                            + silentMillis + " ms after it was heard of; its timeout is " + timeoutMillis + " ms");
+                            + silentMillis + " ms after its last activity; its timeout is " + timeoutMillis + " ms");
         } else if (header.type() != OpCode.ERROR) {
             touched(header.clientId(), localNanos);
         }

@@ -47,8 +47,8 @@ public final class LastWords {
             require(
                     word.equals(said.get(way)),
                     Invariant.LAST_WORD_TOLD,
-                    () -> "server " + from + " begins a connection to server " + to + " with " + word
-                            + ", and said last " + said.get(way));
+                    () -> "server " + from + " starts a connection to server " + to + " with " + word
+                            + ", but its latest notification is " + said.get(way));
         }
     }
 
@@ -63,6 +63,7 @@ public final class LastWords {
         require(
                 !owing.contains(way),
                 Invariant.LAST_WORD_TOLD,
-                () -> "server " + from + " does not repeat to server " + to + " what it said last: " + said.get(way));
+                () -> "server " + from + " does not resend its latest notification to server " + to + ": "
+                        + said.get(way));
     }
 }

@@ -78,7 +78,7 @@ final class LocalSessionChecks {
             require(
                     history.isClosing(sessionId),
                     Invariant.LOCAL_SESSION,
-                    () -> "server " + sid + " ends " + name(sessionId) + " by itself, though all servers know it");
+                    () -> "server " + sid + " ends " + name(sessionId) + " locally although it is a global session");
             return;
         }
         long silentMillis = (localNanos - heardNanos.getOrDefault(sessionId, 0L)) / NANOS_PER_MILLI;
@@ -86,7 +86,7 @@ final class LocalSessionChecks {
                 timeouts.containsKey(sessionId) && silentMillis >= timeouts.get(sessionId),
                 Invariant.SESSION_EXPIRY,
                 () -> "server " + sid + " expires " + name(sessionId) + " " + silentMillis
-                        + " ms after it was heard of; its timeout is " + timeouts.get(sessionId) + " ms");
+                        + " ms after its last activity; its timeout is " + timeouts.get(sessionId) + " ms");
     }
 
     private static String name(long sessionId) {

@@ -39,8 +39,8 @@ final class PromisedVotes {
         require(
                 candidates.isEmpty(),
                 Invariant.FORSAKEN_TOLD,
-                () -> "server " + sid + " follows server " + decidedFor + ", and servers " + candidates
-                        + " were told last that it votes for them");
+                () -> "server " + sid + " follows server " + decidedFor + " without withdrawing its vote from servers "
+                        + candidates);
     }
 
     /** The server begins anew. */

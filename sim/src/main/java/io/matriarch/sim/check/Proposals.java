@@ -57,7 +57,7 @@ public final class Proposals {
         InvariantViolation.require(
                 sizeBytes <= bounds.mostBytes(),
                 Invariant.READABLE_TRANSACTION,
-                () -> entry.zxid() + " has " + sizeBytes + " bytes where servers read " + bounds.mostBytes());
+                () -> entry.zxid() + " has " + sizeBytes + " bytes, above the limit of " + bounds.mostBytes());
     }
 
     /** What a snapshot with this label that goes over the wire holds; a label stands for one history. */
@@ -73,7 +73,7 @@ public final class Proposals {
         ZxidList content = snapshots.get(label);
         if (content == null) {
             throw new InvariantViolation(
-                    Invariant.PREFIX_CONSISTENCY, "snapshot " + Zxids.show(label) + " is installed and was never sent");
+                    Invariant.PREFIX_CONSISTENCY, "snapshot " + Zxids.show(label) + " is installed but was never sent");
         }
         return content;
     }
@@ -99,7 +99,7 @@ public final class Proposals {
         Txn txn = decoded.get(zxid);
         if (txn == null) {
             throw new InvariantViolation(
-                    Invariant.ONE_MEANING_PER_ZXID, Zxids.show(zxid) + " is delivered and was never logged");
+                    Invariant.ONE_MEANING_PER_ZXID, Zxids.show(zxid) + " is delivered but was never logged");
         }
         return txn;
     }

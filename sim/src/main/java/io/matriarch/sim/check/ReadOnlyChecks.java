@@ -46,7 +46,7 @@ final class ReadOnlyChecks {
             state = null;
             return;
         }
-        require(isAllowed, Invariant.READ_ONLY, () -> "server " + sid + " serves readers though none may be");
+        require(isAllowed, Invariant.READ_ONLY, () -> "server " + sid + " is read-only although that mode is disabled");
         State now = new State(
                 status.lastLogged(),
                 status.lastCommitted(),

@@ -54,7 +54,8 @@ final class Reigns {
         reigns.forEach((other, reign) -> require(
                 other == sid || reign.epoch() < own.epoch(),
                 Invariant.ONE_LEADER_ANSWERS,
-                () -> "server " + sid + ", leader of epoch " + own.epoch() + ", answers a client while server " + other
+                () -> "server " + sid + ", leader of epoch " + own.epoch() + ", replies to a client while server "
+                        + other
                         + " leads epoch " + reign.epoch()));
     }
 }

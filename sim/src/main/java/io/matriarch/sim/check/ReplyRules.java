@@ -67,7 +67,7 @@ final class ReplyRules {
             require(
                     reply.err() != 0 || reply.zxid() >= operation.floor(),
                     Invariant.FRESH_AFTER_SYNC,
-                    () -> operation + " is answered at " + Zxids.show(reply.zxid()) + " though "
+                    () -> operation + " gets a reply at " + Zxids.show(reply.zxid()) + " though "
                             + Zxids.show(operation.floor()) + " was delivered before its sync was sent");
         }
         String path = pathOf(operation.request());
@@ -77,7 +77,7 @@ final class ReplyRules {
         require(
                 reply.zxid() <= history.last() || Zxids.counter(reply.zxid()) == 0,
                 Invariant.CORRECT_REPLY,
-                () -> operation + " is answered at " + Zxids.show(reply.zxid()) + ", which nobody delivered");
+                () -> operation + " gets a reply at " + Zxids.show(reply.zxid()) + ", which no server delivered");
         NodeState state = history.tree().node(path).at(reply.zxid());
         if (reply.err() == ErrorCode.NO_NODE) {
             require(
@@ -116,7 +116,7 @@ final class ReplyRules {
                     () -> operation + " lists " + found.names() + " at " + Zxids.show(reply.zxid()) + " instead of "
                             + expected);
         } else {
-            throw new InvariantViolation(Invariant.CORRECT_REPLY, operation + " is answered by " + reply);
+            throw new InvariantViolation(Invariant.CORRECT_REPLY, operation + " gets the reply " + reply);
         }
     }
 
@@ -146,7 +146,7 @@ final class ReplyRules {
             require(
                     reply.err() == ErrorCode.SESSION_MOVED || history.isClosing(operation.sessionId()),
                     Invariant.SESSION_ANSWER,
-                    () -> operation + " is refused because its session ended, though nobody closed it");
+                    () -> operation + " is rejected with an expired session, but the session was not closed");
             return;
         }
         if (operation.request() instanceof Request.CloseSession) {
@@ -160,7 +160,7 @@ final class ReplyRules {
         if (zxid == null || zxid > reply.zxid()) {
             throw new InvariantViolation(
                     Invariant.DURABILITY,
-                    operation + " is answered by " + reply + " but its transaction "
+                    operation + " gets the reply " + reply + " but its transaction "
                             + (zxid == null ? "was never delivered" : "is " + Zxids.show(zxid)));
         }
         require(
@@ -177,7 +177,7 @@ final class ReplyRules {
                             && (create.flags() & EPHEMERAL_BIT) != 0
                             && txn.header().type() == OpCode.ERROR,
                     Invariant.CORRECT_REPLY,
-                    () -> operation + " is refused as one of a local session, but its transaction is " + txn);
+                    () -> operation + " is rejected because its session is local, but its transaction is " + txn);
             return;
         }
         if (operation.request() instanceof Request.Multi) {
@@ -186,12 +186,12 @@ final class ReplyRules {
             require(
                     txn.header().type() != OpCode.ERROR && isDoneRight(operation, reply, zxid, txn),
                     Invariant.CORRECT_REPLY,
-                    () -> operation + " is answered by " + reply + " but its transaction is " + txn);
+                    () -> operation + " gets the reply " + reply + " but its transaction is " + txn);
         } else {
             require(
                     txn.body() instanceof ErrorTxn error && error.err() == reply.err(),
                     Invariant.CORRECT_REPLY,
-                    () -> operation + " is answered by " + reply + " but its transaction is " + txn);
+                    () -> operation + " gets the reply " + reply + " but its transaction is " + txn);
             require(
                     isRefusedRight(operation.request(), reply.err(), zxid),
                     Invariant.CORRECT_REPLY,
@@ -213,13 +213,13 @@ final class ReplyRules {
         require(
                 reply.err() != ErrorCode.BAD_ARGUMENTS || mayBeTooLong(operation.request()),
                 Invariant.CORRECT_REPLY,
-                () -> operation + " is refused as too long and is not");
+                () -> operation + " is rejected as too large but is within the limit");
         if (reply.body() instanceof Response.MultiResults results) {
             boolean isFailed = results.results().stream().anyMatch(result -> result.type() == OpCode.ERROR);
             require(
                     txn.body() instanceof MultiTxn multi && multi.isFailed() == isFailed,
                     Invariant.CORRECT_REPLY,
-                    () -> operation + " is answered by " + results + " but its transaction is " + txn);
+                    () -> operation + " gets the reply " + results + " but its transaction is " + txn);
         }
     }
 

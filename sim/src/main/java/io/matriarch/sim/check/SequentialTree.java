@@ -102,7 +102,7 @@ final class SequentialTree {
             require(
                     openSessions.contains(session) || mayBeLocal(session, txn.body()),
                     Invariant.SESSION_ONCE,
-                    () -> Zxids.show(zxid) + " " + txn.body() + " is of session 0x" + Long.toHexString(session)
+                    () -> Zxids.show(zxid) + " " + txn.body() + " belongs to session 0x" + Long.toHexString(session)
                             + ", which is not open");
         }
         if (txn.body() instanceof MultiTxn multi) {
@@ -183,7 +183,7 @@ final class SequentialTree {
         require(
                 state.ttlMillis() > 0 && ageMillis > state.ttlMillis(),
                 Invariant.TIME_TO_LIVE,
-                () -> header.zxid() + " removes " + path + " after " + ageMillis + " ms, which is " + state);
+                () -> header.zxid() + " removes " + path + " after " + ageMillis + " ms; its state is " + state);
     }
 
     private void delete(long zxid, String path) {
@@ -193,7 +193,7 @@ final class SequentialTree {
                 state.exists() && state.children() == 0,
                 Invariant.VALID_TRANSACTION,
                 () -> Zxids.show(zxid) + " deletes " + path + ", which "
-                        + (state.exists() ? "has children" : "is not there"));
+                        + (state.exists() ? "has children" : "does not exist"));
         history.set(zxid, NodeState.ABSENT);
         history.dataChanged(zxid, WatchEvent.NODE_DELETED);
         history.childChanged(zxid, WatchEvent.NODE_DELETED);

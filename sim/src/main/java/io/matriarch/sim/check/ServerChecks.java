@@ -158,7 +158,7 @@ public final class ServerChecks {
                         && recovered.currentEpoch() >= epochs.current(),
                 Invariant.RECOVERY,
                 () -> "server " + sid + " recovers up to " + recovered.lastLogged() + " with epochs "
-                        + recovered.acceptedEpoch() + " and " + recovered.currentEpoch() + "; the disk says "
+                        + recovered.acceptedEpoch() + " and " + recovered.currentEpoch() + "; the disk has "
                         + Zxids.show(log.lastForced()) + ", " + epochs.accepted() + ", " + epochs.current());
     }
 
@@ -449,7 +449,7 @@ public final class ServerChecks {
         require(
                 tree.digestMismatch() == null,
                 Invariant.DIGESTS_AGREE,
-                () -> "server " + sid + " has a tree that is not the leader's from " + tree.digestMismatch() + " on");
+                () -> "server " + sid + " has a tree that differs from the leader's since " + tree.digestMismatch());
     }
 
     private void leaderMayHope(PeerState role, long localNanos) {

@@ -204,8 +204,8 @@ public final class ServerLog {
             require(
                     zxid > limit || entries.contains(zxid),
                     Invariant.RECOVERY,
-                    () -> "server " + sid + " lost " + Zxids.show(zxid) + ", which was forced; it found "
-                            + Zxids.show(entries.lastOr(base)) + " last");
+                    () -> "server " + sid + " lost " + Zxids.show(zxid)
+                            + ", which was fsynced; its last recovered zxid is " + Zxids.show(entries.lastOr(base)));
         }
     }
 

@@ -37,7 +37,7 @@ final class Suffrage {
         require(
                 wasAsked || quorums.mayVote(peer),
                 Invariant.TOLD_WHEN_ASKED,
-                () -> "server " + sid + " tells server " + peer + " unasked, which does not vote: " + word + "; "
+                () -> "server " + sid + " sends an unsolicited notification to non-voter " + peer + ": " + word + "; "
                         + quorums);
     }
 
@@ -48,7 +48,7 @@ final class Suffrage {
         require(
                 quorums.mayVote(from) && quorums.mayVote(leader),
                 Invariant.VOTERS_COUNT,
-                () -> "server " + sid + " counts a word of server " + from + " for server " + leader + " among "
+                () -> "server " + sid + " counts a vote from server " + from + " for server " + leader + " among "
                         + quorums);
     }
 }

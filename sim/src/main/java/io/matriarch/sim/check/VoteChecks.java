@@ -94,8 +94,7 @@ public final class VoteChecks {
         require(
                 vote.version() == Notification.VERSION && vote.config() != null,
                 Invariant.FORM_OF_WORDS,
-                () -> "server " + sid + " says " + vote);
-        candidacy(vote);
+                () -> "server " + sid + " sends a malformed notification: " + vote); candidacy(vote);
         if (vote.state() != PeerState.LOOKING) {
             stayEnded();
             return;
@@ -112,7 +111,7 @@ public final class VoteChecks {
         require(
                 before == null || isFirst || vote.round() >= before.round(),
                 Invariant.VOTES_RISE,
-                () -> "server " + sid + " falls from round " + (before == null ? 0 : before.round()) + " to "
+                () -> "server " + sid + " goes back from round " + (before == null ? 0 : before.round()) + " to "
                         + vote.round());
         last = vote;
         boolean isOwn = vote.leader().value() == sid || isForNobody(vote);
@@ -190,7 +189,7 @@ public final class VoteChecks {
         require(
                 vote.state() == PeerState.LOOKING || vote.peerEpoch() == epoch,
                 Invariant.NEW_EPOCH_TOLD,
-                () -> "server " + sid + " serves in epoch " + epoch + " and says " + vote);
+                () -> "server " + sid + " serves in epoch " + epoch + " but announces " + vote);
     }
 
     /** The server leads, elected or named by a configuration: what it heard before says nothing about that. */
@@ -231,16 +230,16 @@ public final class VoteChecks {
         require(
                 (quorums.isVoter(leader) || (isJoined && quorums.mayVote(leader))) && quorums.weight(leader) > 0,
                 Invariant.ELECTABLE,
-                () -> "server " + sid + " decides for server " + leader + "; " + quorums);
+                () -> "server " + sid + " elects server " + leader + "; " + quorums);
         if (isJoined) {
             Notification word = heard.get(leader);
             require(
                     leader == sid || (word != null && word.state() == PeerState.LEADING),
                     Invariant.DECISION_QUORUM,
-                    () -> "server " + sid + " takes the word of server " + leader + ", which said " + word);
+                    () -> "server " + sid + " joins server " + leader + ", whose last notification was " + word);
             return;
         }
-        requireQuorum(vote, "decides for");
+        requireQuorum(vote, "elects");
     }
 
     /** The server counts a quorum of votes for {@code vote}. */
@@ -254,7 +253,7 @@ public final class VoteChecks {
                 quorums.isQuorum(votes),
                 Invariant.DECISION_QUORUM,
                 () -> "server " + sid + " " + what + " " + vote + " with the votes of " + quorums.who(votes) + "; "
-                        + quorums + "; it heard " + counted);
+                        + quorums + "; it received " + counted);
     }
 
     private static boolean isEqual(@Nullable Notification word, TraceEvent.Vote vote) {

@@ -97,7 +97,7 @@ public final class WireChecks {
         require(
                 newLeaderSent < 0 || isEstablished || isConfigurationAgreed || !quorums.isQuorumOfVotes(acked),
                 Invariant.NEWLEADER_ACK_COUNTED,
-                () -> "server " + sid + " gives up NEWLEADER " + Zxids.show(newLeaderSent)
+                () -> "server " + sid + " abandons NEWLEADER " + Zxids.show(newLeaderSent)
                         + ", which was acknowledged by " + quorums.who(acked));
         forgetLeadership();
     }
@@ -132,7 +132,7 @@ public final class WireChecks {
                 next < 0 || next >= zxid,
                 Invariant.SYNC_WITHOUT_HOLES,
                 () -> "server " + sid + " sends " + Zxids.show(zxid) + " on top of " + Zxids.show(link.reachedByLearner)
-                        + ", which " + Zxids.show(next) + " follows");
+                        + ", skipping " + Zxids.show(next));
         link.reachedByLearner = Math.max(link.reachedByLearner, zxid);
     }
 
@@ -311,7 +311,7 @@ public final class WireChecks {
         require(
                 other == null || other == sid,
                 Invariant.ONE_LEADER_PER_EPOCH,
-                () -> "server " + sid + " leads epoch " + epoch + ", which is server " + other + "'s");
+                () -> "server " + sid + " leads epoch " + epoch + ", which belongs to server " + other);
         // A follower on the way into the next epoch still tells observers of the one it serves in.
         require(
                 epochs.current() == epoch || (link.isObservers && epochs.current() > epoch),
@@ -333,7 +333,7 @@ public final class WireChecks {
             require(
                     log.hasForced(zxid),
                     Invariant.ACK_STORED,
-                    () -> "server " + sid + " acknowledges " + Zxids.show(zxid) + " but has forced only up to "
+                    () -> "server " + sid + " acknowledges " + Zxids.show(zxid) + " but has fsynced only up to "
                             + Zxids.show(log.lastForced()));
             require(
                     log.hasConfigurationUpTo(zxid),
@@ -390,7 +390,8 @@ public final class WireChecks {
         require(
                 quorums.isQuorum(hasJoined),
                 Invariant.ESTABLISHED_QUORUM,
-                () -> "server " + sid + " sends UPTODATE for epoch " + epoch + ", which is currentEpoch or past on "
-                        + "the disks of " + quorums.who(hasJoined) + "; " + quorums);
+                () -> "server " + sid + " sends UPTODATE for epoch " + epoch
+                        + ", but currentEpoch has reached it only on the disks of " + quorums.who(hasJoined) + "; "
+                        + quorums);
     }
 }

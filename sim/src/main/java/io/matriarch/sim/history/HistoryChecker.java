@@ -51,7 +51,7 @@ public final class HistoryChecker {
             if (finding == RegisterChecker.Finding.UNDECIDED) {
                 undecided.add(key);
             } else if (finding == RegisterChecker.Finding.IMPOSSIBLE) {
-                report(HistoryRule.REGISTER_LINEARIZABLE, "no order explains the operations on " + key);
+                report(HistoryRule.REGISTER_LINEARIZABLE, "no linearization exists for the operations on " + key);
             }
         });
         int writes = (int) calls.stream()
@@ -98,7 +98,7 @@ public final class HistoryChecker {
                 report(
                         HistoryRule.LINEARIZABLE_WRITES,
                         call + " was written at " + show(zxid) + " though " + show(floor(call))
-                                + " had been shown to somebody before it was sent");
+                                + " was visible to a client before it was sent");
             }
             Call other = isExact(call) ? byZxid.put(zxid, call) : null;
             if (other != null) {
@@ -113,7 +113,7 @@ public final class HistoryChecker {
             report(
                     HistoryRule.FRESH_AFTER_SYNC,
                     call + " shows the state at " + show(reply.zxid()) + " though " + show(floor(call))
-                            + " had been shown to somebody before its sync was sent");
+                            + " was visible to a client before its sync was sent");
         }
     }
 
@@ -137,14 +137,15 @@ public final class HistoryChecker {
                 Call call = answered.call();
                 Reply reply = requireNonNull(call.reply());
                 if (call.xid() <= lastXid || reply.xid() != call.xid()) {
-                    report(HistoryRule.SESSION_ORDER, call + " is answered by " + reply + " after request " + lastXid);
+                    report(HistoryRule.SESSION_ORDER, call + " gets the reply " + reply + " after request " + lastXid);
                 }
                 lastXid = call.xid();
                 if (isAnswer(reply)) {
                     if (reply.zxid() < seen) {
                         report(
                                 HistoryRule.SESSION_ORDER,
-                                call + " is answered at " + show(reply.zxid()) + " after its client saw " + show(seen));
+                                call + " gets a reply at " + show(reply.zxid()) + " after its client saw "
+                                        + show(seen));
                     }
                     seen = Math.max(seen, reply.zxid());
                     watches.replied(call, reply);
@@ -187,7 +188,7 @@ public final class HistoryChecker {
                                 && change.above() < stat.mzxid())
                 || changes.mayHave(path, unsure -> Changes.mayWrite(unsure, path, found.data()));
         if (!isWritten) {
-            report(HistoryRule.TRUE_READ, call + " reads " + found + ", which nobody wrote there");
+            report(HistoryRule.TRUE_READ, call + " reads " + found + ", which no client wrote to that path");
         }
     }
 

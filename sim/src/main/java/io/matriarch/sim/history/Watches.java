@@ -56,7 +56,7 @@ final class Watches {
             isKnown |= take(new Watch(event.path(), true), zxid, event);
         }
         if (!isKnown) {
-            report(HistoryRule.TRUE_WATCH_EVENT, "is told " + event + " but watches only " + armed);
+            report(HistoryRule.TRUE_WATCH_EVENT, "receives " + event + " but watches only " + armed);
         }
     }
 
@@ -69,7 +69,7 @@ final class Watches {
         if (missed != null) {
             report(
                     HistoryRule.TRUE_WATCH_EVENT,
-                    "is told " + event + " at " + show(zxid) + " for a watch on " + watch + " set at " + show(since)
+                    "receives " + event + " at " + show(zxid) + " for a watch on " + watch + " set at " + show(since)
                             + ", but " + missed + " came before");
             return true;
         }
@@ -78,7 +78,7 @@ final class Watches {
         if (isWrongKind) {
             report(
                     HistoryRule.TRUE_WATCH_EVENT,
-                    "is told " + event + " at " + show(zxid) + ", which was another change");
+                    "receives " + event + " at " + show(zxid) + ", but the change at that zxid has another type");
         }
         return true;
     }
@@ -101,7 +101,7 @@ final class Watches {
             }
             report(
                     HistoryRule.WATCH_BEFORE_REPLY,
-                    "is answered " + call + " at " + show(reply.zxid()) + " without being told of " + missed.change
+                    "gets the reply to " + call + " at " + show(reply.zxid()) + " before the event for " + missed.change
                             + " on " + missed.watch + ", watched since " + show(missed.since));
             armed.remove(missed.watch);
         }

@@ -104,7 +104,7 @@ final class DatagramChecks {
             if (!isRight) {
                 throw new InvariantViolation(
                         Invariant.DECISION_QUORUM,
-                        "server " + sid + " decides for server " + leader + ", which nobody told it: " + decided);
+                        "server " + sid + " elects server " + leader + " without the required votes: " + decided);
             }
         }
     }

@@ -92,7 +92,7 @@ final class Hangs {
             throw new InvariantViolation(
                     Invariant.SESSION_KEPT,
                     "session 0x" + Long.toHexString(client.lostSessionId()) + " of client " + client.node()
-                            + " ended, though its client went on");
+                            + " expired although the client was active");
         }
     }
 
@@ -102,7 +102,7 @@ final class Hangs {
         if (isDue && host.isUp() && host.server().isEstablishedLeader()) {
             throw new InvariantViolation(
                     Invariant.HANGING_DISK_NOTICED,
-                    "server " + host.sid() + " leads, though its disk has not answered for "
+                    "server " + host.sid() + " still leads although an fsync has been pending for "
                             + host.forcingNanos() / MILLI + " ms");
         }
     }

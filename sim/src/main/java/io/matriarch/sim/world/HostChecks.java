@@ -127,7 +127,7 @@ final class HostChecks {
         if (isAdoptedLate || !host.world().plan().isReconfigurable()) {
             throw new InvariantViolation(
                     Invariant.ADOPTED_WHILE_LOOKING,
-                    "server " + host.sid() + ", " + roleBefore + ", takes over "
+                    "server " + host.sid() + ", " + roleBefore + ", adopts "
                             + store.committed().text() + (isNotified ? " from a notification" : ""));
         }
     }
@@ -190,7 +190,7 @@ final class HostChecks {
         if (!host.disk().hasFailed()) {
             throw new InvariantViolation(
                     Invariant.NO_HALT,
-                    "server " + host.sid() + " has a disk failure that nobody caused: " + failure,
+                    "server " + host.sid() + " has a disk failure that was not injected: " + failure,
                     failure);
         }
     }

@@ -238,7 +238,7 @@ final class HostLinks {
         } else if (effect instanceof Effect.ResumeReads resume) {
             setPaused(resume.link(), false);
         } else {
-            throw new IllegalArgumentException("not for links: " + effect);
+            throw new IllegalArgumentException("not a network effect: " + effect);
         }
     }
 

@@ -157,7 +157,7 @@ final class HostStorage {
             } else if (effect instanceof Effect.ReloadDatabase) {
                 reload();
             } else {
-                throw new IllegalArgumentException("not for storage: " + effect);
+                throw new IllegalArgumentException("not a storage effect: " + effect);
             }
         });
         next();

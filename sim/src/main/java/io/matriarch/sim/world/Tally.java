@@ -23,10 +23,10 @@ public final class Tally {
     public static final String LED = "epochs led";
 
     /** Local sessions that became known to all, the kind of their server first, and of the leader. */
-    public static final String UPGRADES = "local sessions made known";
+    public static final String UPGRADES = "local session upgrades";
 
     /** Clients that were served without a quorum, by the kind of server. */
-    public static final String READERS = "readers without a quorum";
+    public static final String READERS = "read-only sessions";
 
     /** Connections of observers to followers, the observer's kind first. */
     public static final String OBSERVING = "observers at followers";

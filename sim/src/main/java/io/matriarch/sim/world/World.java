@@ -154,11 +154,11 @@ public final class World {
         heal();
         long writesBefore = observed.clients().acknowledgedWrites();
         await(
-                "serves everywhere and takes writes",
+                "all servers to serve and accept writes",
                 () -> isServedEverywhere()
                         && observed.clients().acknowledgedWrites() >= writesBefore + WRITES_AFTER_HEALING);
         clients.forEach(SimClient::quiesce);
-        await("comes to rest with equal trees", this::isAtRest);
+        await("all servers to converge on the same tree", this::isAtRest);
         for (SimHost host : hosts) {
             host.checks().compareInFull(host.server().tree());
             if (plan.releaseOf(host.sid()) == null && plan.servers() > 1 && !plan.isReconfigurable()) {
@@ -176,7 +176,7 @@ public final class World {
             if (plan.isReconfigurable() && host.isOurs() && !isLabelled) {
                 throw new InvariantViolation(
                         Invariant.CONFIGURATION_LABELLED,
-                        "server " + host.sid() + " still has the configuration that all began with, without a version");
+                        "server " + host.sid() + " still has the initial configuration, without a version");
             }
         }
     }
@@ -208,7 +208,8 @@ public final class World {
             if (heap.nowNanos() >= deadline) {
                 throw new InvariantViolation(
                         Invariant.PROGRESS,
-                        "healed " + PROGRESS_NANOS / SECOND + " s ago, the ensemble still does not reach: " + what
+                        "no faults are active, but timed out after " + PROGRESS_NANOS / SECOND + " s waiting for "
+                                + what
                                 + "; " + describe());
             }
             operator.restartWhoeverCannotBeJoined();

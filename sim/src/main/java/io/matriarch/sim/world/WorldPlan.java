@@ -313,7 +313,7 @@ record WorldPlan(
     /** What a server is, in a word. */
     String kindOf(int sid) {
         ApacheRelease release = releaseOf(sid);
-        return release == null ? "ours" : release.name();
+        return release == null ? "Matriarch" : release.name();
     }
 
     /** What a server of Apache's is told. */
