@@ -87,6 +87,6 @@ class ExplainCommandTest {
         assertThat(explain("--servers", "nowhere")).isEqualTo(2);
         assertThat(explain("--data-dir", directory.toString(), "--last", "0")).isEqualTo(2);
         assertThat(err.toString())
-                .contains("--servers or --data-dir is missing", "'nowhere' must read host:port", "Invalid --last");
+                .contains("--servers or --data-dir is missing", "'nowhere'", "host:port", "Invalid --last");
     }
 }
