@@ -1,12 +1,12 @@
-# Ends the command of matriarch elect, and all that it has started, as soon as elect is gone, however that ended, and then closes its
-# session, so that the next one leads at once. Needs a POSIX shell and /proc, as on Linux, or ps; nothing else is there in many
-# containers. With grep it finds daemons faster. The functions for the session are in last-will.sh.
+# When matriarch elect dies for any reason, this script kills its command and all descendants. It then closes the session, so that
+# the next candidate leads immediately. It needs only a POSIX shell and either /proc (Linux) or ps, because many containers have
+# nothing else. If grep is available, it finds daemons faster. The session functions are in last-will.sh.
 #
-# Standard input is a pipe whose other end only elect holds: the kernel closes it with elect. Its lines; unknown ones are passed over:
-#   mark MARK     is in the environment of the next command and its descendants only
-#   command PID   runs from now on
-#   ended         nothing is left to be ended
-#   will ...      as in witness.sh, and void, which is not answered here
+# Standard input is a pipe that only elect holds open, so it closes when elect dies. Input lines (unknown lines are ignored):
+#   mark MARK     a unique string in the environment of the next command and its descendants
+#   command PID   the command has started
+#   ended         the command and its descendants have exited
+#   will ...      as in witness.sh; "void" is also accepted, but gets no response here
 trap '' HUP INT QUIT TERM TSTP PIPE
 mark=
 command=
@@ -21,17 +21,17 @@ while read -r word value; do
     esac
 done
 
-# At once: whoever is stopped does nothing more, and starts no others while they are looked for.
+# Suspend the processes first, so that they do no more work and cannot fork during the search.
 [ -z "$command" ] || kill -STOP "$command" 2>/dev/null
 
-# Sets living to PID:PARENT of each process that has not ended.
+# Sets "living" to PID:PARENT for each running process.
 look() {
     living=
     if [ -r /proc/self/stat ]; then
         for file in /proc/[0-9]*/stat; do
             read -r stat < "$file" || continue
             pid=${stat%% *}
-            # Behind the name, which may hold anything: state, parent, and more.
+            # The state and the parent follow the name, which may contain any character.
             set -- ${stat##*) }
             [ "$1" = Z ] || living="$living $pid:$2"
         done 2>/dev/null
@@ -47,7 +47,7 @@ look() {
     fi
 }
 
-# The processes whose environment has the mark: daemons leave the family, but keep that. Only Linux shows it.
+# Prints the processes whose environment contains the mark (Linux only). A daemon leaves the process tree but keeps its environment.
 marked() {
     [ -r /proc/self/environ ] || return
     if command -v grep >/dev/null; then
@@ -68,7 +68,7 @@ marked() {
     done
 }
 
-# Sets family to those of the given processes, and of their descendants, that live.
+# Sets "family" to the given processes and their descendants, as far as they are running.
 find_family() {
     members=" $* "
     look
