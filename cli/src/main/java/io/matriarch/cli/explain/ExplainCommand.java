@@ -147,7 +147,9 @@ public final class ExplainCommand implements Callable<Integer> {
             } catch (IOException e) {
                 String why = String.valueOf(e.getMessage());
                 String own = server + " ";
-                note(server.toString(), why.startsWith(own) ? why.substring(own.length()) : "returned no journal: " + why);
+                note(
+                        server.toString(),
+                        why.startsWith(own) ? why.substring(own.length()) : "returned no journal: " + why);
             }
         }
         for (Path dataDir : dataDirs) {

@@ -106,7 +106,7 @@ while [ -n "$family" ] && [ "$tries" -lt 100 ]; do
     find_family $command $known $(marked)
 done
 if [ -n "$family" ]; then
-    echo "matriarch elect: was killed, and these processes of its command cannot be ended:$family" >&2
+    echo "matriarch elect: killed; cannot stop these processes of COMMAND:$family" >&2
 elif [ -n "$frames" ]; then
     carry_out_will
 fi
