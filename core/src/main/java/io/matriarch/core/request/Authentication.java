@@ -62,7 +62,7 @@ final class Authentication {
         try {
             return MessageDigest.getInstance(algorithm);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("the host must know that this Java has no " + algorithm, e);
+            throw new IllegalStateException("this JVM does not support the digest algorithm " + algorithm, e);
         }
     }
 }

@@ -169,7 +169,7 @@ public final class ClientService {
         if (serving.hasQuorum()) {
             suspend(now, "the leader changed");
         }
-        endReadOnly("there is a quorum");
+        endReadOnly("the quorum is available again");
         serving.through(through);
         boolean isInDoubt = lost != null && through.mayYetPropose(lost);
         sessions.local().startClocks(now);
@@ -177,7 +177,7 @@ public final class ClientService {
             if (link.phase == ClientConnection.Phase.ESTABLISHED && !sessions.isKnown(link.sessionId)) {
                 connections.close(link, "session 0x" + Long.toHexString(link.sessionId) + " ended");
             } else if (link.hasWriteUnderWay() && (isInDoubt || (lost != null && pipeline.isGivenUp(now, link)))) {
-                connections.close(link, "nobody knows what became of its last request");
+                connections.close(link, "the outcome of its last request is unknown");
             }
         }
         if (!isInDoubt) {
@@ -246,7 +246,7 @@ public final class ClientService {
      */
     public void serveReadOnly(Now now) {
         if (serving.hasQuorum()) {
-            throw new IllegalStateException("a server that serves cannot become read-only");
+            throw new IllegalStateException("a server that has a quorum cannot enter read-only mode");
         }
         serving.readOnly(true);
         sessions.local().startClocks(now);

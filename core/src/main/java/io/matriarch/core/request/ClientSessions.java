@@ -109,9 +109,9 @@ final class ClientSessions {
     void end(long sessionId, ClientConnections connections, @Nullable Upstream leader) {
         ClientConnection link = connections.of(sessionId);
         if (local.remove(sessionId)) {
-            closed(sessionId, "ended by an operator");
+            closed(sessionId, "closed by an operator");
             if (link != null) {
-                connections.close(link, "an operator ended session 0x" + Long.toHexString(sessionId));
+                connections.close(link, "an operator closed session 0x" + Long.toHexString(sessionId));
             }
         } else if (leader != null) {
             leader.submit(new WriteRequest(sessionId, 0, OpCode.CLOSE_SESSION, Bytes.EMPTY, WriteRequest.OPERATOR));

@@ -34,7 +34,7 @@ final class FrameIntake {
     void take(Now now, ClientConnection link, Bytes frame) {
         if (!backlog.throttle().admits(frame.length())) {
             connections.close(
-                    link, "a request of " + frame.length() + " bytes, and too many large ones are unanswered");
+                    link, "its request of " + frame.length() + " bytes would exceed largeRequestMaxBytes");
         } else if (mayProceed(now, link) && !mustWait(link, frame)) {
             proceed(now, link, frame, now.nanos());
         } else if (isHeldBack(link) && serving.serves(now, link) && RequestPipeline.isPing(frame)) {

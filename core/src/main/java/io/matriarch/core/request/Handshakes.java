@@ -69,7 +69,7 @@ final class Handshakes {
             return;
         }
         if (serving.isReadOnly() && !request.readOnly()) {
-            connections.close(link, "there is no quorum, and the client does not want a read-only server");
+            connections.close(link, "there is no quorum, and the client does not allow read-only mode");
             return;
         }
         long lastApplied = database.tree().lastApplied().value();
@@ -135,7 +135,7 @@ final class Handshakes {
     private void openLocal(Now now, ClientConnection link) {
         if (!sessions.local().hasRoom()) {
             connections.close(
-                    link, "this server holds " + sessions.local().count() + " local sessions and takes no more");
+                    link, "this server has reached its limit of " + sessions.local().count() + " local sessions");
             return;
         }
         link.sessionId = sessions.newId(now);
@@ -204,7 +204,7 @@ final class Handshakes {
             accept(now, link);
             return link;
         }
-        reject(link, "session 0x" + Long.toHexString(sessionId) + " is gone");
+        reject(link, "session 0x" + Long.toHexString(sessionId) + " has expired");
         return null;
     }
 

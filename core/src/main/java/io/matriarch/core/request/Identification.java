@@ -55,7 +55,7 @@ final class Identification {
         if (rules.required().isEmpty() || hasRequired(request.link.identities)) {
             return false;
         }
-        refuse(now, request, ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH, null, "it must authenticate itself first");
+        refuse(now, request, ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH, null, "authentication is required");
         return true;
     }
 
@@ -80,7 +80,7 @@ final class Identification {
             } else if (rules.judgedByHost().contains(AuthenticationRules.SASL)) {
                 askHost(request, AuthenticationRules.SASL, sasl.token());
             } else if (++request.link.askedInVain > MOST_IN_VAIN) {
-                connections.close(request.link, "it goes on asking for SASL, which this server does not have");
+                connections.close(request.link, "too many SASL requests, and SASL is not enabled on this server");
             } else {
                 accept(now, request, null, List.of());
             }
@@ -107,12 +107,12 @@ final class Identification {
         }
         if (authentication.isForAnotherEnsemble(auth)) {
             // Compat: without an answer, so that the client tries its next server; a refusal would end it.
-            connections.close(request.link, "the client looks for another ensemble");
+            connections.close(request.link, "the client requested a different ensemble");
             return;
         }
         List<Id> gained = authentication.identities(auth, request.link.address);
         if (gained == null) {
-            refuse(now, request, ErrorCode.AUTH_FAILED, null, "authentication refused");
+            refuse(now, request, ErrorCode.AUTH_FAILED, null, "authentication failed");
         } else {
             accept(now, request, null, gained);
         }
@@ -145,7 +145,7 @@ final class Identification {
             return;
         }
         int err = isSasl && isRequired ? ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH : ErrorCode.AUTH_FAILED;
-        refuse(now, request, err, isSasl ? new Response.SaslToken(null) : null, "authentication refused");
+        refuse(now, request, err, isSasl ? new Response.SaslToken(null) : null, "authentication failed");
     }
 
     private void accept(Now now, QueuedRequest request, @Nullable Bytes answer, List<Id> gained) {

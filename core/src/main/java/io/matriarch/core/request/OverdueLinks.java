@@ -65,29 +65,29 @@ final class OverdueLinks {
 
     /** None of its events may be left out, so it must come again and ask for what it watches. */
     private void closeUnread(ClientConnection link) {
-        String reason = "does not read: " + link.unsentEventBytes + " bytes of watch events wait for it";
+        String reason = "the client is not reading, and " + link.unsentEventBytes + " bytes of watch events are queued";
         window.drop(link);
         connections.close(link, reason);
         String session = "session 0x" + Long.toHexString(link.sessionId) + " at " + link.address;
         out.trace(new TraceEvent.Warning(
-                TraceEvent.Topic.SESSION, session + " " + reason + "; its connection is closed"));
+                TraceEvent.Topic.SESSION, "Closing the connection of " + session + ": " + reason));
     }
 
     /** Why the connection must be closed now; null if it may stay. {@code isServed}: its frames are taken as they come. */
     private @Nullable String reason(Now now, ClientConnection link, boolean isServed) {
         if (link.phase == ClientConnection.Phase.CONNECTING) {
             if (link.inbox.isEmpty()) {
-                return now.millisSince(link.upNanos) > config.handshakeMillis() ? "no connect request came" : null;
+                return now.millisSince(link.upNanos) > config.handshakeMillis() ? "connect request timed out" : null;
             }
-            return now.millisSince(link.heldSinceNanos) > config.tickMillis() ? "this server does not serve" : null;
+            return now.millisSince(link.heldSinceNanos) > config.tickMillis() ? "this server is not serving" : null;
         }
         if (!link.hasSession()) {
             return null;
         }
         if (!isServed) {
-            return now.millisSince(link.heldSinceNanos) > link.timeoutMillis / 3 ? "this server does not serve" : null;
+            return now.millisSince(link.heldSinceNanos) > link.timeoutMillis / 3 ? "this server is not serving" : null;
         }
         boolean isSilent = !link.isPaused && now.millisSince(link.lastHeardNanos) > link.timeoutMillis;
-        return isSilent ? "nothing was heard for the session timeout" : null;
+        return isSilent ? "no request received within the session timeout" : null;
     }
 }

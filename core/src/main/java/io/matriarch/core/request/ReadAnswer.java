@@ -104,7 +104,7 @@ final class ReadAnswer {
         } else if (request instanceof Request.Ping) {
             return DONE;
         }
-        throw new IllegalStateException(OpCode.name(request.opcode()) + " is no read");
+        throw new IllegalStateException(OpCode.name(request.opcode()) + " is not a read operation");
     }
 
     // --- znodes --------------------------------------------------------------------------------------------------

@@ -63,7 +63,7 @@ final class TransactionOutcomes {
         if (!serving.hasQuorum()) {
             connections.close(link, session + " wrote through another server");
         } else if (header.type() == OpCode.ERROR && !sessions.isKnown(link.sessionId)) {
-            connections.close(link, session + " could not be made known to all servers");
+            connections.close(link, session + " could not be upgraded to a global session");
         }
     }
 

@@ -328,7 +328,7 @@ public final class DataTree {
     public void requireResolvedAcls() {
         if (acls.unresolved() > 0) {
             throw new MalformedException(
-                    acls.unresolved() + " znodes name access lists that neither the snapshot nor the log defines");
+                    acls.unresolved() + " znodes refer to ACLs that are in neither the snapshot nor the log");
         }
     }
 

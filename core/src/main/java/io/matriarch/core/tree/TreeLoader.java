@@ -59,7 +59,7 @@ final class TreeLoader {
 
     void accept(SnapshotPiece piece) {
         if (end != null) {
-            throw new MalformedException("snapshot goes on after its end");
+            throw new MalformedException("snapshot has data after its end marker");
         }
         if (piece instanceof SnapshotPiece.Tables tables) {
             takeTables(tables);
@@ -76,7 +76,7 @@ final class TreeLoader {
 
     DataTree finish(Zxid label) {
         if (end == null || !hasRoot) {
-            throw new MalformedException("snapshot " + label + (hasRoot ? " has no end" : " has no root"));
+            throw new MalformedException("snapshot " + label + (hasRoot ? " has no end marker" : " has no root"));
         }
         index();
         tree.loaded(label, end, new Zxid(newest));
@@ -85,7 +85,7 @@ final class TreeLoader {
 
     private void takeTables(SnapshotPiece.Tables tables) {
         if (hasTables || hasRoot) {
-            throw new MalformedException("snapshot has a second table of sessions");
+            throw new MalformedException("snapshot has a second session table");
         }
         hasTables = true;
         tree.sessions.putAll(tables.sessions());
@@ -100,7 +100,7 @@ final class TreeLoader {
     private void takeNode(Place at, NodeRecord record) {
         String path = record.path();
         if (!hasTables) {
-            throw new MalformedException("snapshot has znode " + path + " before its tables");
+            throw new MalformedException("snapshot has znode " + path + " before its session and ACL tables");
         }
         if (path.isEmpty()) {
             takeRoot(at, record);

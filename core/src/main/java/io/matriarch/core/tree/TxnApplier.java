@@ -68,7 +68,7 @@ final class TxnApplier {
         } else if (body instanceof CheckTxn) {
             return TxnResult.OK;
         }
-        throw new IllegalStateException("a multi inside a multi in transaction " + header.zxid());
+        throw new IllegalStateException("nested multi in transaction " + header.zxid());
     }
 
     private TxnResult multi(TxnHeader header, MultiTxn multi, TreeListener listener) {

@@ -165,7 +165,7 @@ class SendWindowTest {
         assertThat(server.effects)
                 .anyMatch(effect -> effect instanceof Effect.Trace trace
                         && trace.event() instanceof TraceEvent.Warning warning
-                        && warning.text().contains(" bytes of watch events wait for it"));
+                        && warning.text().contains(" bytes of watch events"));
     }
 
     @Test

@@ -291,8 +291,8 @@ class DataTreeTest {
         assertBroken("/x twice", tables(), nodes("", "/x", "/x"));
         assertBroken("two roots", tables(), nodes("", ""));
         assertBroken("/x without its parent", tables(), nodes("/x"));
-        assertBroken("before its tables", nodes(""));
-        assertBroken("second table", tables(), tables());
+        assertBroken("before its session and ACL tables", nodes(""));
+        assertBroken("second session table", tables(), tables());
         assertBroken("has no root", tables());
         DataTree.Loader loader = new DataTree.Loader();
         loader.accept(tables());

@@ -30,7 +30,7 @@ public record ConnectResponse(int timeoutMillis, long sessionId, Bytes passwd, b
     /** Refuses a password of another length, which would wedge C clients. */
     public ConnectResponse {
         if (passwd.length() != PASSWORD_BYTES) {
-            throw new IllegalArgumentException("a password has 16 bytes, not " + passwd.length());
+            throw new IllegalArgumentException("a session password must be 16 bytes, not " + passwd.length());
         }
     }
 

@@ -46,7 +46,7 @@ final class RequestDecoder {
             case OpCode.SASL -> new Request.Sasl(in.readBuffer());
             case OpCode.RECONFIG ->
                 new Request.Reconfig(in.readString(), in.readString(), in.readString(), in.readLong());
-            default -> throw new MalformedException("no operation has the number " + opcode);
+            default -> throw new MalformedException("unknown opcode " + opcode);
         };
     }
 

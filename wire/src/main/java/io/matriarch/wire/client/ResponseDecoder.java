@@ -39,7 +39,7 @@ final class ResponseDecoder {
     private static List<Acl> acl(JuteReader in) {
         List<Acl> acl = Acl.decodeList(in);
         if (acl == null) {
-            throw new MalformedException("null access list", in.position());
+            throw new MalformedException("null ACL", in.position());
         }
         return acl;
     }

@@ -124,7 +124,7 @@ public final class SnapshotDecoder {
         }
         left = in.readInt();
         if (left < 0) {
-            throw new MalformedException("table of " + left + " entries in a snapshot");
+            throw new MalformedException("invalid table size " + left + " in a snapshot");
         }
         consume(4);
         return true;
@@ -154,7 +154,7 @@ public final class SnapshotDecoder {
             long id = in.readLong();
             List<Acl> acl = Acl.decodeList(in);
             if (acl == null) {
-                throw new MalformedException("null access list " + id + " in a snapshot");
+                throw new MalformedException("null ACL " + id + " in a snapshot");
             }
             acls.put(id, acl);
             consume(size);
@@ -172,11 +172,11 @@ public final class SnapshotDecoder {
         in.readLong();
         int count = in.readInt();
         if (count < -1 || (long) count * Acl.MIN_BYTES > lengthLimit) {
-            throw new MalformedException("access list of " + count + " entries in a snapshot");
+            throw new MalformedException("invalid ACL entry count " + count + " in a snapshot");
         }
         for (int i = 0; i < count; i++) {
             if (in.position() - start > lengthLimit) {
-                throw new MalformedException("access list beyond " + lengthLimit + " bytes in a snapshot");
+                throw new MalformedException("ACL larger than " + lengthLimit + " bytes in a snapshot");
             }
             if (in.remaining() < 4) {
                 return false;

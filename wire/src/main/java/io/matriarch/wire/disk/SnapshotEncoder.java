@@ -33,7 +33,7 @@ public final class SnapshotEncoder {
     public static void encodeNodes(List<NodeRecord> nodes, JuteWriter out) {
         for (NodeRecord node : nodes) {
             if (node.path().equals(END_PATH)) {
-                throw new IllegalArgumentException("the path / ends a snapshot and names no znode");
+                throw new IllegalArgumentException("the path / is the end marker of a snapshot, not a znode");
             }
             node.encode(out);
         }

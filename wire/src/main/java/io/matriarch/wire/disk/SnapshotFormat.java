@@ -96,7 +96,7 @@ public final class SnapshotFormat {
         Zxid zxid = new Zxid(in.readLong());
         int version = in.readInt();
         if (version != DIGEST_VERSION) {
-            throw new MalformedException("snapshot digest of version " + version, 8);
+            throw new MalformedException("unsupported snapshot digest version " + version, 8);
         }
         return new SnapshotPiece.End(zxid, in.readLong());
     }

@@ -71,7 +71,7 @@ public record Notification(
     public static Notification decode(Bytes body) {
         int length = body.length();
         if (length < OLDEST_BYTES || (length > OLDEST_BYTES && length < FORM_34_BYTES)) {
-            throw new MalformedException("notification of " + length + " bytes");
+            throw new MalformedException("invalid notification length: " + length + " bytes");
         }
         JuteReader in = new JuteReader(body);
         PeerState state = PeerState.of(in.readInt());

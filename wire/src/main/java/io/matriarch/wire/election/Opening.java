@@ -69,7 +69,7 @@ public record Opening(ServerId sid, List<HostPort> addresses) {
         }
         Bytes bytes = Bytes.utf8(text.toString());
         if (bytes.length() > MAX_TEXT_BYTES) {
-            throw new IllegalStateException("election addresses take " + bytes.length() + " bytes");
+            throw new IllegalStateException("election addresses are too long: " + bytes.length() + " bytes");
         }
         out.writeBuffer(bytes);
         return out.toBytes();
@@ -81,7 +81,7 @@ public record Opening(ServerId sid, List<HostPort> addresses) {
             return new Opening(new ServerId(first), List.of());
         }
         if (first != V1 && first != V2) {
-            throw new MalformedException("unknown protocol version " + first + " in an opening");
+            throw new MalformedException("unknown protocol version " + first + " in the initial message");
         }
         if (in.remaining() < 12) {
             return null;
@@ -89,7 +89,7 @@ public record Opening(ServerId sid, List<HostPort> addresses) {
         ServerId sid = new ServerId(in.readLong());
         int length = in.readInt();
         if (length < 1 || length > MAX_TEXT_BYTES) {
-            throw new MalformedException("address text of " + length + " bytes", in.position() - 4);
+            throw new MalformedException("invalid address length: " + length + " bytes", in.position() - 4);
         }
         if (length > in.remaining()) {
             return null;
@@ -104,7 +104,7 @@ public record Opening(ServerId sid, List<HostPort> addresses) {
             addresses.add(HostPort.parse(address));
         }
         if (addresses.isEmpty()) {
-            throw new MalformedException("opening without an address");
+            throw new MalformedException("initial message without an address");
         }
         return addresses;
     }

@@ -20,7 +20,7 @@ public sealed interface PollDatagram {
     static PollDatagram decode(Bytes datagram) {
         int length = datagram.length();
         if (length != Question.BYTES && length < Answer.LEAST_BYTES) {
-            throw new MalformedException("poll of " + length + " bytes");
+            throw new MalformedException("invalid poll length: " + length + " bytes");
         }
         JuteReader in = new JuteReader(datagram);
         int xid = in.readInt();

@@ -106,7 +106,7 @@ public sealed interface RepairMessage {
         for (int count = in.readInt(); count > 0; count--) {
             int length = in.readInt();
             if (length < 1 || length > in.remaining()) {
-                throw new MalformedException("record of " + length + " bytes", in.position());
+                throw new MalformedException("invalid record length: " + length + " bytes", in.position());
             }
             records.add(in.readRaw(length));
         }

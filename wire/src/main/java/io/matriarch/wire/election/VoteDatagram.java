@@ -70,18 +70,18 @@ public record VoteDatagram(
      */
     public static VoteDatagram decode(Bytes datagram) {
         if (datagram.length() < BYTES) {
-            throw new MalformedException("vote of " + datagram.length() + " bytes");
+            throw new MalformedException("invalid vote length: " + datagram.length() + " bytes");
         }
         JuteReader in = new JuteReader(datagram);
         int number = in.readInt();
         if (number < 0 || number >= Kind.ALL.length) {
-            throw new MalformedException("unknown kind " + number);
+            throw new MalformedException("unknown datagram kind " + number);
         }
         Kind kind = Kind.ALL[number];
         long tag = in.readLong();
         PeerState state = PeerState.of(in.readInt());
         if (state == PeerState.OBSERVING) {
-            throw new MalformedException("an observer sends no votes");
+            throw new MalformedException("vote from an observer");
         }
         long first = in.readLong();
         return kind == Kind.CHALLENGE

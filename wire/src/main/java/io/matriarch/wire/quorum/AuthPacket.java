@@ -76,7 +76,7 @@ public record AuthPacket(Status status, @Nullable Bytes token) {
         Status status = Status.of(in.readInt());
         int length = in.readInt();
         if (length < -1 || length > MAX_TOKEN_BYTES) {
-            throw new MalformedException("token of " + length + " bytes", in.position() - 4);
+            throw new MalformedException("invalid token length: " + length + " bytes", in.position() - 4);
         }
         if (length > in.remaining()) {
             in.seek(start);

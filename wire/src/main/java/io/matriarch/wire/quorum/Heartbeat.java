@@ -26,7 +26,7 @@ public record Heartbeat(int patienceMillis, int leastMillis) {
     public Heartbeat {
         if (leastMillis < 1 || leastMillis > patienceMillis) {
             throw new MalformedException(
-                    "a heartbeat that leaves " + leastMillis + " to " + patienceMillis + " ms until the next one");
+                    "invalid heartbeat timeouts: minimum " + leastMillis + " ms, maximum " + patienceMillis + " ms");
         }
     }
 

@@ -70,12 +70,12 @@ public record LeadTransfer(Kind kind, ServerId server, boolean isDone, String te
      */
     public static LeadTransfer decode(@Nullable Bytes data) {
         if (data == null || data.length() > MAX_BYTES) {
-            throw new MalformedException("a transfer of " + (data == null ? "no" : data.length()) + " bytes");
+            throw new MalformedException("invalid TRANSFER length: " + (data == null ? 0 : data.length()) + " bytes");
         }
         JuteReader in = new JuteReader(data);
         int kind = in.readInt();
         if (kind < 0 || kind >= Kind.values().length) {
-            throw new MalformedException("transfer of kind " + kind);
+            throw new MalformedException("unknown TRANSFER kind " + kind);
         }
         ServerId server = new ServerId(in.readLong());
         boolean isDone = in.readBoolean();

@@ -69,14 +69,14 @@ public record QuorumPacket(
         }
         int ids = in.readInt();
         if (ids < -1 || ids > MAX_IDS) {
-            throw new MalformedException("authinfo of " + ids + " ids", in.position() - 4);
+            throw new MalformedException("invalid authinfo count " + ids, in.position() - 4);
         }
         for (int i = 0; i < 2 * ids; i++) {
             if (!in.trySkipBuffer()) {
                 return INCOMPLETE;
             }
             if (in.position() > 2L * lengthLimit) {
-                throw new MalformedException("packet beyond " + 2L * lengthLimit + " bytes", in.position());
+                throw new MalformedException("packet larger than " + 2L * lengthLimit + " bytes", in.position());
             }
         }
         return in.position();

@@ -29,7 +29,7 @@ public record SessionTouch(long sessionId, int timeoutMillis) {
             return List.of();
         }
         if (data.length() % SIZE_BYTES != 0) {
-            throw new MalformedException("session touches of " + data.length() + " bytes");
+            throw new MalformedException("invalid session list length in PING: " + data.length() + " bytes");
         }
         JuteReader in = new JuteReader(data);
         SessionTouch[] touches = new SessionTouch[data.length() / SIZE_BYTES];

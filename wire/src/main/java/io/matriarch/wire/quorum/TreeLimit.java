@@ -21,7 +21,7 @@ public record TreeLimit(ServerId sid, long limitBytes) {
     /** Rejects a limit that is not positive. */
     public TreeLimit {
         if (limitBytes < 1) {
-            throw new MalformedException("a tree limit of " + limitBytes + " bytes");
+            throw new MalformedException("invalid tree limit: " + limitBytes + " bytes");
         }
     }
 

@@ -20,7 +20,7 @@ public record Txn(TxnHeader header, TxnBody body, @Nullable TxnDigest digest) {
     /** Refuses what other servers could not read. */
     public Txn {
         if (!body.isBodyOf(header.type()) || header.type() == OpCode.CHECK) {
-            throw new IllegalArgumentException("no transaction: " + OpCode.name(header.type()) + " with " + body);
+            throw new IllegalArgumentException("invalid transaction: " + OpCode.name(header.type()) + " with " + body);
         }
         if (digest != null && body instanceof CloseSessionTxn close && close.paths() == null) {
             // Apache would take the digest for a list of paths (ZAB-6.4).
@@ -71,7 +71,7 @@ public record Txn(TxnHeader header, TxnBody body, @Nullable TxnDigest digest) {
             return null;
         }
         if (rest < TxnDigest.SIZE_BYTES) {
-            throw new MalformedException(rest + " bytes behind the transaction", in.position());
+            throw new MalformedException(rest + " unexpected bytes after the transaction", in.position());
         }
         return TxnDigest.decode(in);
     }

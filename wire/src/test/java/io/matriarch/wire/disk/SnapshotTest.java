@@ -139,10 +139,10 @@ class SnapshotTest {
     void brokenStreamsAreRefused() {
         String empty = "00000000 00000000 ";
         String root = "00000000 ffffffff" + "00".repeat(NodeRecord.FIXED_BYTES);
-        refuses("ffffffff", "table of -1");
-        refuses("00000000 80000000", "table of");
-        refuses("00000000 00000001 0000000000000001 ffffffff", "null access list");
-        refuses("00000000 00000001 0000000000000001 7fffffff", "access list of");
+        refuses("ffffffff", "table size -1");
+        refuses("00000000 80000000", "table size");
+        refuses("00000000 00000001 0000000000000001 ffffffff", "null ACL");
+        refuses("00000000 00000001 0000000000000001 7fffffff", "ACL entry count");
         refuses(empty + "ffffffff" + root, "null path");
         refuses(empty + "00000002 2f61 ffffffff" + "00".repeat(NodeRecord.FIXED_BYTES), "not with its root");
         refuses(empty + root + root, "second root");
@@ -164,7 +164,7 @@ class SnapshotTest {
             Acl.OPEN.get(0).encode(out);
         }
         decoder.feed(out.toBytes());
-        assertThatThrownBy(decoder::next).hasMessageContaining("beyond 1000 bytes");
+        assertThatThrownBy(decoder::next).hasMessageContaining("1000 bytes");
     }
 
     @Test

@@ -114,7 +114,7 @@ class QuorumPacketTest {
         }
         assertThatThrownBy(() -> QuorumPacket.sizeIfComplete(out.toBytes(), 100))
                 .isInstanceOf(MalformedException.class)
-                .hasMessageContaining("beyond 200 bytes");
+                .hasMessageContaining("200 bytes");
     }
 
     @Test
