@@ -7,15 +7,15 @@ import io.matriarch.core.tree.TxnResult;
 import io.matriarch.wire.txn.Txn;
 
 /**
- * What a server has committed. The log applies transactions to it, or puts another tree in its place that came from disk or
- * from a leader; who serves clients is told of both.
+ * The committed state of a server. The log applies transactions to it, or replaces its tree with one loaded from disk or received from a
+ * leader. The client service is notified of both.
  */
 public final class Database {
     private final MemoryLimits memory;
     private DataTree tree;
     private Listener listener = Listener.NONE;
 
-    /** Who serves clients. */
+    /** Receives database changes on behalf of the client service. */
     public interface Listener {
         Listener NONE = new Listener() {
             @Override
@@ -30,13 +30,13 @@ public final class Database {
             public void replaced(Now now) {}
         };
 
-        /** Told of each change of the tree, right after it was made. */
+        /** Returns the listener that is called right after each change to the tree. */
         TreeListener changes();
 
-        /** All of {@code txn} is in the tree. */
+        /** Called after {@code txn} has been fully applied to the tree. */
         void applied(Now now, Txn txn, TxnResult result);
 
-        /** The tree is another one, and changes between the two were not told. */
+        /** Called after the tree was replaced. The differences between the two trees are not reported. */
         void replaced(Now now);
     }
 
@@ -54,7 +54,7 @@ public final class Database {
         return memory;
     }
 
-    /** There is one at a time. */
+    /** Sets the listener, replacing the previous one. */
     public void tell(Listener other) {
         listener = other;
     }

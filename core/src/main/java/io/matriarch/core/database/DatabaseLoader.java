@@ -16,12 +16,12 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the database from what storage finds on disk: a snapshot, and the log above it replayed onto it. */
+/** Builds the database from the files on disk: loads a snapshot and replays the later log entries onto it. */
 public final class DatabaseLoader implements RecoverySink {
-    /** As many of the newest entries are handed over for learners that missed them. */
+    /** The maximum number of recent entries retained for learners that missed them. */
     private static final int MAX_RECENT = 5_000;
 
-    /** And as many bytes of them. */
+    /** The maximum total size of the retained entries. */
     public static final long MAX_RECENT_BYTES = 8L << 20;
 
     private final Deque<LogEntry> recent = new ArrayDeque<>();
@@ -64,7 +64,7 @@ public final class DatabaseLoader implements RecoverySink {
     public void snapshotPiece(SnapshotPiece piece) {
         loader.accept(piece);
         if (piece instanceof SnapshotPiece.End) {
-            tree = loader.finish(snapshotZxid); // here, so that storage can fall back to an older one if it is bad
+            tree = loader.finish(snapshotZxid); // finish now, so that storage can fall back to an older snapshot
         }
     }
 
@@ -107,7 +107,7 @@ public final class DatabaseLoader implements RecoverySink {
                 state.damage());
     }
 
-    /** The database. Throws IllegalStateException before {@link #finished}. */
+    /** Returns the recovered database. Throws IllegalStateException if called before {@link #finished}. */
     public Recovered recovered() {
         if (recovered == null) {
             throw new IllegalStateException("recovery has not finished");

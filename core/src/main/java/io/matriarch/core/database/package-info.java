@@ -1,5 +1,5 @@
 /**
- * The database of one server, between the log and the clients: {@link io.matriarch.core.database.Database}.
+ * The database of one server, which connects the log to the client service: {@link io.matriarch.core.database.Database}.
  *
  * <p>Source: DISK-3 and DISK-7, CLIENT-13.3. May use: wire, {@code core.port}, {@code core.tree}.
  */

@@ -10,8 +10,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may do what (CLIENT-11): evaluation of access lists, their fix-up when they are set, and what is shown of them. Known
- * everywhere are the schemes world and auth, and the identity super; the others are {@link AclSchemes}.
+ * Evaluates ACLs, normalizes them when they are set, and redacts them when they are read (CLIENT-11). The schemes world and auth and the
+ * identity super are always available. All other schemes come from {@link AclSchemes}.
  */
 final class AccessControl {
     static final String WORLD = "world";
@@ -30,7 +30,7 @@ final class AccessControl {
         this.schemes = schemes;
     }
 
-    /** Whether somebody with {@code identities} may do what needs {@code permission} under {@code acl} (CLIENT-11.2). */
+    /** Whether {@code acl} grants {@code permission} to a client with {@code identities} (CLIENT-11.2). */
     boolean permits(List<Acl> acl, int permission, List<Id> identities) {
         if (checks == AclChecks.SKIPPED || acl == Acl.OPEN || acl.isEmpty() || isSuper(identities)) {
             return true;
@@ -44,16 +44,16 @@ final class AccessControl {
         return false;
     }
 
-    /** Whether somebody with {@code identities} may read under {@code acl}. */
+    /** Whether {@code acl} grants READ to a client with {@code identities}. */
     boolean permitsReading(List<Acl> acl, List<Id> identities) {
         return permits(acl, Permission.READ, identities);
     }
 
     /**
-     * The list to store for what a client gave (CLIENT-11.3): duplicates collapsed, "auth" replaced by the client's own
+     * Returns the ACL to store for the one that a client sent (CLIENT-11.3). Duplicates are removed, and "auth" is replaced by the client's
      * identities.
      *
-     * @return null if it is not acceptable, which is error INVALID_ACL
+     * @return null if the ACL is invalid, which the client receives as INVALID_ACL
      */
     @Nullable
     List<Acl> fixUp(@Nullable List<Acl> given, List<Id> identities) {
@@ -81,7 +81,7 @@ final class AccessControl {
         return fixed;
     }
 
-    /** What somebody with READ but not ADMIN is shown of a list: no password hashes (CLIENT-6.4). */
+    /** Returns the ACL without password hashes, for a client that has READ but not ADMIN permission (CLIENT-6.4). */
     static List<Acl> redacted(List<Acl> acl) {
         List<Acl> shown = new ArrayList<>(acl.size());
         for (Acl entry : acl) {
@@ -95,7 +95,7 @@ final class AccessControl {
         return shown;
     }
 
-    /** What a client is told of itself: no password hashes. Compat: nothing but the scheme where that is not known here. */
+    /** Returns the identities for a whoAmI response, without password hashes. Compat: the id is empty if the scheme is unknown. */
     List<Id> shown(List<Id> identities) {
         Set<Id> shown = new LinkedHashSet<>();
         for (Id id : identities) {

@@ -1,9 +1,9 @@
 package io.matriarch.core.request;
 
-/** Whether this server asks access lists at all (CLIENT-11.2, the first rule). They are stored and shown either way. */
+/** Whether this server enforces ACLs (CLIENT-11.2, first rule). ACLs are stored and returned in both modes. */
 public enum AclChecks {
-    /** Who is not named in a list may not do what it guards. */
+    /** An operation is allowed only if the ACL grants it to the client. */
     ENFORCED,
-    /** Compat: with {@code skipACL=yes} everybody may do everything, also what is otherwise left to the super user. */
+    /** Compat: {@code skipACL=yes} allows every operation to every client, including those reserved for the super user. */
     SKIPPED
 }

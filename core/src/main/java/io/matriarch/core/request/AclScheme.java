@@ -1,25 +1,25 @@
 package io.matriarch.core.request;
 
 /**
- * How access lists name people in one way (CLIENT-11.4). Asked at every request: at once, and always with the same answer to the
- * same question.
+ * An ACL scheme, which defines the format of ids and how they match identities (CLIENT-11.4). Its methods are called for every request, so
+ * they must be deterministic and must not block.
  */
 @FunctionalInterface
 public interface AclScheme {
-    /** Whether an entry of an access list may have this id. */
+    /** Whether {@code id} is valid in an ACL entry of this scheme. */
     boolean isWellFormed(String id);
 
-    /** Whether an entry of an access list with the id {@code entry} means whoever has proved to be {@code identity}. */
+    /** Whether an ACL entry with the id {@code entry} matches a client that authenticated as {@code identity}. */
     default boolean names(String entry, String identity) {
         return entry.equals(identity);
     }
 
-    /** Whether an identity of this kind is proof enough to stand for {@code auth} in an access list. */
+    /** Whether identities of this scheme count as authenticated, and so replace {@code auth} in an ACL. */
     default boolean isProof() {
         return true;
     }
 
-    /** What of an identity may be shown to whoever has it. */
+    /** Returns the part of an identity that a whoAmI response may show. */
     default String userOf(String identity) {
         return identity;
     }

@@ -5,8 +5,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The schemes that access lists may be of, besides {@code world} and {@code auth}. Entries of other schemes, which older data may hold,
- * are kept and mean nobody.
+ * The ACL schemes that a server supports in addition to {@code world} and {@code auth}. Existing data may contain entries of other schemes.
+ * Those entries are preserved and match no client.
  */
 public final class AclSchemes {
     /** {@code digest} and {@code ip}. */
@@ -14,28 +14,28 @@ public final class AclSchemes {
             .with(AccessControl.DIGEST, BuiltInScheme.DIGEST)
             .with(AccessControl.IP, BuiltInScheme.IP);
 
-    /** Only looked into by name: the order of a hash table decides nothing. */
+    /** Used only for lookups, so no output depends on hash order. */
     private final Map<String, AclScheme> byName;
 
     private AclSchemes(Map<String, AclScheme> byName) {
         this.byName = byName;
     }
 
-    /** These and one more, or in place of the one that has this name. */
+    /** Returns a copy that includes {@code scheme}, replacing any scheme of the same name. */
     public AclSchemes with(String name, AclScheme scheme) {
         Map<String, AclScheme> more = new HashMap<>(byName);
         more.put(name, scheme);
         return new AclSchemes(more);
     }
 
-    /** These but one. */
+    /** Returns a copy without the named scheme. */
     public AclSchemes without(String name) {
         Map<String, AclScheme> fewer = new HashMap<>(byName);
         fewer.remove(name);
         return new AclSchemes(fewer);
     }
 
-    /** Whether access lists may be of it. */
+    /** Whether the named scheme is supported. */
     public boolean has(String name) {
         return byName.containsKey(name);
     }

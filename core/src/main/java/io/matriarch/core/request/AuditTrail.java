@@ -26,33 +26,33 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the host who changed what (SURFACE-7): of a client's write, the server that passed it on, once its outcome is known, also
- * when the client is gone by then; of the ephemeral znodes that go with a session, every server.
+ * Reports audit events to the host (SURFACE-7). The server that forwarded a write reports it when the outcome is known, even if the client
+ * has disconnected. Every server reports the deletion of ephemeral znodes when a session ends.
  */
 final class AuditTrail implements TreeListener {
     private final boolean isKept;
     private final TreeListener watches;
     private final EffectSink out;
 
-    /** Writes without outcome by session, the oldest first; those that were lost with a leader go with the next outcome. */
+    /** Writes in flight by session, oldest first. Writes lost in a leader change are dropped when a later write completes. */
     private final Map<Long, ArrayDeque<QueuedRequest>> underWay = new HashMap<>();
 
-    /** By the transaction that is being applied. */
+    /** The paths deleted by the transaction that is being applied. */
     private final List<String> deletedPaths = new ArrayList<>();
 
-    /** @param watches hears of changes as if this were not between */
+    /** Creates an audit trail that passes every tree change on to {@code watches}. */
     AuditTrail(boolean isKept, TreeListener watches, EffectSink out) {
         this.isKept = isKept;
         this.watches = watches;
         this.out = out;
     }
 
-    /** What the tree must tell its changes. */
+    /** Returns the listener that the tree must notify of its changes. */
     TreeListener changes() {
         return isKept ? this : watches;
     }
 
-    /** The request was given to the leader. */
+    /** Records that the request was forwarded to the leader. */
     void forwarded(QueuedRequest request) {
         if (isKept && !request.isSync() && request.opcode != OpCode.CLOSE_SESSION) {
             underWay.computeIfAbsent(request.link.sessionId, session -> new ArrayDeque<>(2))
@@ -60,7 +60,7 @@ final class AuditTrail implements TreeListener {
         }
     }
 
-    /** A transaction took effect. */
+    /** Reports the audit events of an applied transaction. */
     void applied(Txn txn, TxnResult result) {
         if (!isKept) {
             return;
@@ -135,7 +135,7 @@ final class AuditTrail implements TreeListener {
         return request instanceof Request.SetAcl setAcl ? setAcl.path() : null;
     }
 
-    /** With the number of a sequential znode. */
+    /** Returns the final path, which includes the suffix of a sequential znode. */
     private static @Nullable String changedPath(TxnBody body) {
         if (body instanceof CreateTxn txn) {
             return txn.path();
@@ -151,7 +151,7 @@ final class AuditTrail implements TreeListener {
         return body instanceof SetAclTxn txn ? txn.path() : null;
     }
 
-    // --- changes of the tree -----------------------------------------------------------------------------------------
+    // --- tree changes ------------------------------------------------------------------------------------------------
 
     @Override
     public void created(String path, List<Acl> acl, List<Acl> parentAcl, long zxid) {

@@ -9,7 +9,7 @@ import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a connection may call itself after an auth packet that needs no help of the host (CLIENT-11.4). */
+/** Derives identities from auth packets of the schemes that the core handles without the host (CLIENT-11.4). */
 final class Authentication {
     private static final String ENSEMBLE = "ensemble";
 
@@ -19,7 +19,7 @@ final class Authentication {
         this.rules = rules;
     }
 
-    /** The identities gained; null if the packet is refused. A wrong password is just another identity. */
+    /** Returns the new identities, or null if the packet is rejected. A wrong password yields a different identity, not an error. */
     @Nullable
     List<Id> identities(Request.Auth packet, String address) {
         if (AccessControl.IP.equals(packet.scheme())) {
@@ -38,7 +38,7 @@ final class Authentication {
         return digest.equals(rules.superDigest()) ? List.of(id, new Id(AccessControl.SUPER, "")) : List.of(id);
     }
 
-    /** Whether the client looks for an ensemble that this server is not one of. */
+    /** Whether the client requests an ensemble name that this server does not have. */
     boolean isForAnotherEnsemble(Request.Auth packet) {
         Bytes name = packet.auth();
         return ENSEMBLE.equals(packet.scheme())
@@ -49,7 +49,7 @@ final class Authentication {
                 && !rules.ensembles().contains(name.asUtf8());
     }
 
-    /** {@code user:} and the Base64 of the digest of {@code user:password}. */
+    /** Returns {@code user:} followed by the Base64-encoded digest of {@code user:password}. */
     static String digest(String algorithm, Bytes userAndPassword) {
         String text = userAndPassword.asUtf8();
         int colon = text.indexOf(':');

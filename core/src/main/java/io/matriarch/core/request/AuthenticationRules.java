@@ -6,14 +6,14 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How clients prove who they are, and who must (CLIENT-11.4 to 11.7).
+ * The settings for client authentication (CLIENT-11.4 to 11.7).
  *
- * @param digestAlgorithm by which passwords are compared, as Java names it; null if none are taken
- * @param superDigest {@code user:hash}: whoever proves to be this may do everything; null if nobody may
- * @param ensembles names by which clients may ask for this ensemble, none for any; null if they may not ask
- * @param judgedByHost the schemes whose proofs the host judges; {@link #SASL} where clients may log in by it
- * @param required the schemes of which a client must have an identity to be served; empty if it needs none
- * @param keepsRefused whether a client whose SASL fails is served like one that did not try; not where SASL is required
+ * @param digestAlgorithm the Java name of the password hash algorithm; null if digest authentication is disabled
+ * @param superDigest the {@code user:hash} of the super user; null if there is none
+ * @param ensembles the ensemble names that clients may request; empty accepts any name, null disables the scheme
+ * @param judgedByHost the schemes whose credentials the host verifies; includes {@link #SASL} if SASL is enabled
+ * @param required a client needs an identity of one of these schemes to be served; empty if authentication is optional
+ * @param keepsRefused whether a client that fails SASL is served as unauthenticated; ignored if SASL is required
  */
 public record AuthenticationRules(
         @Nullable String digestAlgorithm,
@@ -22,14 +22,14 @@ public record AuthenticationRules(
         Set<String> judgedByHost,
         Set<String> required,
         boolean keepsRefused) {
-    /** The scheme of whoever came in by SASL. */
+    /** The scheme of clients that authenticated with SASL. */
     public static final String SASL = "sasl";
 
-    /** Passwords by SHA-1, no super user, and nobody must authenticate. */
+    /** SHA-1 password digests, no super user, and optional authentication. */
     public static final AuthenticationRules DEFAULT =
             new AuthenticationRules("SHA1", null, null, Set.of(), Set.of(), false);
 
-    /** Takes copies of the sets. */
+    /** Copies the sets. */
     public AuthenticationRules {
         ensembles = ensembles == null ? null : copyOf(ensembles);
         judgedByHost = copyOf(judgedByHost);
@@ -40,32 +40,32 @@ public record AuthenticationRules(
         return Collections.unmodifiableSet(new TreeSet<>(words));
     }
 
-    /** The same with another super user by password. */
+    /** Returns a copy with the given super user digest. */
     public AuthenticationRules withSuperDigest(@Nullable String digest) {
         return new AuthenticationRules(digestAlgorithm, digest, ensembles, judgedByHost, required, keepsRefused);
     }
 
-    /** The same with another way to compare passwords; null takes none. */
+    /** Returns a copy with the given password hash algorithm; null disables digest authentication. */
     public AuthenticationRules withDigest(@Nullable String algorithm) {
         return new AuthenticationRules(algorithm, superDigest, ensembles, judgedByHost, required, keepsRefused);
     }
 
-    /** The same where clients may ask for an ensemble by one of these names. */
+    /** Returns a copy with the ensemble names that clients may request. */
     public AuthenticationRules withEnsembles(@Nullable Set<String> names) {
         return new AuthenticationRules(digestAlgorithm, superDigest, names, judgedByHost, required, keepsRefused);
     }
 
-    /** The same where the host judges the proofs of these schemes. */
+    /** Returns a copy in which the host verifies the credentials of these schemes. */
     public AuthenticationRules withJudged(Set<String> schemes) {
         return new AuthenticationRules(digestAlgorithm, superDigest, ensembles, schemes, required, keepsRefused);
     }
 
-    /** The same where clients must have an identity of one of these schemes. */
+    /** Returns a copy that requires an identity of one of these schemes. */
     public AuthenticationRules withRequired(Set<String> schemes) {
         return new AuthenticationRules(digestAlgorithm, superDigest, ensembles, judgedByHost, schemes, keepsRefused);
     }
 
-    /** The same, serving whose SASL fails or not. */
+    /** Returns a copy that sets whether clients are served after SASL fails. */
     public AuthenticationRules withRefusedKept(boolean keeps) {
         return new AuthenticationRules(digestAlgorithm, superDigest, ensembles, judgedByHost, required, keeps);
     }

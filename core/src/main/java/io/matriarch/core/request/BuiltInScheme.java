@@ -1,8 +1,8 @@
 package io.matriarch.core.request;
 
-/** The schemes that need nothing but the text of an id. */
+/** The schemes that can be evaluated from the id string alone. */
 enum BuiltInScheme implements AclScheme {
-    /** {@code user:hash}, with exactly one colon and something on either side. */
+    /** {@code user:hash}, with exactly one colon and both parts non-empty. */
     DIGEST {
         @Override
         public boolean isWellFormed(String id) {
@@ -30,7 +30,7 @@ enum BuiltInScheme implements AclScheme {
             return pattern != null && pattern.matches(identity);
         }
 
-        /** Whoever comes from an address has proved nothing. */
+        /** An IP address does not authenticate a client. */
         @Override
         public boolean isProof() {
             return false;

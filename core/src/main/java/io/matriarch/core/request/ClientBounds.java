@@ -1,19 +1,19 @@
 package io.matriarch.core.request;
 
 /**
- * How much a server keeps of what its clients ask, and of what it answers. A link beyond a bound is not read from, or not
- * answered, until there is room again; it is not closed.
+ * Limits on the requests and responses that a server buffers for clients. When a connection exceeds a limit, the server pauses reading from
+ * it or sending to it. Only the limit on watch events closes a connection.
  *
- * @param queuedRequests unanswered on a link
- * @param queuedBytes of requests unanswered on a link
- * @param queuedRequestsInAll unanswered on all links; links that have none are read from all the same
- * @param queuedBytesInAll of requests unanswered on all links, likewise
- * @param unreadBytes of what was sent and a link's client has not taken; what follows waits in its link's queue
- * @param unreadBytesInAll of answers not taken on all links; from then on a link gets one large answer at a time, from twice
- *     as many on in turn
- * @param unsentEventBytes of watch events that wait for a link's client to read; they cannot be refused, so a link with more is
- *     closed; four times as many may wait for all together
- * @param throttle what operators decide beyond that
+ * @param queuedRequests the maximum number of outstanding requests per connection
+ * @param queuedBytes the maximum size of outstanding requests per connection
+ * @param queuedRequestsInAll the maximum number of outstanding requests in total; a connection that has none is never paused
+ * @param queuedBytesInAll the maximum size of outstanding requests in total, with the same exception
+ * @param unreadBytes the maximum size of sent but unread data per connection; further responses are queued
+ * @param unreadBytesInAll the total size of unread responses above which each connection gets one large response at a time; at twice this
+ *     size, connections take turns
+ * @param unsentEventBytes the maximum size of queued watch events per connection; events cannot be dropped, so a connection that exceeds it
+ *     is closed; the total limit is four times this size
+ * @param throttle the throttling settings of the operator
  */
 public record ClientBounds(
         int queuedRequests,
@@ -29,7 +29,7 @@ public record ClientBounds(
 
     private static final int MEMORY_SHARES = 16;
 
-    /** Bounds alone. */
+    /** Creates limits with the default throttling settings. */
     public ClientBounds(
             int queuedRequests,
             int queuedBytes,
@@ -49,7 +49,7 @@ public record ClientBounds(
                 ThrottleRules.DEFAULT);
     }
 
-    /** The default where answers and events that wait may take so much memory; each kind gets a quarter of it at most. */
+    /** Returns the defaults for {@code memoryBytes} of buffer memory. Responses and events may each use at most a quarter of it. */
     public static ClientBounds within(long memoryBytes) {
         long share = memoryBytes / MEMORY_SHARES;
         return new ClientBounds(
@@ -62,7 +62,7 @@ public record ClientBounds(
                 Math.min(DEFAULT.unsentEventBytes, share));
     }
 
-    /** The same where so many requests may be unanswered on all links, and {@code rules} hold. */
+    /** Returns a copy with the given total limit of outstanding requests and the given throttling settings. */
     public ClientBounds withThrottle(int requestsInAll, ThrottleRules rules) {
         return new ClientBounds(
                 queuedRequests,

@@ -11,33 +11,33 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What is known of one client connection. */
+/** The state of one client connection. */
 final class ClientConnection {
     enum Phase {
-        /** No connect request was answered or passed on yet. */
+        /** No connect request has been answered or forwarded yet. */
         CONNECTING,
-        /** The session's creation is on its way. */
+        /** The session is being created. */
         CREATING,
-        /** The leader was asked whether the session may go on here. */
+        /** Waiting for the leader to confirm that the session may resume here. */
         REVALIDATING,
-        /** Requests are taken. */
+        /** Requests are accepted. */
         ESTABLISHED,
-        /** closeSession was taken; nothing after it counts. */
+        /** closeSession was received. Later requests are ignored. */
         CLOSING,
         CLOSED
     }
 
-    /** A frame that has not been looked at. */
+    /** A frame that has not been decoded yet. */
     record HeldFrame(Bytes frame, long receivedNanos) {}
 
-    /** What is to be sent, and roughly how large it is. */
+    /** A queued reply and its estimated size. */
     record Unsent(Reply reply, long sizeBytes) {
         boolean isEvent() {
             return reply.xid() == Reply.XID_WATCH;
         }
     }
 
-    // Most connections never have anything to wait in these, and there may be many.
+    // Shared empty queues. A server may have many connections, and most never queue anything.
     private static final ArrayDeque<HeldFrame> NO_FRAMES = new ArrayDeque<>(0);
     private static final ArrayDeque<Unsent> NOTHING = new ArrayDeque<>(0);
     private static final ArrayDeque<QueuedRequest> NO_REQUESTS = new ArrayDeque<>(0);
@@ -49,63 +49,63 @@ final class ClientConnection {
 
     Phase phase = Phase.CONNECTING;
 
-    /** Never changed in place: requests hold on to the list of their time. */
+    /** Never modified in place, because each request keeps the list that was current when it arrived. */
     List<Id> identities;
 
     long sessionId;
     int timeoutMillis;
     boolean hasReadOnly;
 
-    /** Served while there is no quorum, for reading, and closed when there is one. */
+    /** Whether the connection was accepted in read-only mode. It is closed when the quorum returns. */
     boolean isReadOnly;
 
-    /** Frames that wait for the session, or for this server to serve; {@link #hold} adds one. */
+    /** Frames that wait for the session or for this server to start serving. Add to it with {@link #hold}. */
     ArrayDeque<HeldFrame> inbox = NO_FRAMES;
 
     /**
-     * Requests without reply, oldest first; {@link #enqueue} adds one. The first has no outcome yet, or they are all reads and {@link
-     * #unsent} has something.
+     * Requests that have not been answered, oldest first. Add to it with {@link #enqueue}. Invariant: either the first request has no
+     * outcome yet, or all requests are reads and {@link #unsent} is not empty.
      */
     ArrayDeque<QueuedRequest> queue = NO_REQUESTS;
 
-    /** Those of them that are reads. */
+    /** The number of reads in {@link #queue}. */
     int queuedReads;
 
-    /** Roughly, of the answers to those reads. */
+    /** The estimated size of the responses to the queued reads. */
     long dueBytes;
 
     long heldBytes;
     int unresolved;
 
-    /** Those of them that are syncs. */
+    /** The number of unresolved requests that are syncs. */
     int unresolvedSyncs;
 
     boolean isPaused;
 
-    /** What it reads shows all that was committed when it asked. */
+    /** Whether reads on this connection are linearizable. */
     boolean readsFresh;
 
-    /** The sync before the last read that needed one. */
+    /** The most recent internal sync for a linearizable read. */
     @Nullable
     QueuedRequest lastSilentSync;
 
-    /** How often it asked for SASL at a server without any. */
+    /** The number of SASL requests received although SASL is not enabled. */
     int askedInVain;
 
-    /** The proof of who the client is that the host looks at; what comes behind it waits. */
+    /** The authentication request that the host is verifying. Later requests wait for the result. */
     @Nullable
     QueuedRequest judged;
 
-    /** Its next request is a write that waits until there are fewer of all clients. */
+    /** Whether the next request is a write that is throttled because too many writes are in flight. */
     boolean isWaitingForTurn;
 
-    /** It may pass on one write before the others that wait. */
+    /** Whether the connection may forward one write ahead of other throttled connections. */
     boolean hasTurn;
 
-    /** Replies and events that wait for the client to read what was sent before, in order; {@link #postpone} adds one. */
+    /** Replies and events, in order, that wait for the client to read earlier data. Add to it with {@link #postpone}. */
     ArrayDeque<Unsent> unsent = NOTHING;
 
-    /** Of those events. */
+    /** The size of the watch events in {@link #unsent}. */
     long unsentEventBytes;
 
     /** The estimated heap use of the lists of names in {@link #unsent}. */
@@ -114,22 +114,22 @@ final class ClientConnection {
     /** The estimated heap use of the identities that it gained by authentication. */
     long identityBytes;
 
-    /** Sent since the host was last asked to tell when the client has taken it. */
+    /** Bytes sent since the last request to the host for a writability notification. */
     long sentBytes;
 
-    /** Sent before, and not taken as far as this server knows. */
+    /** Bytes sent before that request and not yet known to be read. */
     long awaitedBytes;
 
-    /** Since when something of this link waits for this server to serve. */
+    /** The time at which this connection began to wait for the server to serve. */
     long heldSinceNanos;
 
     long lastHeardNanos;
     long received;
     long sent;
-    /** When it connected, for people. */
+    /** The wall-clock time of the connect, for display. */
     final long upWallMillis;
 
-    // What operators are told of the last request; -1 for nothing yet.
+    // Statistics of the last request; -1 before the first one.
     int lastXid = -1;
     long lastZxid = -1;
     int lastOpcode;
@@ -160,7 +160,7 @@ final class ClientConnection {
         queue.add(last);
     }
 
-    /** Gives back the memory of what has nothing to hold now. */
+    /** Releases the memory of empty queues. */
     void trim() {
         if (queue.isEmpty()) {
             queue = NO_REQUESTS;
@@ -180,7 +180,7 @@ final class ClientConnection {
         unsent.add(last);
     }
 
-    /** Frames and requests that wait. */
+    /** Returns the number of held frames and queued requests. */
     int load() {
         return inbox.size() + queue.size();
     }
@@ -189,7 +189,7 @@ final class ClientConnection {
         return phase != Phase.CLOSED;
     }
 
-    /** Whether the outcome of something more than a sync is not known. */
+    /** Whether a forwarded request other than a sync has no outcome yet. */
     boolean hasWriteUnderWay() {
         return unresolved > unresolvedSyncs;
     }
@@ -211,7 +211,7 @@ final class ClientConnection {
         identities = List.copyOf(all);
     }
 
-    /** The oldest write whose outcome is not known; null if there is none. */
+    /** Returns the oldest write without an outcome, or null if there is none. */
     @Nullable
     QueuedRequest oldestUnresolvedWrite() {
         for (QueuedRequest request : queue) {
@@ -222,7 +222,6 @@ final class ClientConnection {
         return null;
     }
 
-    /** Figures start over. */
     void resetStats() {
         received = 0;
         sent = 0;

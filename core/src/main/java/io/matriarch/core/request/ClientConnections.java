@@ -12,7 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The connections of one server's clients, which of them has which session, and how one is closed. */
+/** Tracks the client connections of one server by id and by session, and closes them. */
 final class ClientConnections {
     /** Every write carries all identities of its client to the leader. This allows more than a thousand. */
     private static final long MAX_IDENTITY_BYTES = 256 << 10;
@@ -40,7 +40,7 @@ final class ClientConnections {
     }
 
     void add(ClientConnection link) {
-        // Many may come from one address, and have nothing more to show.
+        // Share the list: many connections may come from one address and have no other identity.
         if (link.identities.equals(lastIdentities)) {
             link.identities = lastIdentities;
         } else {
@@ -58,28 +58,28 @@ final class ClientConnections {
         return links.size() == 0;
     }
 
-    /** All of them; a view. */
+    /** Returns a view of all connections. */
     Collection<ClientConnection> all() {
         return Collections.unmodifiableCollection(links.values());
     }
 
-    /** All that are here now, for a caller that may close some on the way. */
+    /** Returns a copy of all connections, for a caller that closes some while iterating. */
     List<ClientConnection> copy() {
         return List.copyOf(links.values());
     }
 
-    /** The connection of this session; null if it has none here. */
+    /** Returns the connection of the session, or null if the session is not connected to this server. */
     @Nullable
     ClientConnection of(long sessionId) {
         return bySession.get(sessionId);
     }
 
-    /** The session of {@code link} is established: requests for it come from there. */
+    /** Registers {@code link} as the connection of its session. */
     void established(ClientConnection link) {
         bySession.keep(link.sessionId, link);
     }
 
-    /** The session ended; answers the connection that it had, which stays open. */
+    /** Unregisters a session that has ended. Returns its connection, which stays open. */
     @Nullable
     ClientConnection release(long sessionId) {
         return bySession.remove(sessionId);
@@ -109,7 +109,7 @@ final class ClientConnections {
         return identityBytes;
     }
 
-    /** Closes a connection after what was sent before. */
+    /** Sends the queued replies and then closes the connection. */
     void close(ClientConnection link, String reason) {
         if (link.isOpen()) {
             window.flush(link);
@@ -118,7 +118,7 @@ final class ClientConnections {
         }
     }
 
-    /** A session goes on elsewhere: its connection here, if it is not {@code but}, is closed. */
+    /** Closes the connection of a session that has moved, unless that connection is {@code but}. */
     void closeOf(long sessionId, @Nullable ClientConnection but, String where) {
         ClientConnection link = bySession.get(sessionId);
         if (link != null && link != but) {
@@ -126,7 +126,7 @@ final class ClientConnections {
         }
     }
 
-    /** The connection is gone: nothing is kept of it but the writes that may still become transactions. */
+    /** Removes all state of a connection, except for writes that may still become transactions. */
     void remove(ClientConnection link) {
         links.remove(link.id.value());
         watches.removeLink(link.id);

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What operators are told of the clients of one {@link ClientService}. */
+/** Exposes the metrics, sessions and watches of a {@link ClientService} to operators. */
 public final class ClientFigures {
     private final ClientConnections connections;
     private final ClientSessions sessions;
@@ -27,18 +27,18 @@ public final class ClientFigures {
         this.backlog = backlog;
     }
 
-    /** Takes watches one by one. */
+    /** A callback that receives one watch at a time. */
     public interface WatchVisitor {
-        /** A client with this session watches the znode at {@code path}. */
+        /** Reports that the session watches the znode at {@code path}. */
         void watch(long sessionId, String path);
     }
 
-    /** Figures now. */
+    /** Returns the current metrics. */
     public ClientStats stats() {
         return output.stats(connections.all().size(), backlog);
     }
 
-    /** Figures with one entry per link. */
+    /** Returns the current metrics with one entry per connection. */
     public ClientStats.Detailed detailed() {
         List<ClientStats.Link> each = new ArrayList<>(connections.all().size());
         for (ClientConnection link : connections.all()) {
@@ -47,7 +47,7 @@ public final class ClientFigures {
         return new ClientStats.Detailed(stats(), each);
     }
 
-    /** Counts and latencies start over: the whole server's, or each link's. */
+    /** Resets the counters and latencies, either of each connection or of the whole server. */
     public void reset(boolean ofLinks) {
         if (ofLinks) {
             connections.all().forEach(ClientConnection::resetStats);
@@ -57,29 +57,29 @@ public final class ClientFigures {
         }
     }
 
-    /** Sessions that only this server knows. */
+    /** Returns the number of local sessions. */
     public int localSessionCount() {
         return sessions.local().count();
     }
 
-    /** The same sessions by when they expire; null where there are none by configuration. */
+    /** Returns the local sessions grouped by expiry time, or null if local sessions are disabled. */
     public @Nullable List<Expiry> localExpiries() {
         return sessions.rules().hasLocal() ? sessions.local().expiries() : null;
     }
 
-    /** Watches set, as ZooKeeper counts them. */
+    /** Returns the number of watches, counted as ZooKeeper does. */
     public int watchCount() {
         return watches.count();
     }
 
-    /** Shows the watches on data and existence, connection by connection. */
+    /** Visits the data and existence watches, grouped by connection. */
     public void visitWatches(WatchVisitor visitor) {
         for (ClientConnection link : connections.all()) {
             watches.visit(link.id, (id, path) -> visitor.watch(link.sessionId, path));
         }
     }
 
-    /** What the client with this session watches in the same way; null if it is not connected here. */
+    /** Returns the paths with a data or existence watch of this session, or null if it is not connected to this server. */
     public @Nullable List<String> watchesOf(long sessionId, int limit) {
         ClientConnection link = connections.of(sessionId);
         if (link == null) {
@@ -94,7 +94,7 @@ public final class ClientFigures {
         return paths;
     }
 
-    /** Shows the same path by path. */
+    /** Visits the data and existence watches, grouped by path. */
     public void visitWatchesByPath(WatchVisitor visitor) {
         watches.visitByPath((id, path) -> {
             ClientConnection link = connections.get(id);

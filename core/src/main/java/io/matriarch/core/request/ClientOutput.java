@@ -7,7 +7,7 @@ import io.matriarch.wire.client.ConnectResponse;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Reply;
 
-/** What leaves for clients, counted and timed. */
+/** Sends responses to clients and records packet counts and latencies. */
 final class ClientOutput {
     private final EffectSink out;
     private final SendWindow window;
@@ -20,7 +20,7 @@ final class ClientOutput {
         this.window = window;
     }
 
-    /** A frame came in. */
+    /** Counts a received frame. */
     void received(ClientConnection link, Now now) {
         received++;
         link.received++;
@@ -41,7 +41,7 @@ final class ClientOutput {
         window.send(link, reply);
     }
 
-    /** The reply to a request, which ends its time. */
+    /** Sends the reply to a request and records its latency. */
     void answer(Now now, QueuedRequest request, Reply reply) {
         long nanos = now.nanos() - request.receivedNanos;
         latency.add(nanos);

@@ -20,22 +20,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The clients of one server: their links, handshakes, requests, watches and answers. It lives as long as the server,
- * whatever role that has; who leads reaches it as {@link #serve} and {@link #suspend}.
+ * Serves the clients of one server: connections, handshakes, requests, watches and responses. It lives as long as the server, across role
+ * changes. The current role starts and stops it with {@link #serve} and {@link #suspend}.
  *
- * <p>The order on one link (CLIENT-16): writes are passed on as they come; a read is answered from the tree at once
- * unless something of this link before it is unanswered, and then in its turn. Replies leave strictly in the order of
- * requests, but for auth, which is answered when it is read. Events of a transaction leave before the reply to it.
+ * <p>Ordering on one connection (CLIENT-16): writes are forwarded as they arrive. A read is answered from the tree immediately, unless an
+ * earlier request on the connection is outstanding. Replies are sent strictly in request order, except that an auth request is answered as
+ * soon as it is read. The watch events of a transaction are sent before its reply.
  *
- * <p>Deviation: when the leader is lost, Apache closes every client link. Here a link stays unless a handshake on it was
- * passed on. What it sends is held, unanswered, until this server serves again or a third of the session timeout has
- * passed; then it is closed so that the client, which gives up after two thirds, can go elsewhere in time. This is safe
- * because nothing is answered or passed on meanwhile, events keep coming in order as missed transactions are applied, and
- * a link whose session turns out to have written through another server or to have ended is closed.
+ * <p>Deviation: ZooKeeper closes every client connection when it loses the leader. Matriarch keeps a connection open unless its handshake
+ * was forwarded. Incoming requests are held until this server serves again. After a third of the session timeout the connection is closed,
+ * so that the client, which gives up after two thirds, has time to move to another server. This is safe for three reasons. No request is
+ * answered or forwarded in the meantime. Watch events stay in order as missed transactions are applied. A connection is closed if its
+ * session turns out to have ended or to have written through another server.
  *
- * <p>What was passed on and has no outcome is in doubt until another server leads: then it has become one of the missed
- * transactions and is answered, or never will, since what a new leader's history lacks is lost for good, and is passed on
- * again. The same leader may still have it under way, even in the next epoch, so at that one such a link is closed (ADR 5).
+ * <p>A forwarded request without an outcome is in doubt until a different server becomes leader. At that point it is either among the
+ * missed transactions and is answered, or it is forwarded again. The retry is safe because a proposal missing from a new leader's history
+ * can never be committed. The previous leader may still have the request in flight, even in its next epoch, so the connection is closed if
+ * that server leads again (ADR 5).
  */
 public final class ClientService {
     private final ClientServiceConfig config;
@@ -58,10 +59,10 @@ public final class ClientService {
     private final ClientConnections connections;
     private final Serving serving = new Serving();
 
-    /** Who may have under way what was passed on before this server stopped to serve; null if nobody has. */
+    /** The upstream that may still have requests in flight from before this server stopped serving; null if there is none. */
     private @Nullable Upstream lost;
 
-    /** Does not serve yet. */
+    /** Creates a service that is not serving yet. */
     public ClientService(ClientServiceConfig config, Database database, EffectSink out) {
         this.config = config;
         this.out = out;
@@ -84,9 +85,9 @@ public final class ClientService {
         database.tell(new Changes());
     }
 
-    // --- links ---------------------------------------------------------------------------------------------------
+    // --- connections ---------------------------------------------------------------------------------------------
 
-    /** Takes what comes from a client, or concerns only it. */
+    /** Handles an event that comes from a client or concerns only one client. */
     public void take(Now now, Event.OfClient event) {
         if (event instanceof Event.ClientFrame received) {
             clientFrame(now, received.link(), received.frame());
@@ -99,7 +100,7 @@ public final class ClientService {
         }
     }
 
-    /** A client connected. */
+    /** Handles a new client connection. */
     public void clientUp(Now now, Event.ClientLinkUp client) {
         if (connections.all().isEmpty()) {
             overdue.pause(now);
@@ -109,7 +110,7 @@ public final class ClientService {
         connections.add(link);
     }
 
-    /** A client sent a frame. Frames of links that were closed here are ignored. */
+    /** Handles a frame from a client. Frames on connections that this server has closed are ignored. */
     public void clientFrame(Now now, LinkId id, Bytes frame) {
         ClientConnection link = connections.get(id);
         if (link == null || link.phase == ClientConnection.Phase.CLOSING) {
@@ -118,14 +119,14 @@ public final class ClientService {
         output.received(link, now);
         noteEndOfLease(now);
         if (link.phase == ClientConnection.Phase.ESTABLISHED) {
-            // At once: what it sent may have to wait for long.
+            // Touch the session now, because the request may be held for a long time.
             sessions.heardOf(now, link.sessionId, link.timeoutMillis);
         }
         intake.take(now, link, frame);
         memory.enforce(now);
     }
 
-    /** The host looked at what a client said to prove who it is. */
+    /** Handles the result of the host's verification of a client's credentials. */
     private void proofJudged(Now now, Event.ProofJudged judged) {
         ClientConnection link = connections.get(judged.link());
         if (link != null) {
@@ -134,7 +135,7 @@ public final class ClientService {
         }
     }
 
-    /** A link ended. Says whether it was a client's. */
+    /** Handles a closed connection. Returns whether it was a client connection. */
     public boolean linkDown(Now now, LinkId id) {
         ClientConnection link = connections.get(id);
         if (link == null) {
@@ -145,7 +146,7 @@ public final class ClientService {
         return true;
     }
 
-    /** A client took what it was sent until the host was last asked. Says whether the link was a client's. */
+    /** Handles the notification that a client has read the awaited data. Returns whether it was a client connection. */
     public boolean linkWritable(Now now, LinkId id) {
         ClientConnection link = connections.get(id);
         if (link == null) {
@@ -162,8 +163,8 @@ public final class ClientService {
     // --- serving -------------------------------------------------------------------------------------------------
 
     /**
-     * This server serves from now on, with everything applied that it must know: held handshakes and requests proceed in
-     * order, behind what is passed on again.
+     * Starts serving. The caller must have applied all required transactions. Unresolved requests are forwarded again first, and then held
+     * handshakes and requests proceed in order.
      */
     public void serve(Now now, Upstream through) {
         if (serving.hasQuorum()) {
@@ -189,14 +190,14 @@ public final class ClientService {
         }
     }
 
-    /** This server does not serve any more: its links are held. What was passed on is in doubt. */
+    /** Stops serving and holds the connections. Forwarded requests are now in doubt. */
     public void suspend(Now now, String reason) {
         stop(now, reason, serving.upstream());
     }
 
     /**
-     * The same where the leader has told that it will never propose what it has not: that is passed on again when this
-     * server serves, and its links stay.
+     * Stops serving after the leader has promised not to propose any further request. Connections stay open, and their unproposed requests
+     * are forwarded again when serving resumes.
      */
     public void handOver(Now now, String reason) {
         stop(now, reason, null);
@@ -224,9 +225,9 @@ public final class ClientService {
     }
 
     /**
-     * A leader may answer up to {@code untilNanos}, exclusive; Long.MAX_VALUE for as long as it leads. Beyond, frames wait
-     * like those of a server that does not serve, and are taken when the end is moved; what was passed on before is
-     * answered when its outcome comes, which proves that the leader led.
+     * Sets the end of the leader's lease to {@code untilNanos}, exclusive; Long.MAX_VALUE means no limit. After that time, frames are held
+     * until the lease is extended. A request that was already forwarded is still answered, because its outcome proves that the leader had a
+     * quorum.
      */
     public void serveUntil(Now now, long untilNanos) {
         if (serving.extendLease(now, untilNanos)) {
@@ -241,8 +242,8 @@ public final class ClientService {
     }
 
     /**
-     * There is no quorum: from now on this server serves those clients that allow it, from the tree as it is, and refuses
-     * what would change it (CLIENT-19). Links that wait for a quorum go on waiting.
+     * Enters read-only mode because there is no quorum (CLIENT-19). Clients that allow this mode can read the current tree, and their
+     * writes are rejected. Connections that are waiting for a quorum continue to wait.
      */
     public void serveReadOnly(Now now) {
         if (serving.hasQuorum()) {
@@ -254,7 +255,7 @@ public final class ClientService {
         intake.takeAllHeld(now);
     }
 
-    /** Closes the links served since {@link #serveReadOnly}; the sessions granted meanwhile end. */
+    /** Leaves read-only mode. Closes the connections and sessions accepted since {@link #serveReadOnly}. */
     public void endReadOnly(String reason) {
         if (!serving.isReadOnly()) {
             return;
@@ -270,54 +271,54 @@ public final class ClientService {
         }
     }
 
-    /** Whether this server serves, with a quorum behind it. */
+    /** Whether this server is serving clients as part of a quorum. */
     public boolean isServing() {
         return serving.hasQuorum();
     }
 
-    /** Whether this server serves without a quorum, for reading. */
+    /** Whether this server is in read-only mode. */
     public boolean isReadOnly() {
         return serving.isReadOnly();
     }
 
-    /** Which sessions this server grants. */
+    /** Returns the session settings. */
     public SessionRules sessionRules() {
         return sessions.rules();
     }
 
-    /** What operators decide about znodes. */
+    /** Returns the znode settings. */
     public ZnodeConfig znodes() {
         return config.znodes();
     }
 
-    /** Whether only this server knows the session. */
+    /** Whether the session is local to this server. */
     public boolean isLocal(long sessionId) {
         return sessions.isLocal(sessionId);
     }
 
     // --- sessions ------------------------------------------------------------------------------------------------
 
-    /** The session goes on at an observer that this server serves: its link here, if it has one, is closed. */
+    /** Closes the session's connection, if any, because the session has moved to an observer that this server serves. */
     public void moved(long sessionId) {
         connections.closeOf(sessionId, null, "server");
     }
 
-    /** The leader answered {@link Upstream#revalidate}. */
+    /** Handles the leader's response to {@link Upstream#revalidate}. */
     public void revalidated(Now now, long sessionId, boolean isValid) {
         intake.takeHeldIfOpen(now, handshakes.revalidated(now, sessionId, isValid));
     }
 
-    /** The sessions heard of since the last call, with their timeouts; they must not expire now. */
+    /** Returns the sessions that were active since the last call, with their timeouts, so that the leader can extend them. */
     public List<SessionTouch> touches() {
         return sessions.touches();
     }
 
-    /** The same, with the times; either method leaves nothing for the other. */
+    /** Like {@link #touches}, but includes the time of each session's last activity. Both methods drain the same list. */
     public List<SessionActivity> heardOf() {
         return sessions.heardOf();
     }
 
-    /** Withholds what the client may not read (CLIENT-13.4). */
+    /** Sends a watch event, unless the client lacks READ permission (CLIENT-13.4). */
     private void fired(LinkId id, WatchEvent event, List<Acl> acl, long zxid) {
         ClientConnection link = connections.get(id);
         if (link != null && access.permitsReading(acl, link.identities)) {
@@ -328,8 +329,8 @@ public final class ClientService {
     // --- outcomes ------------------------------------------------------------------------------------------------
 
     /**
-     * A committed transaction fires watches, and answers the write or the handshake it came from. Also while not serving, for
-     * what a learner missed.
+     * Fires watches for each committed transaction and completes the write or handshake that caused it. This also happens while the server
+     * is not serving, when a learner applies missed transactions.
      */
     private final class Changes implements Database.Listener {
         @Override
@@ -345,7 +346,7 @@ public final class ClientService {
         }
 
         /**
-         * Watches may have missed events, so every link with a session is closed; links that wait for their handshake stay.
+         * Closes every connection with a session, because its watches may have missed events. Connections before the handshake stay open.
          */
         @Override
         public void replaced(Now now) {
@@ -361,21 +362,21 @@ public final class ClientService {
         }
     }
 
-    /** The oldest sync without outcome has one: everything it must reflect is applied. */
+    /** Completes the oldest pending sync. Every transaction that it must reflect has been applied. */
     public void synced(Now now) {
         intake.takeHeldIfOpen(now, pipeline.synced(now));
     }
 
     // --- time ----------------------------------------------------------------------------------------------------
 
-    /** When {@link #tick} must be called next; Long.MAX_VALUE if there is nothing to watch over. */
+    /** Returns the time of the next {@link #tick}, or Long.MAX_VALUE if no timeout is pending. */
     public long deadlineNanos() {
         return Math.min(
                 handshakes.deadlineNanos(),
                 Math.min(overdue.deadlineNanos(), sessions.local().deadlineNanos()));
     }
 
-    /** Closes the links that have waited, or been silent, for too long, and ends local sessions whose time is over. */
+    /** Closes connections that have timed out, and expires local sessions. */
     public void tick(Now now) {
         for (long expired : sessions.local().expire(now)) {
             sessions.closed(expired, "expired");
@@ -393,9 +394,9 @@ public final class ClientService {
         }
     }
 
-    // --- figures -------------------------------------------------------------------------------------------------
+    // --- metrics -------------------------------------------------------------------------------------------------
 
-    /** What operators are told. */
+    /** Returns the metrics of this service. */
     public ClientFigures figures() {
         return new ClientFigures(connections, sessions, watches, output, backlog);
     }

@@ -6,19 +6,19 @@ import io.matriarch.wire.ServerId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a {@link ClientService} must know.
+ * The configuration of a {@link ClientService}.
  *
- * @param self this server, 1 if standalone: the top byte of its session ids
- * @param tickMillis how long a handshake may wait for this server to serve
- * @param minSessionTimeoutMillis shorter wishes get this
- * @param maxSessionTimeoutMillis longer wishes get this
- * @param handshakeMillis a link that has not sent a connect request after this is closed
- * @param bounds what is kept for clients at most
- * @param maxLocalSessions sessions that only this server knows, at most
- * @param sessionRules which sessions are granted
- * @param authentication how clients prove who they are, and who must
- * @param znodes what operators decide about znodes
- * @param isAudited whether the host is told who changed what
+ * @param self the id of this server, which is the top byte of its session ids; 1 if standalone
+ * @param tickMillis how long a handshake may wait for this server to start serving
+ * @param minSessionTimeoutMillis the lower limit of a negotiated session timeout
+ * @param maxSessionTimeoutMillis the upper limit of a negotiated session timeout
+ * @param handshakeMillis the timeout for receiving the connect request
+ * @param bounds the limits on buffered requests and responses
+ * @param maxLocalSessions the maximum number of local sessions
+ * @param sessionRules the session settings
+ * @param authentication the authentication settings
+ * @param znodes the znode settings
+ * @param isAudited whether audit events are reported to the host
  */
 public record ClientServiceConfig(
         ServerId self,
@@ -34,7 +34,7 @@ public record ClientServiceConfig(
         boolean isAudited) {
     private static final int DEFAULT_HANDSHAKE_MILLIS = 10_000;
 
-    /** Session timeouts as given, everything else at its default. */
+    /** Returns the default configuration with the given session timeouts. */
     public static ClientServiceConfig of(
             ServerId self, int tickMillis, int minSessionTimeoutMillis, int maxSessionTimeoutMillis) {
         return new ClientServiceConfig(
@@ -51,12 +51,12 @@ public record ClientServiceConfig(
                 false);
     }
 
-    /** The same where who proves to be {@code digest} may do everything, and znodes are as {@code config} says. */
+    /** Returns a copy with the given super user digest and znode settings. */
     public ClientServiceConfig withAccess(@Nullable String digest, ZnodeConfig config) {
         return withRules(authentication.withSuperDigest(digest), config);
     }
 
-    /** The same with other rules for clients and znodes. */
+    /** Returns a copy with the given authentication and znode settings. */
     public ClientServiceConfig withRules(AuthenticationRules rules, ZnodeConfig config) {
         return new ClientServiceConfig(
                 self,
@@ -72,7 +72,7 @@ public record ClientServiceConfig(
                 isAudited);
     }
 
-    /** The same with other bounds. */
+    /** Returns a copy with the given limits. */
     public ClientServiceConfig withBounds(ClientBounds other) {
         return new ClientServiceConfig(
                 self,
@@ -88,7 +88,7 @@ public record ClientServiceConfig(
                 isAudited);
     }
 
-    /** The same granting other sessions, {@code localSessions} of those that only this server knows at most. */
+    /** Returns a copy with the given session settings and maximum number of local sessions. */
     public ClientServiceConfig withSessions(SessionRules granted, int localSessions) {
         return new ClientServiceConfig(
                 self,
@@ -104,7 +104,7 @@ public record ClientServiceConfig(
                 isAudited);
     }
 
-    /** The same where the host is told who changed what, or not. */
+    /** Returns a copy with auditing enabled or disabled. */
     public ClientServiceConfig withAudit(boolean isWanted) {
         return new ClientServiceConfig(
                 self,
@@ -120,7 +120,7 @@ public record ClientServiceConfig(
                 isWanted);
     }
 
-    /** The timeout a client gets that asks for {@code wantedMillis} (CLIENT-3.2). */
+    /** Returns the negotiated timeout for a client that requests {@code wantedMillis} (CLIENT-3.2). */
     int clampTimeoutMillis(int wantedMillis) {
         return Math.max(minSessionTimeoutMillis, Math.min(maxSessionTimeoutMillis, wantedMillis));
     }

@@ -19,10 +19,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The sessions of one server's clients: those that all servers know, of which the leader is told when they were heard of, and
- * those that only this server knows.
- */
+/** Tracks the sessions of one server's clients: global sessions, whose activity is reported to the leader, and local sessions. */
 final class ClientSessions {
     private final ServerId self;
     private final SessionRules rules;
@@ -51,17 +48,16 @@ final class ClientSessions {
         return local;
     }
 
-    /** Whether no other server knows this session. */
     boolean isLocal(long sessionId) {
         return local.has(sessionId);
     }
 
-    /** Whether the session lives, as far as this server knows. */
+    /** Whether the session is alive according to this server. */
     boolean isKnown(long sessionId) {
         return local.has(sessionId) || database.tree().hasSession(sessionId);
     }
 
-    /** An id for a new session. */
+    /** Returns an unused session id. */
     long newId(Now now) {
         if (ids == null) {
             ids = new SessionIds(self, now.wallMillis());
@@ -69,7 +65,7 @@ final class ClientSessions {
         return ids.next(this::isKnown);
     }
 
-    /** A client that reads, or that is not read from, is not silent. */
+    /** Records activity without a request: the client is reading responses, or this server has paused reading from it. */
     void heardOf(Now now, ClientConnection link) {
         link.lastHeardNanos = now.nanos();
         if (link.phase == ClientConnection.Phase.ESTABLISHED) {
@@ -77,7 +73,7 @@ final class ClientSessions {
         }
     }
 
-    /** The session was heard of: it must not expire now. */
+    /** Records activity of the session, which postpones its expiry. */
     void heardOf(Now now, long sessionId, int timeoutMillis) {
         lastHeard = now;
         if (!local.touch(now, sessionId, timeoutMillis)) {
@@ -85,27 +81,27 @@ final class ClientSessions {
         }
     }
 
-    /** The leader is asked to make the session known to all servers; from now on it keeps its clock. */
+    /** Records that the session is being upgraded to a global session. From now on the leader tracks its expiry. */
     void becameGlobal(long sessionId, int timeoutMillis) {
         out.trace(new TraceEvent.SessionMadeGlobal(sessionId));
         local.remove(sessionId);
-        // The request that makes it so was heard a moment ago.
+        // The request that triggered the upgrade has just arrived.
         if (lastHeard != null) {
             touched.put(sessionId, new SessionActivity(sessionId, timeoutMillis, lastHeard));
         }
     }
 
-    /** A client has got the session. */
+    /** Traces the creation of a session. */
     void opened(long sessionId, int timeoutMillis) {
         out.trace(new TraceEvent.SessionOpened(sessionId, timeoutMillis));
     }
 
-    /** The session of a client of ours ended. */
+    /** Traces the end of a session of this server. */
     void closed(long sessionId, String reason) {
         out.trace(new TraceEvent.SessionClosed(sessionId, reason));
     }
 
-    /** An operator wants this session to end, wherever its client is. Without a {@code leader} only a local one does. */
+    /** Closes a session for an operator, on whichever server its client is. If {@code leader} is null, only a local session is closed. */
     void end(long sessionId, ClientConnections connections, @Nullable Upstream leader) {
         ClientConnection link = connections.of(sessionId);
         if (local.remove(sessionId)) {
@@ -127,13 +123,13 @@ final class ClientSessions {
         }
     }
 
-    /** The session ended. */
+    /** Removes a session that has ended. */
     void forget(long sessionId) {
         touched.remove(sessionId);
         local.remove(sessionId);
     }
 
-    /** The sessions that all servers know and that were heard of since the last call, with their timeouts. */
+    /** Returns the global sessions that were active since the last call, with their timeouts. */
     List<SessionTouch> touches() {
         List<SessionTouch> touches = new ArrayList<>(touched.size());
         for (SessionActivity each : heardOf()) {
@@ -142,7 +138,7 @@ final class ClientSessions {
         return touches;
     }
 
-    /** The same, with the times. */
+    /** Like {@link #touches}, but includes the time of each session's last activity. */
     List<SessionActivity> heardOf() {
         List<SessionActivity> heard = List.copyOf(touched.values());
         touched.clear();

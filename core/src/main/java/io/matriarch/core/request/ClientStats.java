@@ -4,16 +4,17 @@ import io.matriarch.core.port.LinkId;
 import java.util.List;
 
 /**
- * Figures of a {@link ClientService}, for four-letter words. Counts and latencies are since the start or the last reset.
+ * The metrics of a {@link ClientService}, for the four-letter words. Counters and latencies cover the time since the start or the last
+ * reset.
  *
- * @param connections client links now
- * @param outstanding requests received and not answered
- * @param received frames
- * @param sent replies and notifications
- * @param minLatencyMillis from a request's arrival to its answer, four decimals; 0 if there was none
- * @param avgLatencyMillis the mean
- * @param maxLatencyMillis the longest
- * @param throttled how often clients asked for too much
+ * @param connections the number of open client connections
+ * @param outstanding the number of requests received but not answered
+ * @param received the number of frames received
+ * @param sent the number of replies and notifications sent
+ * @param minLatencyMillis the minimum time from request to reply, rounded to four decimals; 0 if there was no request
+ * @param avgLatencyMillis the average latency
+ * @param maxLatencyMillis the maximum latency
+ * @param throttled the throttling counters
  */
 public record ClientStats(
         int connections,
@@ -26,19 +27,19 @@ public record ClientStats(
         ThrottleFigures throttled) {
 
     /**
-     * One link, for a line of stat or cons.
+     * The metrics of one connection, for a line of {@code stat} or {@code cons}.
      *
-     * @param address of the client, without port
-     * @param sessionId 0 before the session is established
-     * @param timeoutMillis negotiated, 0 before the session is established
-     * @param queued requests received and not answered
-     * @param upWallMillis when it connected
-     * @param lastHeardNanos when it was heard of last, on the monotonic clock
-     * @param lastOpcode of the request answered last; 0 before the first
-     * @param lastXid -1 before the first
-     * @param lastZxid of the last reply; -1 before the first
-     * @param lastAnswerMillis when that was, on the monotonic clock
-     * @param lastLatencyMillis how long it took
+     * @param address the client's address, without the port
+     * @param sessionId the session id; 0 before the session is established
+     * @param timeoutMillis the negotiated timeout; 0 before the session is established
+     * @param queued the number of requests received but not answered
+     * @param upWallMillis the wall-clock time of the connect
+     * @param lastHeardNanos the time of the last activity, on the monotonic clock
+     * @param lastOpcode the opcode of the last answered request; 0 before the first
+     * @param lastXid the xid of the last request; -1 before the first
+     * @param lastZxid the zxid of the last reply; -1 before the first
+     * @param lastAnswerMillis the time of the last reply, on the monotonic clock
+     * @param lastLatencyMillis the latency of the last request
      */
     public record Link(
             LinkId id,
@@ -59,6 +60,6 @@ public record ClientStats(
             double avgLatencyMillis,
             double maxLatencyMillis) {}
 
-    /** With the links, in the order in which they came. */
+    /** The server's metrics and those of each connection, oldest connection first. */
     public record Detailed(ClientStats total, List<Link> links) {}
 }

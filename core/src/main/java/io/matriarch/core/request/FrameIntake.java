@@ -6,7 +6,7 @@ import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.Reply;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the frames of each client in their order: at once, or held until they may proceed. */
+/** Processes the frames of each connection in order, and holds those that cannot proceed yet. */
 final class FrameIntake {
     private final Serving serving;
     private final ClientConnections connections;
@@ -30,7 +30,7 @@ final class FrameIntake {
         this.window = window;
     }
 
-    /** Takes the newest frame of {@code link}, or holds it. */
+    /** Processes or holds a frame that has just arrived on {@code link}. */
     void take(Now now, ClientConnection link, Bytes frame) {
         if (!backlog.throttle().admits(frame.length())) {
             connections.close(
@@ -77,7 +77,7 @@ final class FrameIntake {
         connections.copy().forEach(link -> takeHeld(now, link));
     }
 
-    /** Something of {@code link} has its outcome, if it is not null: others may have their turn now. */
+    /** Resumes {@code link}, if it is not null, after one of its requests completed. Then resumes throttled connections. */
     void takeHeldIfOpen(Now now, @Nullable ClientConnection link) {
         if (link != null && link.isOpen()) {
             takeHeld(now, link);
@@ -85,7 +85,7 @@ final class FrameIntake {
         takeTurns(now);
     }
 
-    /** Answers and takes what waited, as far as it may proceed now. */
+    /** Sends the replies that are due, and processes held frames until one has to wait. */
     void takeHeld(Now now, ClientConnection link) {
         if (serving.serves(now, link)) {
             pipeline.answerDue(now, link);
@@ -104,7 +104,7 @@ final class FrameIntake {
         backlog.resumeIfDrained(link);
     }
 
-    /** There may be room for those that wait for what clients of other links have not read or answered. */
+    /** Resumes connections that were waiting for other clients' responses to be read or their writes to complete. */
     void sendToWaiting(Now now) {
         ClientConnection waiting = window.nextWaiting();
         while (waiting != null) {

@@ -7,12 +7,12 @@ import io.matriarch.wire.client.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads that show everything that was committed when they were asked for, at any server (CLIENT-16): each waits for a sync of its own,
- * whose answer nobody sees. Clients ask for it on each connection by authenticating with a scheme that is none, which every client
- * library can do; or the server does it for all.
+ * Implements linearizable reads on any server (CLIENT-16). Each read waits for an internal sync whose reply is not sent to the client. A
+ * client enables them per connection by authenticating with a pseudo-scheme, which every client library supports. A server can also enable
+ * them for all connections.
  */
 final class FreshReads {
-    /** Of the request by which a client asks for it. */
+    /** The pseudo-scheme of the auth request that enables linearizable reads. */
     static final String SCHEME = "matriarch";
 
     private static final Bytes WISH = Bytes.utf8("reads=linearizable");
@@ -21,17 +21,17 @@ final class FreshReads {
 
     private FreshReads() {}
 
-    /** Whether what a client names under {@link #SCHEME} is known here. */
+    /** Whether the data of an auth request for {@link #SCHEME} requests linearizable reads. */
     static boolean isWish(@Nullable Bytes named) {
         return WISH.equals(named);
     }
 
-    /** What is passed on to the leader. */
+    /** Returns the body of the sync that is forwarded to the leader. */
     static Bytes body() {
         return BODY;
     }
 
-    /** Whether a sync must go before this request; one that was begun at the same moment will do for several. */
+    /** Whether a sync must precede this request. Reads that arrive at the same instant share one sync. */
     static boolean needsSync(Now now, QueuedRequest request) {
         QueuedRequest last = request.link.lastSilentSync;
         return request.link.readsFresh
@@ -48,7 +48,7 @@ final class FreshReads {
         };
     }
 
-    /** The sync that goes before a request that came now. */
+    /** Creates the internal sync for a read that has just arrived. */
     static QueuedRequest sync(Now now, ClientConnection link) {
         QueuedRequest sync = new QueuedRequest(link, 0, OpCode.SYNC, BODY.length(), now.nanos());
         sync.request = SYNC;

@@ -15,8 +15,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How links get their sessions (CLIENT-3.2): a new one by a transaction, an old one by its password and the leader's
- * consent; or, of the sessions that only this server knows, by itself. Only while this server serves.
+ * Establishes the session of each connection while this server is serving (CLIENT-3.2). Creating a global session takes a transaction.
+ * Resuming one takes its password and the leader's confirmation. Local sessions are handled by this server alone.
  */
 final class Handshakes {
     private final Serving serving;
@@ -29,10 +29,10 @@ final class Handshakes {
 
     private final Newcomers newcomers = new Newcomers();
 
-    /** Links whose new session is being created, by its id. */
+    /** Connections whose session is being created, by session id. */
     private final Map<Long, ClientConnection> creating = new HashMap<>();
 
-    /** Links whose session the leader was asked about, in the order of asking; closed ones too. */
+    /** Connections that wait for the leader to revalidate their session, in request order. Includes closed connections. */
     private final Map<Long, ArrayDeque<ClientConnection>> revalidating = new HashMap<>();
 
     Handshakes(
@@ -52,14 +52,14 @@ final class Handshakes {
         this.output = output;
     }
 
-    /** Forgets what was passed on; its outcome will not come. */
+    /** Discards the pending handshakes, because their responses will never arrive. */
     void clear() {
         newcomers.clear();
         creating.clear();
         revalidating.clear();
     }
 
-    /** Takes the first frame of a link. */
+    /** Handles the first frame of a connection. */
     void begin(Now now, ClientConnection link, Bytes frame) {
         ConnectRequest request;
         try {
@@ -93,24 +93,24 @@ final class Handshakes {
                 }
             }
         } else if (serving.isReadOnly() && !sessions.isLocal(request.sessionId())) {
-            // Nobody here can tell whether it lives; the client must not hear that it does not.
+            // Without a quorum it is unknown whether the session is alive, so do not report it as expired.
             connections.close(link, "there is no quorum to resume session 0x" + Long.toHexString(request.sessionId()));
         } else if (SessionPassword.matches(request.sessionId(), request.passwd())) {
             link.sessionId = request.sessionId();
             newcomers.returned(now);
             resume(now, link);
         } else {
-            // Deviation: Apache closes the session's live connection before it looks at the password (CLIENT-23).
+            // Deviation: ZooKeeper closes the session's current connection before it checks the password (CLIENT-23).
             reject(link, "wrong session password");
         }
     }
 
-    /** When {@link #tick} must be called next; Long.MAX_VALUE if nobody waits. */
+    /** Returns the time of the next {@link #tick}, or Long.MAX_VALUE if no session creation is deferred. */
     long deadlineNanos() {
         return newcomers.deadlineNanos();
     }
 
-    /** Gives those a session that let others go first. */
+    /** Creates the deferred sessions that are now due. */
     void tick(Now now) {
         ClientConnection link = newcomers.next(now);
         while (link != null) {
@@ -129,8 +129,8 @@ final class Handshakes {
     }
 
     /**
-     * Deviation: Apache's read-only server since 3.7 has no sessions to give unless local ones are enabled, and leaves the
-     * client without an answer that it could read (CLIENT-19).
+     * Opens a local session. Deviation: since 3.7, a read-only ZooKeeper server cannot create sessions unless local sessions are enabled,
+     * and sends the client no valid response (CLIENT-19).
      */
     private void openLocal(Now now, ClientConnection link) {
         if (!sessions.local().hasRoom()) {
@@ -144,7 +144,10 @@ final class Handshakes {
         accept(now, link);
     }
 
-    /** The leader does not know a local session, but its answer comes behind the writes of the session's earlier links. */
+    /**
+     * Resumes a session. A local session with orphaned writes is also revalidated. The leader does not know that session, but its response
+     * arrives after the outcomes of those writes.
+     */
     private void resume(Now now, ClientConnection link) {
         connections.closeOf(link.sessionId, link, "connection");
         boolean isInDoubt = !serving.isReadOnly() && orphans.has(link.sessionId);
@@ -163,7 +166,7 @@ final class Handshakes {
         serving.upstream().revalidate(link.sessionId, link.timeoutMillis);
     }
 
-    /** The transaction that creates the session was applied; answers its connection, null if that is not here any more. */
+    /** Completes a handshake after its createSession was applied. Returns the connection, or null if it is no longer open. */
     @Nullable
     ClientConnection created(Now now, long sessionId) {
         ClientConnection link = creating.remove(sessionId);
@@ -175,7 +178,7 @@ final class Handshakes {
         return link;
     }
 
-    /** An error transaction of a session without link was applied. */
+    /** Handles an error transaction for a session that has no established connection. */
     void creationFailed(long sessionId) {
         ClientConnection link = creating.remove(sessionId);
         if (link != null && link.isOpen()) {
@@ -183,7 +186,7 @@ final class Handshakes {
         }
     }
 
-    /** The leader answered whether the session may go on; answers its connection, null if that is not here or may not. */
+    /** Handles the leader's response to a revalidation. Returns the connection, or null if it is closed or the session has expired. */
     @Nullable
     ClientConnection revalidated(Now now, long sessionId, boolean isValid) {
         ArrayDeque<ClientConnection> asking = revalidating.get(sessionId);

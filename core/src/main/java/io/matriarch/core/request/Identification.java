@@ -16,15 +16,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out who clients are. Their proofs are looked at when they are read, and answered at once, overtaking what is queued
- * (CLIENT-11.5, CLIENT-11.6). What the host judges takes time; what the client sends meanwhile waits.
+ * Authenticates clients. An authentication request is processed as soon as it is read, and its reply overtakes queued requests
+ * (CLIENT-11.5, CLIENT-11.6). While the host verifies credentials, later requests on the connection wait.
  */
 final class Identification {
     private static final String CERTIFICATE = "x509";
 
     /**
-     * Deviation: kazoo asks for SASL as fast as it can until it is hung up on, which Apache's server does when the session ends, though
-     * all that a client says keeps that alive here.
+     * The limit of SASL requests per connection when SASL is not enabled. Deviation: kazoo repeats the request in a tight loop until it is
+     * disconnected. ZooKeeper disconnects it when the session expires, but in Matriarch every request keeps the session alive.
      */
     private static final int MOST_IN_VAIN = 100;
 
@@ -42,7 +42,10 @@ final class Identification {
         this.output = output;
     }
 
-    /** Takes a proof, and refuses any other request of a client that owes one; false if there is nothing to it here. */
+    /**
+     * Handles an authentication request, or rejects another request if required authentication is missing. Returns false if the request
+     * should be processed normally.
+     */
     boolean take(Now now, QueuedRequest request, Bytes body) {
         if (request.opcode == OpCode.AUTH || request.opcode == OpCode.SASL) {
             try {
@@ -75,7 +78,7 @@ final class Identification {
     private void judge(Now now, QueuedRequest request, Request proof) {
         if (proof instanceof Request.Sasl sasl) {
             if (sasl.token() == null) {
-                // Compat: Apache trips over it.
+                // Compat: ZooKeeper also fails on a null token.
                 connections.close(request.link, "null SASL token");
             } else if (rules.judgedByHost().contains(AuthenticationRules.SASL)) {
                 askHost(request, AuthenticationRules.SASL, sasl.token());
@@ -88,7 +91,7 @@ final class Identification {
         }
         Request.Auth auth = (Request.Auth) proof;
         String scheme = auth.scheme();
-        // Compat: SASL has an operation of its own.
+        // Compat: SASL uses its own opcode, not auth.
         if (scheme != null
                 && !scheme.equals(AuthenticationRules.SASL)
                 && rules.judgedByHost().contains(scheme)) {
@@ -96,7 +99,7 @@ final class Identification {
             return;
         }
         if (CERTIFICATE.equals(scheme) && isOf(CERTIFICATE, request.link)) {
-            // Compat: it was judged in TLS, and may be named once more.
+            // Compat: the TLS handshake has verified the certificate, and the client may still send an auth request.
             accept(now, request, null, List.of());
             return;
         }
@@ -106,7 +109,7 @@ final class Identification {
             return;
         }
         if (authentication.isForAnotherEnsemble(auth)) {
-            // Compat: without an answer, so that the client tries its next server; a refusal would end it.
+            // Compat: close without a reply, so that the client tries its next server. AuthFailed would be fatal.
             connections.close(request.link, "the client requested a different ensemble");
             return;
         }
@@ -123,7 +126,7 @@ final class Identification {
         out.emit(new Effect.JudgeProof(request.link.id, scheme, proof));
     }
 
-    /** The host has looked at what the client of {@code link} said. */
+    /** Handles the result of the host's verification for {@code link}. */
     void judged(Now now, ClientConnection link, Event.ProofJudged judged) {
         QueuedRequest request = link.judged;
         if (request == null) {

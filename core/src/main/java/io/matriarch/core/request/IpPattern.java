@@ -4,8 +4,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ids of scheme "ip" (CLIENT-11.4): an IPv4 dotted quad or an IPv6 address in hexadecimal groups, optionally
- * followed by {@code /bits}. Names are never looked up.
+ * An id of the "ip" scheme (CLIENT-11.4): an IPv4 dotted quad or an IPv6 address in hexadecimal groups, optionally followed by {@code
+ * /bits}. Host names are never resolved.
  */
 final class IpPattern {
     private static final int V4_BYTES = 4;
@@ -19,7 +19,7 @@ final class IpPattern {
         this.bits = bits;
     }
 
-    /** The pattern, or null if {@code text} is none. */
+    /** Parses a pattern. Returns null if {@code text} is invalid. */
     static @Nullable IpPattern parse(String text) {
         int slash = text.indexOf('/');
         byte[] address = address(slash < 0 ? text : text.substring(0, slash));
@@ -83,7 +83,7 @@ final class IpPattern {
         return address;
     }
 
-    /** Groups of up to four hexadecimal digits between colons; two bytes each. */
+    /** Parses colon-separated groups of up to four hexadecimal digits into two bytes each. */
     private static byte @Nullable [] groups(String text) {
         if (text.isEmpty()) {
             return new byte[0];
@@ -105,7 +105,7 @@ final class IpPattern {
         return Arrays.copyOf(bytes, count);
     }
 
-    /** A number of one to {@code maxDigits} digits that fills the range; -1 if it does not. */
+    /** Parses the range as a number of one to {@code maxDigits} digits. Returns -1 if it is invalid. */
     private static int number(String text, int from, int to, int radix, int maxDigits) {
         if (from >= to || to - from > maxDigits) {
             return -1;

@@ -1,6 +1,6 @@
 package io.matriarch.core.request;
 
-/** Times from a request's arrival to its answer. */
+/** Tracks the minimum, average and maximum request latency. */
 final class LatencyMeter {
     private static final double NANOS_PER_MILLI = 1e6;
 
@@ -35,7 +35,7 @@ final class LatencyMeter {
         maxNanos = 0;
     }
 
-    /** Milliseconds with four decimals, which four-letter words print. */
+    /** Converts to milliseconds with four decimals, as the four-letter words print them. */
     private static double rounded(double nanos) {
         return Math.round(nanos / NANOS_PER_MILLI * 1e4) / 1e4;
     }

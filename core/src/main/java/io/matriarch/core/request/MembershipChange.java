@@ -17,29 +17,28 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operation reconfig: which configuration a request asks for, and whether it may be proposed (ZAB-14, CLIENT-15).
- * The checks come in Apache's order.
+ * Validates a reconfig request and computes the new configuration (ZAB-14, CLIENT-15). The checks run in the same order as in ZooKeeper.
  */
 public final class MembershipChange {
     private final Membership membership;
     private final ReconfigRules rules;
     private final Predicate<ServerId> isInSync;
 
-    /** What a request becomes: the next configuration, or an error. */
+    /** The result of a request: the next configuration, or an error. */
     record Outcome(int err, @Nullable Configuration next) {
         static Outcome failed(int err) {
             return new Outcome(err, null);
         }
     }
 
-    /** @param isInSync whether this server follows the leader in full, or is the leader */
+    /** Creates a validator. {@code isInSync} tests whether a server is the leader or is fully synchronized with it. */
     public MembershipChange(Membership membership, ReconfigRules rules, Predicate<ServerId> isInSync) {
         this.membership = membership;
         this.rules = rules;
         this.isInSync = isInSync;
     }
 
-    /** Where the members never change. */
+    /** Returns an instance for which reconfiguration is disabled. */
     static MembershipChange never() {
         ServerId self = new ServerId(1);
         Membership alone = Membership.of(self, Configuration.standalone(self));
@@ -51,9 +50,9 @@ public final class MembershipChange {
     }
 
     /**
-     * The configuration that {@code request} asks for, as version {@code zxid}.
+     * Returns the configuration that {@code request} describes, with version {@code zxid}.
      *
-     * @throws MalformedException if a server id is no number
+     * @throws MalformedException if a server id is not a number
      */
     Outcome of(Request.Reconfig request, long zxid) {
         if (rules.isStandalone()) {
@@ -121,7 +120,7 @@ public final class MembershipChange {
         }
     }
 
-    /** No port of one member is a port of another. */
+    /** Whether no two members use the same host and port. */
     private static boolean hasNoTwoInOnePlace(Configuration configuration) {
         SortedMap<String, ServerId> taken = new TreeMap<>();
         for (Member member : configuration.members().values()) {
@@ -147,7 +146,7 @@ public final class MembershipChange {
         return parts;
     }
 
-    /** Compat: an id that is no number is a request that cannot be read, not a bad argument (CLIENT-15). */
+    /** Compat: a non-numeric id is a marshalling error, not a bad argument (CLIENT-15). */
     private static ServerId sidOf(String text) {
         try {
             return new ServerId(Long.parseLong(text));

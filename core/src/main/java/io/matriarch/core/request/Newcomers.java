@@ -5,11 +5,12 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets new sessions wait while many old ones come back at once, as after a restart of all servers: those may hold locks and lead, and
- * their time runs. Nobody waits for more than a tenth of the session timeout, long before a client tries another server.
+ * Defers new sessions during a burst of reconnects, such as after a restart of all servers. Existing sessions have priority because they
+ * may hold locks or leadership and can expire. A new session waits at most a tenth of its timeout, which is well before the client tries
+ * another server.
  */
 final class Newcomers {
-    /** So many returns within this time are a crowd. */
+    /** This many reconnects within {@link #CROWD_MILLIS} count as a burst. */
     static final int CROWD = 20;
 
     static final int CROWD_MILLIS = 100;
@@ -19,13 +20,13 @@ final class Newcomers {
 
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
 
-    /** When the last of them came; the oldest stands at {@link #oldest}. */
+    /** A ring buffer of the most recent reconnect times. The oldest is at index {@link #oldest}. */
     private final long[] returns = new long[CROWD];
 
     private int oldest;
     private int count;
 
-    /** A session goes on here. */
+    /** Records that a client is resuming its session. */
     void returned(Now now) {
         returns[oldest] = now.nanos();
         oldest = (oldest + 1) % CROWD;
@@ -36,7 +37,7 @@ final class Newcomers {
         return returns[oldest] + CROWD_MILLIS * 1_000_000L;
     }
 
-    /** Whether the link, which wants a new session, must wait; it is remembered then. */
+    /** Whether the connection must wait for its new session. If so, the connection is queued. */
     boolean mustWait(Now now, ClientConnection link) {
         if (count < CROWD || now.isAtOrAfter(calmNanos())) {
             return false;
@@ -45,12 +46,12 @@ final class Newcomers {
         return true;
     }
 
-    /** When to ask for the {@link #next} one; Long.MAX_VALUE if nobody waits. */
+    /** Returns the time to call {@link #next}, or Long.MAX_VALUE if the queue is empty. */
     long deadlineNanos() {
         return waiting.isEmpty() ? Long.MAX_VALUE : Math.min(calmNanos(), waiting.element().untilNanos);
     }
 
-    /** One that has waited long enough; null if there is none now. */
+    /** Removes and returns a connection that has waited long enough, or null if there is none. */
     @Nullable
     ClientConnection next(Now now) {
         return now.isAtOrAfter(deadlineNanos()) ? waiting.remove().link : null;

@@ -7,33 +7,30 @@ import io.matriarch.wire.client.Request;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Whether somebody who is no client may do something: an operator who says by HTTP who he is, by the schemes of clients
- * (CLIENT-11).
- */
+/** Checks the permissions of an operator who authenticates over HTTP, using the same schemes as clients (CLIENT-11). */
 public final class OperatorAccess {
     private final AccessControl access;
     private final Authentication authentication;
 
-    /** What comes of a question. */
+    /** The result of a permission check. */
     public enum Verdict {
         GRANTED,
-        /** The scheme is not known, or the proof is none. */
+        /** The scheme is unknown, or the credentials are missing. */
         UNKNOWN,
         REFUSED
     }
 
-    /** By the rules for clients. */
+    /** Creates a checker that uses the settings for clients. */
     public OperatorAccess(ZnodeConfig znodes, AuthenticationRules rules) {
         this.access = znodes.access();
         this.authentication = new Authentication(rules);
     }
 
     /**
-     * Whether somebody holds every one of {@code permissions} under {@code acl}.
+     * Checks whether {@code acl} grants the operator all of {@code permissions}.
      *
-     * @param proof such as {@code user:password}; null if the scheme needs none
-     * @param address where he asks from, without port
+     * @param proof the credentials, such as {@code user:password}; null if the scheme needs none
+     * @param address the operator's address, without the port
      */
     public Verdict judge(List<Acl> acl, int permissions, String scheme, @Nullable String proof, String address) {
         Bytes auth = proof == null ? null : Bytes.utf8(proof);

@@ -5,11 +5,13 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Writes without outcome of connections that are closed: they must not be taken for those of the session's next connection. */
+/**
+ * Tracks the in-flight writes of closed connections, so that their outcomes are not mistaken for those of the session's next connection.
+ */
 final class OrphanedWrites {
     private final Map<Long, ArrayDeque<QueuedRequest>> bySession = new HashMap<>();
 
-    /** The connection is closed; its writes still become transactions. */
+    /** Records the in-flight writes of a closed connection. They can still become transactions. */
     void keep(ClientConnection link) {
         for (QueuedRequest request : link.queue) {
             if (request.isUnresolved() && !request.isSync()) {
@@ -20,12 +22,14 @@ final class OrphanedWrites {
         }
     }
 
-    /** Whether a write of the session may have its outcome yet. */
+    /** Whether the session has an orphaned write that may still complete. */
     boolean has(long sessionId) {
         return bySession.containsKey(sessionId);
     }
 
-    /** Whether this is the outcome of such a write. Those that were passed on before it were lost then. */
+    /**
+     * Removes the matching orphaned write and returns whether there was one. Earlier writes of the session were lost and are removed too.
+     */
     boolean take(long sessionId, int cxid) {
         if (bySession.isEmpty()) {
             return false;
@@ -35,7 +39,7 @@ final class OrphanedWrites {
             return false;
         }
         while (writes.remove().xid != cxid) {
-            // A leader may have been given it that did not propose it.
+            // Skip writes that a leader received but never proposed.
         }
         if (writes.isEmpty()) {
             bySession.remove(sessionId);
@@ -43,12 +47,12 @@ final class OrphanedWrites {
         return true;
     }
 
-    /** No outcome of the session's writes comes any more, or none matters. */
+    /** Discards the session's orphaned writes, whose outcomes will not arrive or no longer matter. */
     void forget(long sessionId) {
         bySession.remove(sessionId);
     }
 
-    /** What was passed on to the leader before has its outcome, or never will. */
+    /** Discards all orphaned writes. Every request forwarded earlier has either completed or is lost. */
     void clear() {
         bySession.clear();
     }

@@ -5,7 +5,7 @@ import io.matriarch.core.port.Now;
 import io.matriarch.core.port.TraceEvent;
 import org.jspecify.annotations.Nullable;
 
-/** Looks, several times a tick, which connections have waited, been silent, or not read for too long, and closes them. */
+/** Scans the connections several times per tick, and closes those that have timed out or have stopped reading. */
 final class OverdueLinks {
     private static final int SCANS_PER_TICK = 4;
 
@@ -32,7 +32,7 @@ final class OverdueLinks {
         this.out = out;
     }
 
-    /** When it is time to look again; Long.MAX_VALUE if there are no connections. */
+    /** Returns the time of the next scan, or Long.MAX_VALUE if there are no connections. */
     long deadlineNanos() {
         return connections.isEmpty() ? Long.MAX_VALUE : nextScanNanos;
     }
@@ -41,7 +41,7 @@ final class OverdueLinks {
         return now.isAtOrAfter(deadlineNanos());
     }
 
-    /** Looks no sooner than after a whole pause. */
+    /** Schedules the next scan one full interval from now. */
     void pause(Now now) {
         nextScanNanos = now.plusMillis(Math.max(1, config.tickMillis() / SCANS_PER_TICK));
     }
@@ -63,7 +63,9 @@ final class OverdueLinks {
         }
     }
 
-    /** None of its events may be left out, so it must come again and ask for what it watches. */
+    /**
+     * Closes a connection with too many unread events. Events cannot be dropped, so the client must reconnect and set its watches again.
+     */
     private void closeUnread(ClientConnection link) {
         String reason = "the client is not reading, and " + link.unsentEventBytes + " bytes of watch events are queued";
         window.drop(link);
@@ -73,7 +75,7 @@ final class OverdueLinks {
                 TraceEvent.Topic.SESSION, "Closing the connection of " + session + ": " + reason));
     }
 
-    /** Why the connection must be closed now; null if it may stay. {@code isServed}: its frames are taken as they come. */
+    /** Returns the reason to close the connection, or null to keep it. {@code isServed} is false while its frames are being held. */
     private @Nullable String reason(Now now, ClientConnection link, boolean isServed) {
         if (link.phase == ClientConnection.Phase.CONNECTING) {
             if (link.inbox.isEmpty()) {

@@ -10,8 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a znode will be after some transaction that is prepared and not yet applied: what later checks need to know, and
- * what its digest is made of (DISK-9). Not changed once it is put into a {@link PendingTree}.
+ * The state of a znode after a transaction that is prepared but not yet applied. It contains the fields needed for later checks and for the
+ * digest (DISK-9). It must not be modified after it is added to a {@link PendingTree}.
  */
 final class PendingNode {
     final String path;
@@ -36,11 +36,11 @@ final class PendingNode {
     private long ctime;
     private long mtime;
 
-    /** What it replaces in the layer, while it may still be undone. */
+    /** The pending state that this one replaced. Set only while the change can be undone. */
     @Nullable
     PendingNode before;
 
-    /** Its digest once it was put; 0 if it does not exist. */
+    /** The digest, computed when the znode is added to the pending tree; 0 if the znode does not exist. */
     long digest;
 
     private PendingNode(String path, long zxid, List<Acl> acl) {
@@ -49,7 +49,7 @@ final class PendingNode {
         this.acl = acl;
     }
 
-    /** A znode that the transaction {@code zxid} creates at {@code wallMillis}; the rest is to be filled in. */
+    /** Returns a znode created by transaction {@code zxid} at {@code wallMillis}. The caller sets the remaining fields. */
     static PendingNode created(String path, long zxid, long wallMillis, List<Acl> acl) {
         PendingNode node = new PendingNode(path, zxid, acl);
         node.czxid = zxid;
@@ -60,7 +60,7 @@ final class PendingNode {
         return node;
     }
 
-    /** A znode as it is in the tree. */
+    /** Returns a copy of an applied znode. */
     static PendingNode of(String path, Znode node) {
         PendingNode copy = new PendingNode(path, node.mzxid(), node.acl());
         copy.data = node.data();
@@ -79,7 +79,7 @@ final class PendingNode {
         return copy;
     }
 
-    /** A copy to be changed by the transaction {@code byZxid}. */
+    /** Returns a copy for transaction {@code byZxid} to modify. */
     PendingNode changed(long byZxid) {
         PendingNode copy = new PendingNode(path, byZxid, acl);
         copy.data = data;
@@ -98,7 +98,7 @@ final class PendingNode {
         return copy;
     }
 
-    /** What remains when the transaction {@code byZxid} deletes it. */
+    /** Returns the tombstone for a deletion by transaction {@code byZxid}. */
     PendingNode deleted(long byZxid) {
         PendingNode gone = new PendingNode(path, byZxid, acl);
         gone.exists = false;
@@ -106,7 +106,7 @@ final class PendingNode {
         return gone;
     }
 
-    /** Belongs to a session, or has a mark of {@link NodeOwner} in the place of one, or 0. */
+    /** Sets the owner: a session id, a {@link NodeOwner} marker, or 0. */
     void own(long ownerOrMark) {
         owner = ownerOrMark;
         ephemeralOwner = NodeOwner.sessionOf(ownerOrMark);
@@ -114,8 +114,8 @@ final class PendingNode {
     }
 
     /**
-     * Whether nobody needs it any more at {@code wallMillis}, as long as it has no children (CLIENT-9.5): a container that
-     * had some, or one that never had any for too long, or a znode that was not changed for its time to live.
+     * Whether the znode can be removed automatically at {@code wallMillis}, provided that it has no children (CLIENT-9.5). This applies to
+     * a container that once had children, a container that has been unused for too long, and an expired TTL znode.
      */
     boolean isUnneeded(long wallMillis, ZnodeConfig.Removal removal) {
         long ageMillis = wallMillis - mtime;
@@ -125,7 +125,7 @@ final class PendingNode {
         return NodeOwner.isTtl(owner) && ageMillis > NodeOwner.ttlMillis(owner);
     }
 
-    /** The transaction that this copy is for sets the data, at {@code wallMillis}. */
+    /** Applies a setData at {@code wallMillis}. */
     void setData(@Nullable Bytes newData, long wallMillis) {
         data = newData;
         mzxid = zxid;
@@ -133,7 +133,7 @@ final class PendingNode {
         version++;
     }
 
-    /** The transaction that this copy is for creates a child; as {@code created} is the number of creations then. */
+    /** Applies the creation of a child. {@code created} is the parent's creation count after it. */
     void countChild(int created) {
         childCount++;
         if (created > createdChildren) {
@@ -142,7 +142,7 @@ final class PendingNode {
         }
     }
 
-    /** The transaction that this copy is for deletes a child. */
+    /** Applies the deletion of a child. */
     void uncountChild() {
         childCount--;
         pzxid = Math.max(pzxid, zxid);
@@ -153,7 +153,7 @@ final class PendingNode {
         return exists ? HeapEstimate.ofZnode(path, data, owner != 0) : 0;
     }
 
-    /** What its digest is made of. */
+    /** Returns the fields from which the digest is computed. */
     NodeRecord record() {
         return new NodeRecord(
                 path.equals("/") ? "" : path,

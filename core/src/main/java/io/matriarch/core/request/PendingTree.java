@@ -16,9 +16,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tree as it will be once everything that is prepared has been applied: what the leader checks the next write
- * against. A layer of changed znodes over the applied tree. Changes made since {@link #begin} are kept by {@link #keep}
- * or undone by {@link #undo}.
+ * The state of the tree after all prepared transactions. The leader checks each new write against it. It is an overlay of changed znodes on
+ * the applied tree. Changes made since {@link #begin} are confirmed with {@link #keep} or rolled back with {@link #undo}.
  */
 final class PendingTree {
     private final DataTree tree;
@@ -31,7 +30,7 @@ final class PendingTree {
     private long digestBefore;
     private long growthBytes;
 
-    /** {@code isDigesting}: whether {@link #digest} is wanted. */
+    /** Creates an empty overlay. {@link #digest} is maintained only if {@code isDigesting} is true. */
     PendingTree(DataTree tree, boolean isDigesting) {
         this.tree = tree;
         this.digests = isDigesting ? new NodeDigest() : null;
@@ -43,7 +42,7 @@ final class PendingTree {
         return digest;
     }
 
-    /** The znode, null if it will not exist. "" and "/" are the root. */
+    /** Returns the znode, or null if it will not exist. Both "" and "/" name the root. */
     @Nullable
     PendingNode find(String path) {
         String key = path.isEmpty() ? "/" : path;
@@ -124,7 +123,7 @@ final class PendingTree {
         growthBytes = 0;
     }
 
-    /** The tree has applied everything up to {@code zxid}. */
+    /** Drops the changes up to {@code zxid}, which the tree has now applied. */
     void applied(Zxid zxid) {
         while (!kept.isEmpty() && kept.peek().zxid <= zxid.value()) {
             PendingNode node = kept.poll();
@@ -132,7 +131,7 @@ final class PendingTree {
         }
     }
 
-    /** The session's ephemeral znodes: those applied, and creations to come, without deletions to come. */
+    /** Returns the session's ephemeral znodes, taking pending creations and deletions into account. */
     List<String> ephemerals(long sessionId) {
         Set<String> paths = new LinkedHashSet<>(tree.ephemerals(sessionId));
         for (PendingNode node : kept) {
@@ -145,7 +144,7 @@ final class PendingTree {
         return new ArrayList<>(paths);
     }
 
-    /** Changes that are prepared and not yet applied. */
+    /** Returns the number of changes that are prepared but not yet applied. */
     int size() {
         return kept.size();
     }

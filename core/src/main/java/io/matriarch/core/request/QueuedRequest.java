@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request of a client that waits for its turn to be answered: forwarded and without outcome, or resolved, or a read
- * behind such ones.
+ * A client request in the reply queue of its connection. It is waiting for its outcome from the leader, or for earlier requests to be
+ * answered.
  */
 final class QueuedRequest {
     final ClientConnection link;
@@ -19,40 +19,40 @@ final class QueuedRequest {
     final int sizeBytes;
     final long receivedNanos;
 
-    /** The connection's identities when it arrived. */
+    /** The connection's identities at the time the request arrived. */
     final List<Id> identities;
 
-    /** Null if it could not be decoded, or is not offered; then {@link #reply} is there from the start. */
+    /** Null if the request is malformed or unsupported. In that case {@link #reply} is set immediately. */
     @Nullable
     Request request;
 
-    /** Roughly how large its answer will be; only of reads. */
+    /** The estimated response size. Set only for reads. */
     long answerBytes;
 
-    /** Given to the upstream; its outcome makes the reply. */
+    /** Whether the request was sent upstream, so that its outcome determines the reply. */
     boolean isForwarded;
 
-    /** What was given to the upstream. */
+    /** The body that was sent upstream. */
     @Nullable
     Bytes forwarded;
 
-    /** Its session was made known to all servers right before it. */
+    /** Whether the session was upgraded to a global session immediately before this request. */
     boolean isBehindUpgrade;
 
-    /** Set once the outcome is known; sent when its turn comes. */
+    /** Set when the outcome is known, and sent when the request reaches the head of the queue. */
     @Nullable
     Reply reply;
 
     /**
-     * Its session is local and must stay so: the leader, who does not know it, refuses the ephemeral znode as one of an
-     * expired session.
+     * Whether the request creates an ephemeral znode in a local session that cannot be upgraded. The leader does not know the session and
+     * rejects the request with SESSION_EXPIRED.
      */
     boolean isRefusedLocally;
 
-    /** The link closes after the reply. */
+    /** Whether the connection is closed after the reply. */
     boolean closesLink;
 
-    /** Not the client's, which hears nothing of it: {@link FreshReads}. */
+    /** Whether this is an internal request whose reply is not sent. See {@link FreshReads}. */
     boolean isSilent;
 
     QueuedRequest(ClientConnection link, int xid, int opcode, int sizeBytes, long receivedNanos) {
@@ -64,12 +64,12 @@ final class QueuedRequest {
         this.identities = link.identities;
     }
 
-    /** Has an outcome: the error {@code err}. */
+    /** Completes the request with the error {@code err}. */
     void refuse(int err, long zxid) {
         reply = Reply.failed(xid, zxid, err);
     }
 
-    /** Answered from the tree as it is when its turn comes. */
+    /** Whether the request is answered from the local tree when it reaches the head of the queue. */
     boolean isRead() {
         return !isForwarded && reply == null && !closesLink;
     }

@@ -10,11 +10,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a write is within its quota (CLIENT-14). Compat: what is prepared and not applied yet is not counted, so that many
- * writes at once, or in one multi, may go beyond a limit.
+ * Checks writes against quotas (CLIENT-14). Compat: prepared but unapplied changes are not counted, so concurrent writes or one multi can
+ * exceed a limit.
  *
- * <p>The first write that goes beyond a limit is reported, and no other until one was within it. Deviation: Apache's server says
- * nothing unless it enforces quotas.
+ * <p>The first write that exceeds a limit is reported. The next report comes only after a write has been within the limit. Deviation:
+ * ZooKeeper reports nothing unless it enforces quotas.
  */
 final class QuotaChecks {
     private final Quotas quotas;
@@ -31,12 +31,12 @@ final class QuotaChecks {
         report = listener;
     }
 
-    /** Whether a znode with these data may be created. */
+    /** Whether the quota allows creating a znode with this data. */
     boolean admitCreation(String path, @Nullable Bytes data) {
         return admit(path, length(data), 1);
     }
 
-    /** Whether a znode may get other data. */
+    /** Whether the quota allows replacing the data of a znode. */
     boolean admitData(String path, @Nullable Bytes before, @Nullable Bytes after) {
         return admit(path, length(after) - length(before), 0);
     }

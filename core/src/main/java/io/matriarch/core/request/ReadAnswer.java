@@ -20,13 +20,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers reads from the tree as it is, and sets the watches they ask for in the same step (CLIENT-6.4, CLIENT-13). Paths of
- * reads are not validated: what is no path names no znode.
+ * Answers a read from the current tree and sets its watch in the same step (CLIENT-6.4, CLIENT-13). Paths are not validated: an invalid
+ * path is treated as a missing znode.
  */
 final class ReadAnswer {
     private static final int PERSISTENT_MODE = 0;
     private static final int RECURSIVE_MODE = 1;
-    /** A request of a few bytes can ask for the same megabyte thousands of times. No client takes as much in one answer. */
+    /** A small multi-read can request the same 1 MB znode thousands of times. No client accepts a response above this size. */
     static final long MAX_MULTI_READ_BYTES = 64L << 20;
 
     /** The strings of a multi-read may take this many times the limit of a response. */
@@ -43,7 +43,7 @@ final class ReadAnswer {
     private final AccessControl access;
     private final long maxListingBytes;
 
-    /** For the reads of {@code request}'s client, judged by the identities it had then. */
+    /** Creates a handler that checks permissions against the identities that the client had when {@code request} arrived. */
     ReadAnswer(Database database, WatchTable watches, QueuedRequest request, AccessControl access) {
         this.tree = database.tree();
         this.maxListingBytes = database.memory().budget().listingBytes();
@@ -54,7 +54,7 @@ final class ReadAnswer {
         this.access = access;
     }
 
-    /** An error code, or a body, or neither if the operation has none. */
+    /** An error code or a response body. Both are absent for a successful operation without a body. */
     private record Outcome(int err, @Nullable Response body) {}
 
     private static final Outcome DONE = new Outcome(ErrorCode.OK, null);
@@ -68,7 +68,7 @@ final class ReadAnswer {
     }
 
     Reply to(int xid, Request request) {
-        // Taken before the read is evaluated (CLIENT-4).
+        // The zxid is taken before the read is evaluated (CLIENT-4).
         long zxid = tree.lastApplied().value();
         Outcome outcome = outcome(request);
         return new Reply(xid, zxid, outcome.err, outcome.body);
@@ -109,7 +109,7 @@ final class ReadAnswer {
 
     // --- znodes --------------------------------------------------------------------------------------------------
 
-    /** Why {@code node} may not be read: 0 if it may. */
+    /** Returns the error code for reading {@code node}, or 0 if the read is allowed. */
     private int whyNotReadable(@Nullable Znode node) {
         if (node == null) {
             return ErrorCode.NO_NODE;
@@ -160,7 +160,7 @@ final class ReadAnswer {
                 request.withStat() ? new Response.ChildrenWithStat(names, node.stat()) : new Response.Children(names));
     }
 
-    /** READ or ADMIN will do; without ADMIN password hashes are hidden. */
+    /** Requires READ or ADMIN permission. Password hashes are hidden without ADMIN. */
     private Outcome getAcl(String path) {
         Znode node = tree.find(path);
         if (node == null) {
@@ -203,9 +203,9 @@ final class ReadAnswer {
         return done(new Response.MultiResults(results));
     }
 
-    // --- the client itself ---------------------------------------------------------------------------------------
+    // --- session -------------------------------------------------------------------------------------------------
 
-    /** By plain prefix of the text, not by components. */
+    /** Returns the session's ephemeral znodes. The prefix is matched as a string, not by path components. */
     private List<String> ephemerals(@Nullable String prefix) {
         List<String> all = tree.ephemerals(sessionId);
         if (prefix == null || prefix.isEmpty() || prefix.equals("/")) {

@@ -13,12 +13,12 @@ import io.matriarch.wire.client.WatchEvent;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Roughly how many bytes a reply takes, without encoding it. */
+/** Estimates the encoded size of a reply without encoding it. */
 final class ReplySize {
-    /** Header, stat, and what else does not grow. */
+    /** The header, the stat and other fixed-size fields. */
     private static final long FIXED_BYTES = 100;
 
-    /** A usual name of a child, with its length. */
+    /** A typical child name with its length prefix. */
     private static final int NAME_BYTES = 24;
 
     /** A string in a list, without its characters. */
@@ -85,7 +85,7 @@ final class ReplySize {
         return of(names) + (long) names.size() * NAME_HEAP_BYTES;
     }
 
-    /** What the answer to a read will take, if the tree stays as it is. */
+    /** Estimates the size of the response to a read, assuming that the tree does not change. */
     static long expected(@Nullable Request read, DataTree tree) {
         if (read instanceof Request.GetData get) {
             Znode node = tree.find(get.path());

@@ -7,8 +7,8 @@ import io.matriarch.wire.Bytes;
 import io.matriarch.wire.client.Request;
 
 /**
- * What was received and is not answered, on each link and in all, and the bounds on it: a link beyond them is not read
- * from until half of it is done, and a link without anything outstanding is always read from.
+ * Counts outstanding requests per connection and in total, and applies backpressure. The server stops reading from a connection that
+ * exceeds a limit until its backlog is down to half. A connection without outstanding requests is never paused.
  */
 final class RequestBacklog {
     /** One operation of a multi while it is in flight, decoded here and prepared at the leader. */
@@ -26,7 +26,6 @@ final class RequestBacklog {
         this.out = out;
     }
 
-    /** What holds back those that ask for too much. */
     RequestThrottle throttle() {
         return throttle;
     }
@@ -35,7 +34,7 @@ final class RequestBacklog {
         return outstanding;
     }
 
-    /** Keeps a frame unopened. */
+    /** Holds a frame without decoding it. */
     void hold(ClientConnection link, Bytes frame, Now now) {
         link.hold(new ClientConnection.HeldFrame(frame, now.nanos()));
         link.heldBytes += frame.length();
@@ -44,7 +43,7 @@ final class RequestBacklog {
         outstanding++;
     }
 
-    /** The oldest frame kept; there must be one. */
+    /** Removes and returns the oldest held frame, which must exist. */
     ClientConnection.HeldFrame release(ClientConnection link) {
         ClientConnection.HeldFrame held = link.inbox.poll();
         link.heldBytes -= held.frame().length();
@@ -54,7 +53,7 @@ final class RequestBacklog {
         return held;
     }
 
-    /** Appends a request to its link's queue. */
+    /** Appends a request to the queue of its connection. */
     void queue(QueuedRequest request) {
         request.link.enqueue(request);
         request.link.heldBytes += heapBytesOf(request);
@@ -67,7 +66,7 @@ final class RequestBacklog {
         outstanding++;
     }
 
-    /** Takes the oldest request off the queue; there must be one. */
+    /** Removes and returns the oldest queued request, which must exist. */
     QueuedRequest dequeue(ClientConnection link) {
         QueuedRequest request = link.queue.poll();
         link.heldBytes -= heapBytesOf(request);
@@ -88,19 +87,19 @@ final class RequestBacklog {
                         : 0);
     }
 
-    /** Whether more is to be read for the link than its client is sent at once. */
+    /** Whether the responses to the connection's queued reads would fill its send window. */
     boolean hasMuchDue(ClientConnection link) {
         return link.dueBytes >= bounds.unreadBytes();
     }
 
-    /** Drops the frames kept. */
+    /** Discards the held frames. */
     void dropHeld(ClientConnection link) {
         while (!link.inbox.isEmpty()) {
             release(link);
         }
     }
 
-    /** The link is gone. */
+    /** Discards the backlog of a closed connection. */
     void drop(ClientConnection link) {
         throttle.drop(link);
         outstanding -= link.load();

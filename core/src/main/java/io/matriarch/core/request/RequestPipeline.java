@@ -18,10 +18,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The way of a request from its frame to its reply: decoded, passed on or kept for its turn, answered in its turn
- * (CLIENT-4, CLIENT-16).
- */
+/** Processes a request from frame to reply: decodes it, forwards or queues it, and answers it in order (CLIENT-4, CLIENT-16). */
 final class RequestPipeline {
     private static final int OPCODE_AT = 4;
     private static final int REQUEST_HEADER_BYTES = 8;
@@ -38,7 +35,7 @@ final class RequestPipeline {
     private final RequestThrottle throttle;
     private final ClientOutput output;
 
-    /** Syncs without outcome, in the order in which they were passed on; of closed links too. */
+    /** Pending syncs in the order in which they were forwarded, including those of closed connections. */
     private final ArrayDeque<QueuedRequest> syncs = new ArrayDeque<>();
 
     RequestPipeline(
@@ -65,18 +62,22 @@ final class RequestPipeline {
         this.output = output;
     }
 
-    /** The leader is lost, and with it the syncs; writes may be in the history of the next one. */
+    /** Discards the pending syncs after the leader is lost. Writes are kept, because they may be in the next leader's history. */
     void forgetSyncs() {
         syncs.clear();
     }
 
-    // --- taking --------------------------------------------------------------------------------------------------
+    // --- receiving -----------------------------------------------------------------------------------------------
 
     /**
-     * A write is not passed on before the syncs ahead of it have their outcome: it could be committed first, and then a
-     * read between the two would see it. For the same reason what is read ahead of it is read before it is committed, however
-     * slowly the client takes the answers: where those are large, the write waits for them. It also waits while too many writes
-     * of all clients are under way. Everything waits while it is found out who the client is.
+     * Whether the frame must be held. Every request waits while the client's credentials are being verified. A write also waits in three
+     * cases:
+     *
+     * <ul>
+     * <li>An earlier sync is pending. The write could commit first, and a read between the two would see it.
+     * <li>Earlier reads have large responses due. They must be evaluated before the write commits, however slowly the client reads.
+     * <li>Too many writes from all clients are in flight.
+     * </ul>
      */
     boolean mustWait(ClientConnection link, Bytes frame) {
         if (link.judged != null) {
@@ -109,7 +110,7 @@ final class RequestPipeline {
             return ReplySize.expected(
                     Request.decode(opcode, ClientRequest.decode(frame).body()), database.tree());
         } catch (MalformedException malformed) {
-            return 0; // it gets its error when it is taken
+            return 0; // the error is reported when the frame is processed
         }
     }
 
@@ -121,7 +122,7 @@ final class RequestPipeline {
         return new JuteReader(frame.slice(OPCODE_AT, frame.length())).readInt();
     }
 
-    /** Takes a request of an established link, while serving. */
+    /** Processes a request on an established connection. Called only while serving. */
     void take(Now now, ClientConnection link, Bytes frame, long receivedNanos) {
         ClientRequest header;
         try {
@@ -161,12 +162,12 @@ final class RequestPipeline {
         }
         enqueue(now, request, header.body());
         if (sync != null) {
-            // Only now: a leader may answer within the call, and then the next request is taken.
+            // Forward last: a leader may respond within the call, which triggers processing of the next request.
             forward(sync, FreshReads.body());
         }
     }
 
-    /** What a server without a quorum refuses unseen (CLIENT-19); sync, which it cannot keep, is among it. */
+    /** Whether a read-only server rejects the operation without decoding it (CLIENT-19). This includes sync, which needs a leader. */
     private static boolean isChange(int opcode) {
         return switch (opcode) {
             case OpCode.CHECK, OpCode.DELETE_CONTAINER -> true;
@@ -207,7 +208,7 @@ final class RequestPipeline {
         }
         backlog.queue(request);
         if (request.closesLink) {
-            // What follows an unknown operation must not be done while the refusal waits for its turn.
+            // Requests after an unknown operation must not run while its error reply is still queued.
             link.phase = ClientConnection.Phase.CLOSING;
         }
         if (request.isForwarded) {
@@ -224,7 +225,7 @@ final class RequestPipeline {
         };
     }
 
-    /** The state is complete before the upstream is called: a leader may answer within the call. */
+    /** Forwards a request. All state is updated before the upstream is called, because a leader may respond within the call. */
     private void forward(QueuedRequest request, Bytes body) {
         ClientConnection link = request.link;
         throttle.passedOn(link);
@@ -251,8 +252,8 @@ final class RequestPipeline {
     }
 
     /**
-     * Whether what was passed on can be passed on once more: all but what depends on a session that became global with it, or on
-     * one that only this server knew and that its client has closed since.
+     * Whether the connection's forwarded requests can be sent again. They cannot if one of them triggered a session upgrade, or if the
+     * client has since closed its local session.
      */
     boolean isRepeatable(ClientConnection link) {
         return link.queue.stream()
@@ -261,14 +262,14 @@ final class RequestPipeline {
     }
 
     /**
-     * Whether the client may have given the link up, which has a request without outcome. For a third of its timeout no client does
-     * so after it just sent: it would have to miss two pings' answers.
+     * Whether the client may have abandoned a connection that has an unresolved request. No client does so within a third of its timeout
+     * after sending, because it would first have to miss two ping responses.
      */
     boolean isGivenUp(Now now, ClientConnection link) {
         return now.millisSince(link.queue.element().receivedNanos) >= link.timeoutMillis / 3;
     }
 
-    /** Passes on again, in order, what the leader before has not proposed. */
+    /** Forwards again, in order, the requests that the previous leader did not propose. */
     void repeat(ClientConnection link) {
         for (QueuedRequest request : List.copyOf(link.queue)) {
             Bytes body = request.forwarded;
@@ -284,9 +285,9 @@ final class RequestPipeline {
     }
 
     /**
-     * Ephemeral znodes need a session that all servers know (ZAB-12). Its creation goes ahead of the request, and with it
-     * the session ceases to be local, whatever becomes of the creation: should the leader be lost before, the next one
-     * knows whether the session is there.
+     * Upgrades a local session, because ephemeral znodes need a global one (ZAB-12). The createSession is sent before the request. The
+     * session stops being local immediately, whatever the outcome. If the leader is lost first, the next leader's history determines
+     * whether the session exists.
      */
     private void makeGlobal(QueuedRequest request) {
         ClientConnection link = request.link;
@@ -299,9 +300,9 @@ final class RequestPipeline {
         serving.upstream().submit(new WriteRequest(link.sessionId, 0, OpCode.CREATE_SESSION, body, request.identities));
     }
 
-    // --- answering -----------------------------------------------------------------------------------------------
+    // --- replying ------------------------------------------------------------------------------------------------
 
-    /** Sends the reply of a request whose turn it is. */
+    /** Sends the reply to the request at the head of the queue. */
     private void answer(Now now, QueuedRequest request) {
         if (request.isSilent) {
             return;
@@ -313,8 +314,7 @@ final class RequestPipeline {
             int xid = request.opcode == OpCode.PING ? Reply.XID_PING : request.xid;
             reply = new ReadAnswer(database, watches, request, access).to(xid, request.request);
         } else if (reply.zxid() > 0 && (request.isSync() || !request.isForwarded)) {
-            // Decided before its turn, perhaps before a write ahead of it took effect: what a client hears never goes
-            // back.
+            // The reply may predate an earlier write. Update its zxid, because a client must never see zxids decrease.
             reply = new Reply(reply.xid(), lastApplied(), reply.err(), reply.body());
         }
         output.answer(now, request, reply);
@@ -324,7 +324,7 @@ final class RequestPipeline {
         }
     }
 
-    /** The outcome of a request that was passed on; what waited behind it on its connection may go on. */
+    /** Sets the reply of a forwarded request, and answers the requests that are now due on its connection. */
     void resolve(Now now, QueuedRequest resolved, Reply reply) {
         resolved.reply = reply;
         ClientConnection link = resolved.link;
@@ -333,8 +333,8 @@ final class RequestPipeline {
     }
 
     /**
-     * Answers from the front of the queue up to the next without outcome. Where only reads are left they wait for the client to
-     * take what it was sent, so that their answers need no memory meanwhile.
+     * Answers queued requests up to the first unresolved one. If only reads remain, they wait until the client has read earlier responses,
+     * so that their own responses use no memory in the meantime.
      */
     void answerDue(Now now, ClientConnection link) {
         while (link.isOpen() && !link.queue.isEmpty() && !link.queue.peek().isUnresolved()) {
@@ -345,12 +345,12 @@ final class RequestPipeline {
         }
     }
 
-    /** What a client reads ahead of a write of its own is read before that is committed, however slowly it takes answers. */
+    /** Whether only reads are queued. Reads ahead of a write cannot be postponed, because they must not see that write. */
     private static boolean hasOnlyReads(ClientConnection link) {
         return link.queuedReads == link.queue.size();
     }
 
-    /** The oldest sync without outcome has one; answers its connection, null if nobody waits for a sync. */
+    /** Completes the oldest pending sync. Returns its connection, or null if no sync is pending. */
     @Nullable
     ClientConnection synced(Now now) {
         QueuedRequest sync = syncs.poll();
@@ -364,9 +364,9 @@ final class RequestPipeline {
     }
 
     /**
-     * A write of the session's link was applied, unless it is another link's or another server's.
+     * Completes the connection's oldest write if {@code txn} is its outcome.
      *
-     * @return false if it is none that {@code link} waits for
+     * @return false if {@code link} is not waiting for this transaction, which may come from another connection or server
      */
     boolean written(Now now, ClientConnection link, Txn txn, TxnResult result) {
         QueuedRequest write = link.oldestUnresolvedWrite();
@@ -374,7 +374,7 @@ final class RequestPipeline {
             return false;
         }
         if (result.err() == ErrorCode.SESSION_MOVED) {
-            // Without a reply, and it is no orphan: its outcome is known.
+            // No reply is sent. Marking the write as resolved keeps it from being recorded as an orphan.
             write.refuse(ErrorCode.SESSION_MOVED, 0);
             throttle.resolved(link);
             connections.close(link, "session 0x" + Long.toHexString(link.sessionId) + " moved to another server");

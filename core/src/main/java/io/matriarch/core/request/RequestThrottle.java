@@ -6,13 +6,13 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds clients back that ask for more than can be done, by {@link ThrottleRules}, and counts it. Reads are answered at once, so
- * only writes wait for one another; their links take turns.
+ * Throttles clients under overload according to {@link ThrottleRules}, and counts throttling events. Reads are answered immediately, so
+ * only writes wait. Throttled connections are served round-robin.
  */
 final class RequestThrottle {
     private final ThrottleRules rules;
 
-    /** Links whose next request is a write that waits for others, in the order of their turns. */
+    /** Connections whose next request is a throttled write, in the order in which they will be served. */
     private final ArrayDeque<ClientConnection> waiting = new ArrayDeque<>();
 
     private int underWay;
@@ -27,18 +27,18 @@ final class RequestThrottle {
         this.rules = rules;
     }
 
-    // --- writes that wait for others -----------------------------------------------------------------------------
+    // --- throttled writes ----------------------------------------------------------------------------------------
 
     private boolean isFull() {
         return rules.writesUnderWay() > 0 && underWay >= rules.writesUnderWay();
     }
 
-    /** Whether some writes must wait for others now. */
+    /** Whether writes are currently being throttled. */
     boolean isCrowded() {
         return isFull() || !waiting.isEmpty();
     }
 
-    /** Whether the link's next request, a write, must wait; the link gets its turn then, for one write. */
+    /** Whether the connection's next write must wait. If so, the connection is queued for a turn, which allows one write. */
     boolean mustWait(ClientConnection link) {
         boolean hasTurn = link.hasTurn;
         link.hasTurn = false;
@@ -53,7 +53,7 @@ final class RequestThrottle {
         return true;
     }
 
-    /** The link whose turn it is, if there is room for its write; null if there is none. */
+    /** Returns the next connection that may forward a write, or null if none is waiting or the limit is still reached. */
     @Nullable
     ClientConnection next() {
         ClientConnection link = isFull() ? null : waiting.poll();
@@ -64,13 +64,13 @@ final class RequestThrottle {
         return link;
     }
 
-    /** A request was passed on. */
+    /** Counts a forwarded request. */
     void passedOn(ClientConnection link) {
         link.unresolved++;
         underWay++;
     }
 
-    /** It has its outcome; perhaps its link is gone, and was forgotten. */
+    /** Counts a completed request. The requests of a closed connection were already subtracted by {@link #drop}. */
     void resolved(ClientConnection link) {
         link.unresolved--;
         if (link.isOpen()) {
@@ -78,9 +78,9 @@ final class RequestThrottle {
         }
     }
 
-    // --- requests that waited for too long -----------------------------------------------------------------------
+    // --- request timeouts ----------------------------------------------------------------------------------------
 
-    /** Whether a request that came then must be refused now. */
+    /** Whether the request has waited too long and must be rejected. */
     boolean isLate(Now now, long receivedNanos, int opcode) {
         boolean isLate = rules.waitMillis() > 0
                 && opcode != OpCode.PING
@@ -90,7 +90,7 @@ final class RequestThrottle {
         return isLate;
     }
 
-    /** Whether a request that came then is of no use to its client any more. */
+    /** Whether the request has waited longer than its session timeout and must be dropped. */
     boolean isStale(Now now, long receivedNanos, ClientConnection link) {
         boolean isStale = rules.closesStale() && now.millisSince(receivedNanos) > link.timeoutMillis;
         stale += isStale ? 1 : 0;
@@ -99,19 +99,19 @@ final class RequestThrottle {
 
     // --- large requests ------------------------------------------------------------------------------------------
 
-    /** Whether a request of this size is taken or kept at all. */
+    /** Whether a request of this size fits within the limit for large requests. */
     boolean admits(int bytes) {
         boolean isRefused = isLarge(bytes) && largeBytes + bytes > rules.largeBytesInAll();
         largeRefused += isRefused ? 1 : 0;
         return !isRefused;
     }
 
-    /** A request of this size is kept until it is answered. */
+    /** Counts a request of this size as buffered. */
     void kept(int bytes) {
         largeBytes += isLarge(bytes) ? bytes : 0;
     }
 
-    /** It is not kept any more. */
+    /** Counts a request of this size as no longer buffered. */
     void released(int bytes) {
         largeBytes -= isLarge(bytes) ? bytes : 0;
     }
@@ -120,14 +120,14 @@ final class RequestThrottle {
         return rules.largeBytes() >= 0 && bytes > rules.largeBytes();
     }
 
-    // --- links ---------------------------------------------------------------------------------------------------
+    // --- connections ---------------------------------------------------------------------------------------------
 
-    /** The link is not read from because too much is unanswered on all links. */
+    /** Counts a connection that was paused because of the total limit of outstanding requests. */
     void paused() {
         pauses++;
     }
 
-    /** The link is gone with all that it asked. */
+    /** Subtracts all requests of a closed connection. */
     void drop(ClientConnection link) {
         underWay -= link.unresolved;
         if (link.isWaitingForTurn) {
@@ -143,7 +143,7 @@ final class RequestThrottle {
         return new ThrottleFigures(pauses, waits, refused, stale, largeRefused);
     }
 
-    /** Figures start over. */
+    /** Resets the counters. */
     void reset() {
         pauses = 0;
         waits = 0;

@@ -3,15 +3,15 @@ package io.matriarch.core.request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ids of whoever came in by SASL: a user's name, or a principal of Kerberos (CLIENT-11.4).
+ * The ACL scheme for SASL identities, which are user names or Kerberos principals (CLIENT-11.4).
  *
- * @param anybody an id in access lists that means every user ({@code letAnySaslUserDoX}); null if none does
+ * @param anybody an ACL id that matches every SASL user ({@code letAnySaslUserDoX}); null if there is none
  */
 public record SaslScheme(@Nullable String anybody) implements AclScheme {
-    /** Compat: this user may do what any other one may. */
+    /** Compat: this user matches every SASL entry of an ACL. */
     private static final String SUPER = "super";
 
-    /** Compat: {@code name}, {@code name@REALM} or {@code name/host@REALM}; without a realm, whatever there is. */
+    /** Compat: accepts {@code name@REALM}, {@code name/host@REALM}, and any id without a realm. */
     @Override
     public boolean isWellFormed(String id) {
         int at = id.indexOf('@');

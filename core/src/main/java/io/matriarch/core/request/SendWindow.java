@@ -9,32 +9,32 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was sent to clients and not taken by them yet, and the bounds on it. Replies and events beyond them wait, in order and
- * as they are: they mostly refer to what the tree holds anyway, and are encoded when the client has read some. While something
- * of a link waits, no further request of it is taken.
+ * Flow control for data that has been sent to clients but not read yet. Replies and events above the limits are queued in order and encoded
+ * later. Unencoded, they mostly reference data that the tree holds anyway. While a connection has queued replies, its further requests are
+ * held.
  *
- * <p>One bound is on each link. Another is on all links together: from there on a link gets one large answer at a time, and
- * from twice that on large answers wait for room in turn, so that many slow readers cannot use up the memory. A few small ones
- * never wait for other links.
+ * <p>There is a limit per connection and a total limit. Above the total limit, each connection gets one large response at a time. Above
+ * twice that limit, connections take turns for large responses, so that many slow readers cannot exhaust the memory. A few small responses
+ * never wait for other connections.
  */
 final class SendWindow {
-    /** The host is asked to tell when this much was taken; for less it would cost more than it is worth. */
+    /** A writability notification is requested from the host after this many bytes. A smaller amount is not worth the cost. */
     private static final int MARK_BYTES = 64 * 1024;
 
-    /** Clients may leave so many times the events of one link unread together. */
+    /** The total limit of queued events, as a multiple of the limit per connection. */
     private static final int EVENT_SHARES = 4;
 
     private final ClientBounds bounds;
     private final int markBytes;
     private final EffectSink out;
     private final Set<ClientConnection> waitingForRoom = new LinkedHashSet<>();
-    /** On all links together. */
+    /** The unread bytes of all connections. */
     private long unreadBytes;
 
-    /** Of events that wait, likewise. */
+    /** The size of the queued events of all connections. */
     private long unsentEventBytes;
 
-    /** Of lists of names that wait, likewise. Unlike data, they are copies of what the tree holds. */
+    /** The heap use of the queued name lists of all connections. Unlike znode data, these lists are copies. */
     private long unsentListingBytes;
 
     SendWindow(ClientBounds bounds, EffectSink out) {
@@ -43,7 +43,7 @@ final class SendWindow {
         this.out = out;
     }
 
-    /** Sends it behind what was given before, now or later. */
+    /** Sends the reply after all earlier ones, or queues it if the window is full. */
     void send(ClientConnection link, Reply reply) {
         ClientConnection.Unsent last = new ClientConnection.Unsent(reply, ReplySize.of(reply));
         if (link.unsent.isEmpty() && hasRoom(link, last)) {
@@ -70,14 +70,14 @@ final class SendWindow {
         return unsentEventBytes > EVENT_SHARES * bounds.unsentEventBytes();
     }
 
-    /** Whether large responses wait for the clients of other links. */
+    /** Whether large responses must wait for other clients to read. */
     boolean isFull() {
         return unreadBytes >= 2 * bounds.unreadBytesInAll();
     }
 
     /**
-     * Lets the link wait for its turn if a response of this size would have to wait, so that the response need not exist meanwhile.
-     * Call it only while {@link #isFull}.
+     * Queues the connection if a response of this size would have to wait, so that the response is not built yet. Returns whether it was
+     * queued. Call it only while {@link #isFull}.
      */
     boolean waitForRoom(ClientConnection link, long responseBytes) {
         if (responseBytes >= markBytes) {
@@ -91,34 +91,34 @@ final class SendWindow {
         unsentEventBytes += bytes;
     }
 
-    /** Whether more events wait for the link's client than may be kept, the fewer the more wait for others. */
+    /** Whether the connection exceeds its limit of queued events. The limit shrinks as other connections queue events. */
     boolean hasTooManyEvents(ClientConnection link) {
         long left = Math.max(0, EVENT_SHARES * bounds.unsentEventBytes() - unsentEventBytes);
         return link.unsentEventBytes > Math.min(bounds.unsentEventBytes(), left);
     }
 
-    /** The client took what was sent until the host was last asked. */
+    /** Handles the notification that the client has read the awaited bytes. */
     void taken(ClientConnection link) {
         forgetAwaited(link);
         awaitIfDue(link);
         sendWaiting(link);
     }
 
-    /** Sends what waits on the link, as far as there is room. */
+    /** Sends the connection's queued replies while the window has room. */
     void sendWaiting(ClientConnection link) {
         while (!link.unsent.isEmpty() && hasRoom(link, link.unsent.peek())) {
             emit(link, next(link));
         }
     }
 
-    /** The link is about to be closed: all that waits is sent before. */
+    /** Sends all queued replies, regardless of the limits, before the connection is closed. */
     void flush(ClientConnection link) {
         while (!link.unsent.isEmpty()) {
             out.emit(new Effect.SendReply(link.id, next(link).reply()));
         }
     }
 
-    /** The link is gone. */
+    /** Discards the state of a closed connection. */
     void drop(ClientConnection link) {
         forgetAwaited(link);
         link.unsent.clear();
@@ -127,20 +127,20 @@ final class SendWindow {
         waitingForRoom.remove(link);
     }
 
-    /** Whether the link's client took all that it was sent, and gets no more because others did not. */
+    /** Whether the client has read everything and is blocked only because other clients have not. */
     boolean isWaitingForOthers(ClientConnection link) {
         return waitingForRoom.contains(link);
     }
 
     /**
-     * Sends the answer to a ping ahead of what waits, so that a client that waits for others knows that its server lives. It
-     * names no zxid: a client that comes again asks for the events since the last one that it was told.
+     * Sends a ping response ahead of queued replies, so that a blocked client knows that the server is alive. The response must carry no
+     * zxid, because a reconnecting client requests the events after the last zxid that it received.
      */
     void overtake(ClientConnection link, Reply pong) {
         out.emit(new Effect.SendReply(link.id, pong));
     }
 
-    /** The link that has waited longest for other links' clients, if there is room now; it waits no more. */
+    /** Removes and returns the connection that has been blocked longest by other clients. Returns null if there is none or no room. */
     @Nullable
     ClientConnection nextWaiting() {
         if (waitingForRoom.isEmpty() || isFull()) {
@@ -180,7 +180,7 @@ final class SendWindow {
         }
     }
 
-    /** What is too little to ask about counts only behind something that is asked about. */
+    /** Subtracts the connection's bytes from the total. Bytes below the mark count only while a notification is pending. */
     private void forgetAwaited(ClientConnection link) {
         if (link.awaitedBytes > 0) {
             unreadBytes -= link.awaitedBytes + link.sentBytes;
@@ -188,7 +188,7 @@ final class SendWindow {
         }
     }
 
-    /** Whether it may leave now; if not, {@link #taken} or {@link #nextWaiting} says when. */
+    /** Whether the reply can be sent now. If not, {@link #taken} or {@link #nextWaiting} triggers the retry. */
     private boolean hasRoom(ClientConnection link, ClientConnection.Unsent next) {
         if (link.awaitedBytes + link.sentBytes >= bounds.unreadBytes()) {
             return false;

@@ -4,8 +4,8 @@ import io.matriarch.core.port.Now;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a server answers its clients, and through whom it passes on what it cannot answer itself. With a quorum behind it, all
- * are served, at a leader until its lease ends; without one, those that only read may be.
+ * Tracks whether a server is serving clients, and the upstream to which it forwards requests. With a quorum it serves all clients; a leader
+ * does so only until its lease ends. Without a quorum it may serve read-only clients.
  */
 final class Serving {
     private @Nullable Upstream upstream;
@@ -13,22 +13,22 @@ final class Serving {
     private long leaseEndNanos = Long.MAX_VALUE;
     private boolean isEndSeen;
 
-    /** What is passed on goes here; only while there is a quorum. */
+    /** Returns the upstream for forwarded requests. Valid only while there is a quorum. */
     Upstream upstream() {
         return upstream;
     }
 
-    /** Whether clients are served with a quorum; perhaps the lease is over. */
+    /** Whether the server is part of a quorum. Its lease may have expired. */
     boolean hasQuorum() {
         return upstream != null;
     }
 
-    /** From now on through {@code next}; null while there is no quorum. */
+    /** Sets the upstream; null means that there is no quorum. */
     void through(@Nullable Upstream next) {
         upstream = next;
     }
 
-    /** Whether those that only read are served without a quorum. */
+    /** Whether the server is in read-only mode. */
     boolean isReadOnly() {
         return isReadOnly;
     }
@@ -37,7 +37,7 @@ final class Serving {
         isReadOnly = isSo;
     }
 
-    /** Whether what comes over this connection is taken now. */
+    /** Whether frames on this connection are processed now. */
     boolean serves(Now now, ClientConnection link) {
         boolean mayBeReadOnly = link.isReadOnly || link.phase == ClientConnection.Phase.CONNECTING;
         return (upstream != null && !isLeaseOver(now)) || (isReadOnly && mayBeReadOnly);
@@ -47,14 +47,14 @@ final class Serving {
         return now.isAtOrAfter(leaseEndNanos);
     }
 
-    /** Whether the lease is over and this is the first time that somebody asks. */
+    /** Returns true on the first call after the lease has expired. */
     boolean hasLeaseJustEnded(Now now) {
         boolean isFirst = isLeaseOver(now) && !isEndSeen;
         isEndSeen |= isFirst;
         return isFirst;
     }
 
-    /** Moves the end of the lease, Long.MAX_VALUE for none; says whether what was over goes on. */
+    /** Sets the end of the lease; Long.MAX_VALUE means no limit. Returns whether this renews an expired lease. */
     boolean extendLease(Now now, long untilNanos) {
         boolean wasOver = isEndSeen || isLeaseOver(now);
         leaseEndNanos = untilNanos;

@@ -3,10 +3,10 @@ package io.matriarch.core.request;
 import io.matriarch.core.port.Now;
 
 /**
- * A client of this server was heard of.
+ * The last activity of a client of this server.
  *
- * @param sessionId its session, which all servers know
- * @param timeoutMillis the session's timeout
- * @param at when, for the last time
+ * @param sessionId the client's global session
+ * @param timeoutMillis the session timeout
+ * @param at the time of the activity
  */
 public record SessionActivity(long sessionId, int timeoutMillis, Now at) {}

@@ -7,7 +7,7 @@ import io.matriarch.wire.txn.Txn;
 import io.matriarch.wire.txn.TxnHeader;
 import org.jspecify.annotations.Nullable;
 
-/** What an applied transaction means to one server's connections: an answer, a session, an end. */
+/** Maps each applied transaction to its effect on this server's connections: a reply, a new session or a close. */
 final class TransactionOutcomes {
     private final Serving serving;
     private final ClientConnections connections;
@@ -31,7 +31,7 @@ final class TransactionOutcomes {
         this.pipeline = pipeline;
     }
 
-    /** Answers the connection that waited for it, and may go on; null if there is none. */
+    /** Handles an applied transaction. Returns the connection that was waiting for it and can now proceed, or null. */
     @Nullable
     ClientConnection of(Now now, Txn txn, TxnResult result) {
         TxnHeader header = txn.header();
@@ -57,7 +57,7 @@ final class TransactionOutcomes {
         return null;
     }
 
-    /** A transaction of the link's session that it does not wait for. */
+    /** Handles a transaction of the connection's session that the connection is not waiting for. */
     private void foreign(ClientConnection link, TxnHeader header) {
         String session = "session 0x" + Long.toHexString(link.sessionId);
         if (!serving.hasQuorum()) {
@@ -67,7 +67,7 @@ final class TransactionOutcomes {
         }
     }
 
-    /** Whoever asked for it gets an answer; a link whose session ended otherwise closes without a word. */
+    /** Handles a closeSession. A client that requested it gets a reply. Otherwise the connection is closed without one. */
     private @Nullable ClientConnection closed(Now now, Txn txn, TxnResult result) {
         long sessionId = txn.header().clientId();
         orphans.forget(sessionId);

@@ -8,35 +8,35 @@ import io.matriarch.wire.txn.TxnDigest;
 import io.matriarch.wire.txn.TxnHeader;
 
 /**
- * How long a transaction may be (ZAB-D16, ZOOKEEPER-4306): what is longer no learner could read from the wire, nor anybody from the
- * log, and with it the ensemble would be down for good. It is therefore not proposed; whoever asked is told BAD_ARGUMENTS,
- * which every client knows and none repeats. A request within {@code jute.maxbuffer} gets there by sequence numbers and, above
- * all, by the scheme auth, which stands for all of the client's identities.
+ * Limits the size of a transaction (ZAB-D16, ZOOKEEPER-4306). An oversized transaction could not be read from the wire or from the log,
+ * which would stop the ensemble permanently. The leader therefore rejects it with BAD_ARGUMENTS, which every client knows and none retries.
+ * A request within {@code jute.maxbuffer} can grow past the limit through sequence suffixes and, above all, through the auth scheme, which
+ * expands to all of the client's identities.
  *
- * <p>The end of a session cannot be refused. Its paths are left out, which means those that each server knows, and these are
- * the same everywhere after the same transactions.
+ * <p>A closeSession cannot be rejected, so its path list is omitted instead. Each server then deletes the ephemeral znodes that it knows.
+ * These are the same on all servers after the same transactions.
  *
- * @param maxBytes of a transaction with its header and its digest
- * @param report is told of each that is refused
+ * @param maxBytes the maximum size of a transaction, including its header and digest
+ * @param report called for each rejected request
  */
 public record TxnLimit(int maxBytes, Report report) {
     private static final int AROUND_BODY_BYTES = TxnHeader.SIZE_BYTES + TxnDigest.SIZE_BYTES;
 
     static final TxnLimit NONE = new TxnLimit(Integer.MAX_VALUE, (request, sizeBytes) -> {});
 
-    /** Who is told of what is refused. */
+    /** A callback for rejected requests. */
     @FunctionalInterface
     public interface Report {
-        /** {@code request} would have become a transaction of {@code sizeBytes} at least. */
+        /** Reports that {@code request} would have become a transaction of at least {@code sizeBytes}. */
         void refused(WriteRequest request, long sizeBytes);
     }
 
-    /** Whether a body of so many bytes is too long. */
+    /** Whether a body of this size exceeds the limit. */
     boolean isExceededBy(long bodyBytes) {
         return bodyBytes > maxBytes - AROUND_BODY_BYTES;
     }
 
-    /** {@code body}, or what is proposed in its place. */
+    /** Returns {@code body} if it fits, and otherwise the body to propose instead. */
     TxnBody keep(WriteRequest request, TxnBody body) {
         long size = body.sizeBytes();
         if (!isExceededBy(size)) {

@@ -36,11 +36,11 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leader's first look at every write: it becomes exactly one transaction, an error transaction if a check fails (ZAB-13).
- * Checks are made against everything prepared before, applied or not, in the order of CLIENT-6.2 and CLIENT-6.3; the first
- * that fails decides.
+ * Turns each write into exactly one transaction on the leader. A failed check yields an error transaction (ZAB-13). The checks see all
+ * previously prepared transactions, whether applied or not. They run in the order of CLIENT-6.2 and CLIENT-6.3, and the first failure
+ * determines the error.
  *
- * <p>Make a new one for every term of leading, over a tree to which everything known has been applied.
+ * <p>Create a new instance each time a server becomes leader, after all known transactions have been applied to the tree.
  */
 public final class TxnPreparation {
     private static final int ANY_VERSION = -1;
@@ -64,20 +64,20 @@ public final class TxnPreparation {
     private int openingSessions;
 
     /**
-     * Prepares for {@code tree}; tell it of every transaction that is applied ({@link #applied}).
+     * Creates an instance for {@code tree}. The caller must report every applied transaction with {@link #applied}.
      *
-     * @param isDigesting whether transactions carry the digest of the tree after them (ZAB-6.2)
+     * @param isDigesting whether each transaction carries the digest of the resulting tree (ZAB-6.2)
      */
     public TxnPreparation(DataTree tree, boolean isDigesting) {
         this(tree, isDigesting, sessionId -> false, MembershipChange.never(), TxnLimit.NONE, ZnodeConfig.DEFAULT);
     }
 
     /**
-     * The same where sessions that are not in the tree may write too, but for ephemeral znodes.
+     * Creates an instance that also accepts writes from local sessions, except for the creation of ephemeral znodes.
      *
-     * @param membership what reconfig is checked against
-     * @param limit how long a transaction may be
-     * @param config what operators decide about znodes
+     * @param membership validates reconfig requests
+     * @param limit the size limit of a transaction
+     * @param config the znode settings
      */
     public TxnPreparation(
             DataTree tree,
@@ -98,11 +98,10 @@ public final class TxnPreparation {
     }
 
     /**
-     * The transaction that {@code request} becomes; everything prepared later sees its effects. Requests with session 0 are
-     * the leader's own.
+     * Returns the transaction for {@code request}. Later calls see its effects. Requests with session id 0 come from the leader itself.
      *
-     * @param zxid its zxid, above all before
-     * @param wallMillis the time to stamp on it
+     * @param zxid the zxid of the transaction, greater than all earlier ones
+     * @param wallMillis the timestamp of the transaction
      */
     public Txn prepare(WriteRequest request, Zxid zxid, long wallMillis) {
         pending.begin();
@@ -110,7 +109,7 @@ public final class TxnPreparation {
         try {
             body = limit.keep(request, body(request, zxid, wallMillis));
         } catch (MalformedException malformed) {
-            // From a peer that did not check (ZAB-R26); a transaction of its own all the same.
+            // The forwarding peer did not validate the request (ZAB-R26). It still becomes a transaction.
             body = new ErrorTxn(ErrorCode.MARSHALLING_ERROR);
         }
         if (body instanceof ErrorTxn || (body instanceof MultiTxn multi && multi.isFailed())) {
@@ -123,20 +122,19 @@ public final class TxnPreparation {
     }
 
     /**
-     * Compat: a failed multi carries the unchanged digest, any other error none (ZAB-6.2); nor does a closeSession without
-     * paths (6.4).
+     * Compat: a failed multi carries the unchanged digest. Other errors (ZAB-6.2) and a closeSession without paths (ZAB-6.4) carry none.
      */
     private @Nullable TxnDigest digestAfter(TxnBody body) {
         boolean isBare = body instanceof ErrorTxn || (body instanceof CloseSessionTxn close && close.paths() == null);
         return isDigesting && !isBare ? new TxnDigest(TxnDigest.VERSION, pending.digest()) : null;
     }
 
-    /** The error transaction for a request that was refused before any check, such as with SESSION_MOVED. */
+    /** Returns the error transaction for a request that is rejected before any check, for example with SESSION_MOVED. */
     public Txn refuse(WriteRequest request, Zxid zxid, long wallMillis, int err) {
         return new Txn(header(request, zxid, wallMillis, OpCode.ERROR), new ErrorTxn(err), null);
     }
 
-    /** Tells {@code listener} of the first write that goes beyond a quota, and again after one that was within it. */
+    /** Sets the listener for exceeded quotas. It is called for the first violation, and again only after a write within the quota. */
     public void reportQuotas(Consumer<Quotas.Excess> listener) {
         quotas.reportTo(listener);
     }
@@ -146,7 +144,7 @@ public final class TxnPreparation {
         admission = new WriteAdmission(tree, limits, out);
     }
 
-    /** The tree has applied everything up to {@code zxid}. */
+    /** Drops the pending state up to {@code zxid}, which the tree has now applied. */
     public void applied(Zxid zxid) {
         pending.applied(zxid);
         admission.applied(zxid.value());
@@ -157,7 +155,7 @@ public final class TxnPreparation {
         }
     }
 
-    /** Changes to znodes that are prepared and not yet applied. */
+    /** Returns the number of znode changes that are prepared but not yet applied. */
     public int outstandingChanges() {
         return pending.size();
     }
@@ -181,7 +179,7 @@ public final class TxnPreparation {
             return closeSession(call);
         }
         if (decoded instanceof Request.DeleteContainer delete) {
-            // ZAB-R25: Apache takes this from anybody.
+            // ZAB-R25: ZooKeeper accepts this from any client.
             return request.sessionId() == 0 ? znodes.deleteContainer(delete, call) : failed(ErrorCode.UNIMPLEMENTED);
         }
         if (decoded instanceof Request.Reconfig && !membership.isEnabled()) {
@@ -200,7 +198,7 @@ public final class TxnPreparation {
         if (decoded instanceof Request.Reconfig reconfig) {
             return reconfig(reconfig, call);
         }
-        // A check outside of multi would make logs unreadable to Apache (ZAB-6.1).
+        // ZooKeeper cannot read a log that contains a check outside a multi (ZAB-6.1).
         return isPartOnly(decoded) ? failed(ErrorCode.UNIMPLEMENTED) : single(decoded, call);
     }
 
@@ -214,7 +212,7 @@ public final class TxnPreparation {
         return request instanceof Request.Check;
     }
 
-    /** The permission is asked for last (CLIENT-15). By default the znode is for whoever is super to write. */
+    /** Prepares a reconfig. The permission is checked last (CLIENT-15). By default only the super user may write the config znode. */
     private TxnBody reconfig(Request.Reconfig request, Call call) {
         MembershipChange.Outcome outcome = membership.of(request, call.zxid());
         Configuration next = outcome.next();
@@ -234,8 +232,8 @@ public final class TxnPreparation {
     // --- multi ---------------------------------------------------------------------------------------------------
 
     /**
-     * All or nothing; after a failure the earlier parts keep their bodies and the later ones get -2 (ZAB-6.3). The parts
-     * of one that gets too long are not all made: the scheme auth can make them many times as long as their request.
+     * Prepares a multi atomically. After a failure, earlier parts keep their bodies and later parts get error -2 (ZAB-6.3). Preparation
+     * stops once the size limit is exceeded, because the auth scheme can make the parts many times larger than the request.
      */
     private TxnBody multi(Request.Multi multi, Call call) {
         List<SubTxn> parts = new ArrayList<>(multi.ops().size());

@@ -3,33 +3,32 @@ package io.matriarch.core.request;
 import io.matriarch.wire.Bytes;
 
 /**
- * The way to the leader while this server serves clients: the leader itself, or a learner's link to it. Everything given
- * to it is handled in the order given. Each call has one outcome, told to {@link ClientService}, unless serving ends first.
+ * The channel to the leader while this server is serving: the leader itself, or a learner's connection to it. Calls are handled in order.
+ * Each call has one outcome, which is reported to {@link ClientService} unless serving stops first.
  */
 public interface Upstream {
-    /** Have this become a transaction. Outcome: a transaction with its session id and cxid is applied. */
+    /** Submits a write. The outcome is an applied transaction with the request's session id and cxid. */
     void submit(WriteRequest request);
 
-    /** Outcome: {@link ClientService#synced(Now)}, in the order of the calls, behind every transaction it must reflect. */
+    /** Requests a sync. {@link ClientService#synced(Now)} is called in request order, after every transaction that it must reflect. */
     void sync(long sessionId, int cxid, Bytes body);
 
-    /** Ask whether this session may go on here. Outcome: {@link ClientService#revalidated}. */
+    /** Asks the leader whether the session may resume on this server. The outcome is {@link ClientService#revalidated}. */
     void revalidate(long sessionId, int timeoutMillis);
 
     /**
-     * Whether the outcome of a revalidation comes behind those of all writes that its session made before, through whatever
-     * server: then nothing that comes later is an answer to an earlier link. Apache's leaders answer at once.
+     * Whether a revalidation completes only after all earlier writes of the session, through any server. If so, no later transaction
+     * belongs to an earlier connection. ZooKeeper leaders respond immediately instead.
      */
     boolean revalidatesBehindWrites();
 
-    /** Whether the way leads to a server of ZooKeeper 3.4, which must not be asked for what that does not know (ZAB-19). */
+    /** Whether the upstream is a ZooKeeper 3.4 server, which must not receive operations that it does not support (ZAB-19). */
     default boolean isOf34() {
         return false;
     }
 
     /**
-     * Whether something given to {@code before}, through which this server served last, may become a transaction yet,
-     * though it is not among those that are applied now.
+     * Whether a request sent to {@code before}, the previous upstream, may still become a transaction although it has not been applied yet.
      */
     boolean mayYetPropose(Upstream before);
 }

@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The reply to a write, from its transaction and what became of it (CLIENT-6.1, CLIENT-12). */
+/** Builds the reply to a write from its transaction and the result of applying it (CLIENT-6.1, CLIENT-12). */
 final class WriteAnswer {
     private WriteAnswer() {}
 
@@ -35,7 +35,7 @@ final class WriteAnswer {
         return new Reply(request.xid, zxid, ErrorCode.OK, response);
     }
 
-    /** Deviation: in a multi, Apache says SESSION_EXPIRED if it came through a follower. */
+    /** Deviation: for a multi that arrives through a follower, ZooKeeper returns SESSION_EXPIRED instead. */
     private static int err(QueuedRequest request, TxnResult result) {
         boolean isOfLocalSession = request.isRefusedLocally && result.err() == ErrorCode.SESSION_EXPIRED;
         return isOfLocalSession ? ErrorCode.EPHEMERAL_ON_LOCAL_SESSION : result.err();
@@ -69,12 +69,15 @@ final class WriteAnswer {
         return new Response.MultiResults(results);
     }
 
-    /** Where servers of ZooKeeper 3.4 are about a create2 becomes a create, and only the answer is that of a create2 (ZAB-19). */
+    /**
+     * Returns the type of the response. With ZooKeeper 3.4 members, a create2 is logged as a create but still gets a create2 response
+     * (ZAB-19).
+     */
     private static int asked(@Nullable Request request, int type) {
         return type == OpCode.CREATE && request != null && request.opcode() == OpCode.CREATE2 ? OpCode.CREATE2 : type;
     }
 
-    /** Compat: every creation that is answered with a stat reports itself as create2. */
+    /** Compat: every create variant that returns a stat is reported as create2. */
     private static int resultType(int type) {
         return type == OpCode.CREATE_CONTAINER || type == OpCode.CREATE_TTL ? OpCode.CREATE2 : type;
     }

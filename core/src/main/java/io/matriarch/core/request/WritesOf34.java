@@ -11,13 +11,13 @@ import io.matriarch.wire.txn.Txn;
 import java.util.List;
 
 /**
- * What servers of ZooKeeper 3.4 know of writes (ZAB-19). A leader of 3.4 closes the connection of who passes on anything else, and a
- * follower of 3.4 leaves, or drops parts of a multi in silence.
+ * Determines which writes ZooKeeper 3.4 supports (ZAB-19). On an unsupported write, a 3.4 leader closes the connection of the forwarding
+ * server. A 3.4 follower disconnects or silently drops parts of a multi.
  */
 public final class WritesOf34 {
     private WritesOf34() {}
 
-    /** Whether they know neither the request nor one that means the same. */
+    /** Whether ZooKeeper 3.4 supports neither the request nor an equivalent one. */
     public static boolean lack(Request request) {
         if (request instanceof Request.Multi multi) {
             return multi.ops().stream().anyMatch(WritesOf34::lack);
@@ -28,7 +28,7 @@ public final class WritesOf34 {
         };
     }
 
-    /** The same for a request as it was passed on; one that cannot be read is refused for that. */
+    /** Like {@link #lack(Request)}, for a forwarded request. Returns false for a malformed request, which is rejected later. */
     public static boolean lack(WriteRequest request) {
         try {
             return lack(Request.decode(request.opcode(), request.body()));
@@ -37,7 +37,7 @@ public final class WritesOf34 {
         }
     }
 
-    /** The request with {@code create} for each {@code create2}: only the answer to the client tells the two apart. */
+    /** Replaces each {@code create2} with {@code create}. The two differ only in the response to the client. */
     public static WriteRequest translated(WriteRequest request) {
         if (request.opcode() == OpCode.CREATE2) {
             return new WriteRequest(
@@ -63,7 +63,7 @@ public final class WritesOf34 {
                 : part;
     }
 
-    /** Whether they can read and apply this transaction. */
+    /** Whether ZooKeeper 3.4 can read and apply this transaction. */
     public static boolean hold(LogEntry entry) {
         Txn txn = Txn.decode(entry.payload());
         boolean areParts = !(txn.body() instanceof MultiTxn multi)

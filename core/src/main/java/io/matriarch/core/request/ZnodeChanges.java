@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.function.LongPredicate;
 
 /**
- * What one request for one znode becomes, alone or as part of a multi: the checks of CLIENT-6.2 and CLIENT-6.3 in their order,
- * against the tree as it will be. The first that fails decides; what passes them all is put into that tree.
+ * Prepares one znode operation, alone or as part of a multi. It runs the checks of CLIENT-6.2 and CLIENT-6.3 in order against the pending
+ * tree. The first failure determines the error. If all checks pass, the change is added to the pending tree.
  */
 final class ZnodeChanges {
     private static final int EPHEMERAL = 1;
@@ -40,10 +40,10 @@ final class ZnodeChanges {
     private final ZnodeConfig config;
     private final QuotaChecks quotas;
 
-    /** Who asks, as whom, and which transaction it would be, when. */
+    /** The context of an operation: the caller's session and identities, and the zxid and time of the transaction. */
     record Call(long sessionId, List<Id> identities, long zxid, long wallMillis) {}
 
-    /** @param isAlive whether a session is known to all servers and has not ended */
+    /** Creates an instance. {@code isAlive} tests whether a session is global and has not ended. */
     ZnodeChanges(PendingTree pending, LongPredicate isAlive, ZnodeConfig config, QuotaChecks quotas) {
         this.pending = pending;
         this.isAlive = isAlive;
@@ -52,7 +52,7 @@ final class ZnodeChanges {
         this.quotas = quotas;
     }
 
-    /** The body of a transaction, or of a part of one; an {@link ErrorTxn} if a check fails. */
+    /** Returns the body of a transaction or of a multi part; an {@link ErrorTxn} if a check fails. */
     TxnBody single(Request request, Call call) {
         if (request instanceof Request.Create create) {
             return create(create, call);
@@ -72,7 +72,7 @@ final class ZnodeChanges {
         return new ErrorTxn(err);
     }
 
-    /** A session that not all servers know owns no ephemeral znode (ZAB-12). */
+    /** Whether the session is global and alive. Only such a session can own ephemeral znodes (ZAB-12). */
     private boolean isKnown(long sessionId) {
         return isAlive.test(sessionId);
     }
@@ -118,7 +118,9 @@ final class ZnodeChanges {
         return created(request, path, parent, acl, call);
     }
 
-    /** The modes of CLIENT-6.2, checks 1 to 3. Compat: of create and createContainer, the opcode decides. */
+    /**
+     * Validates the create mode (CLIENT-6.2, checks 1 to 3). Compat: the opcode, not the mode, distinguishes create from createContainer.
+     */
     private int whyNotMode(Request.Create request) {
         int flags = request.flags();
         if (flags < 0 || flags > LAST_FLAG) {
@@ -128,7 +130,7 @@ final class ZnodeChanges {
         if (isTtl && !config.grantsTtl()) {
             return ErrorCode.UNIMPLEMENTED;
         }
-        // Deviation: Apache's server takes createTTL of another mode with a negative time, and then cannot apply it.
+        // Deviation: ZooKeeper accepts a createTTL with a non-TTL mode and a negative TTL, and then fails to apply it.
         boolean isOfMode = isTtl == (request.opcode() == OpCode.CREATE_TTL);
         boolean isInRange = !isTtl || (request.ttl() > 0 && request.ttl() <= NodeOwner.MAX_TTL_MILLIS);
         return isOfMode && isInRange ? ErrorCode.OK : ErrorCode.BAD_ARGUMENTS;
@@ -165,7 +167,7 @@ final class ZnodeChanges {
                 && (request.flags() & EPHEMERAL) != 0;
     }
 
-    /** Deviation: Apache's counter sticks here too, but could then hand out a number again; ours refuses. */
+    /** Deviation: ZooKeeper's counter also stops at the maximum, but it can then reuse a number. Matriarch rejects the create. */
     private static boolean isExhausted(PendingNode parent) {
         return parent.createdChildren == Integer.MAX_VALUE || parent.createdChildren < 0;
     }
@@ -209,7 +211,7 @@ final class ZnodeChanges {
         };
     }
 
-    /** Checked again here, since things may have changed since the znode was found empty (CLIENT-9.5). */
+    /** Repeats the checks, because the znode may have changed since the leader found it empty (CLIENT-9.5). */
     TxnBody deleteContainer(Request.DeleteContainer request, Call call) {
         PendingNode node = isReserved(request.path()) ? null : pending.find(request.path());
         if (node == null) {
@@ -290,7 +292,7 @@ final class ZnodeChanges {
                 : new CheckTxn(request.path(), node.version);
     }
 
-    /** Path, existence, permission: the checks that all but creation and deletion begin with (CLIENT-6.3). */
+    /** Checks path, existence and permission, the first checks of every operation except create and delete (CLIENT-6.3). */
     int whyNotChange(String path, int permission, Call call) {
         if (!ZnodePath.isValid(path)) {
             return ErrorCode.BAD_ARGUMENTS;

@@ -3,9 +3,9 @@ package io.matriarch.core.session;
 import java.util.List;
 
 /**
- * Sessions that end at one instant unless they are heard of before.
+ * A group of sessions that expire at the same instant unless they are touched first.
  *
- * @param atNanos the instant, as {@link io.matriarch.core.port.Now#nanos} counts
- * @param sessions their ids, at least one
+ * @param atNanos the expiry time, on the clock of {@link io.matriarch.core.port.Now#nanos}
+ * @param sessions the session ids, at least one
  */
 public record Expiry(long atNanos, List<Long> sessions) {}

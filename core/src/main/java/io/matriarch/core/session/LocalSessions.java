@@ -7,14 +7,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sessions that only this server knows (ZAB-12, CLIENT-10.5): no transaction opens or closes them, they own no
- * znode, and they expire by this server's clock, as {@link SessionTracker} describes.
+ * Tracks the local sessions, which only this server knows (ZAB-12, CLIENT-10.5). They are opened and closed without a transaction and own
+ * no znodes. This server expires them as described in {@link SessionTracker}.
  *
- * <p>Deviation: in Apache they end when the server loses its leader. Here they stay: nothing in them depends on a leader.
- * Their clocks stand still while this server serves nobody, and start anew when it does again.
+ * <p>Deviation: ZooKeeper ends local sessions when the server loses its leader. Matriarch keeps them, because they do not depend on a
+ * leader. Their timers stop while this server is not serving, and restart when it serves again.
  */
 public final class LocalSessions {
-    /** More than one server can serve; without a bound, clients that connect and vanish would fill the memory. */
+    /** More than one server can serve. Without a limit, clients that connect and disappear would exhaust the memory. */
     public static final int MAX_SESSIONS = 1_000_000;
 
     private final int tickMillis;
@@ -22,38 +22,38 @@ public final class LocalSessions {
     private final Map<Long, Session> sessions = new LinkedHashMap<>();
     private @Nullable SessionTracker clock;
 
-    /** @param isReadOnly granted while there was no quorum, and gone once there is one */
+    /** A local session. {@code isReadOnly} marks one that was created without a quorum and ends when the quorum returns. */
     private record Session(int timeoutMillis, boolean isReadOnly) {}
 
     /**
-     * None yet.
+     * Creates an empty table.
      *
-     * @param tickMillis sessions expire at multiples of it
-     * @param maxSessions at most so many
+     * @param tickMillis the granularity of expiry times
+     * @param maxSessions the maximum number of sessions
      */
     public LocalSessions(int tickMillis, int maxSessions) {
         this.tickMillis = tickMillis;
         this.maxSessions = maxSessions;
     }
 
-    /** This server serves from now on: every session gets its full timeout. */
+    /** Starts the timers when the server starts serving. Every session gets its full timeout. */
     public void startClocks(Now now) {
         SessionTracker started = new SessionTracker(now, tickMillis);
         sessions.forEach((id, session) -> started.track(now, id, session.timeoutMillis));
         clock = started;
     }
 
-    /** This server serves nobody: nothing expires. */
+    /** Stops the timers, so that no session expires while the server is not serving. */
     public void stopClocks() {
         clock = null;
     }
 
-    /** Whether there is room for one more. */
+    /** Whether another session can be opened. */
     public boolean hasRoom() {
         return sessions.size() < maxSessions;
     }
 
-    /** A new session, whose clock starts now. */
+    /** Opens a session and starts its timer. */
     public void open(Now now, long sessionId, int timeoutMillis, boolean isReadOnly) {
         sessions.put(sessionId, new Session(timeoutMillis, isReadOnly));
         if (clock != null) {
@@ -61,12 +61,12 @@ public final class LocalSessions {
         }
     }
 
-    /** Whether this is one of them. */
+    /** Whether the session is local. */
     public boolean has(long sessionId) {
         return sessions.containsKey(sessionId);
     }
 
-    /** Restarts the clock of a session, from now on with {@code timeoutMillis}; false if it is none of them. */
+    /** Restarts the session's timer with {@code timeoutMillis}. Returns false if the session is not local. */
     public boolean touch(Now now, long sessionId, int timeoutMillis) {
         Session session = sessions.get(sessionId);
         if (session == null) {
@@ -81,7 +81,7 @@ public final class LocalSessions {
         return true;
     }
 
-    /** The session ended, or all servers know it now; false if it was none of them. */
+    /** Removes a session that has ended or was upgraded. Returns false if the session was not local. */
     public boolean remove(long sessionId) {
         if (clock != null) {
             clock.forget(sessionId);
@@ -89,7 +89,7 @@ public final class LocalSessions {
         return sessions.remove(sessionId) != null;
     }
 
-    /** There is a quorum again: what was granted without one ends. */
+    /** Removes the sessions that were created in read-only mode. */
     public void endReadOnly() {
         for (Long id : List.copyOf(sessions.keySet())) {
             if (sessions.get(id).isReadOnly) {
@@ -105,7 +105,7 @@ public final class LocalSessions {
         return ids;
     }
 
-    /** Removes the sessions whose time has passed, and answers which. */
+    /** Removes the expired sessions and returns their ids. */
     public List<Long> expire(Now now) {
         if (clock == null) {
             return List.of();
@@ -115,12 +115,12 @@ public final class LocalSessions {
         return expired;
     }
 
-    /** When {@link #expire} will have something to do, unless sessions are touched; Long.MAX_VALUE if never. */
+    /** Returns the next expiry time, or Long.MAX_VALUE if there is none. */
     public long deadlineNanos() {
         return clock == null ? Long.MAX_VALUE : clock.deadlineNanos();
     }
 
-    /** All of them by when they expire, the next first; empty while this server serves nobody. */
+    /** Returns the sessions grouped by expiry time, earliest first. The list is empty while the server is not serving. */
     public List<Expiry> expiries() {
         return clock == null ? List.of() : clock.expiries();
     }

@@ -4,29 +4,28 @@ import io.matriarch.wire.ServerId;
 import java.util.function.LongPredicate;
 
 /**
- * Makes the ids of new sessions (CLIENT-3.3):
+ * Generates session ids (CLIENT-3.3).
  *
  * <pre>
  * byte 0      server id
- * bytes 1-5   milliseconds when this object was made, low 40 bits
- * bytes 6-7   0, then counting up over the whole id
+ * bytes 1-5   creation time of this generator in milliseconds, low 40 bits
+ * bytes 6-7   counter that starts at 0 and overflows into the higher bytes
  * </pre>
  *
- * Deviation: the milliseconds are the wall clock's, not the monotonic ones that start anew with the machine, and ids in
- * use are skipped (ZAB-R23).
+ * Deviation: the time comes from the wall clock, because the monotonic clock restarts at every boot. Ids in use are skipped (ZAB-R23).
  */
 public final class SessionIds {
-    /** As an owner of ephemeral znodes, an id with this top byte would look like a time to live (ZAB-6.5). */
+    /** In the ephemeralOwner field, an id with this top byte would be mistaken for a TTL marker (ZAB-6.5). */
     private static final long TTL_TOP_BYTE = 0xFF;
 
     private long next;
 
-    /** Ids of server {@code self} from {@code wallMillis} on. */
+    /** Creates a generator for server {@code self} that starts at {@code wallMillis}. */
     public SessionIds(ServerId self, long wallMillis) {
         next = (topByte(self) << 56) | ((wallMillis << 24) >>> 8);
     }
 
-    /** Whether server {@code server} makes such ids. */
+    /** Whether the session id carries the top byte of {@code server}. */
     public static boolean isOf(ServerId server, long sessionId) {
         return sessionId >>> 56 == topByte(server);
     }
@@ -36,7 +35,7 @@ public final class SessionIds {
         return top == TTL_TOP_BYTE ? 0xFE : top;
     }
 
-    /** An id that was not given before and for which {@code isInUse} is false. */
+    /** Returns a new id for which {@code isInUse} is false. */
     public long next(LongPredicate isInUse) {
         long id = next;
         while (id == 0 || id == Long.MIN_VALUE || isInUse.test(id)) {

@@ -1,19 +1,19 @@
 package io.matriarch.core.session;
 
 /**
- * Which sessions a server grants besides those that the whole ensemble knows.
+ * The settings for local sessions, read-only mode and linearizable reads.
  *
- * @param hasLocal new sessions are known to the server that grants them, and to no other (localSessionsEnabled)
- * @param mayUpgrade such a session becomes one that all servers know when it first creates an ephemeral znode; without it
- *     the creation is refused (localSessionsUpgradingEnabled)
- * @param hasReadOnly clients that allow it are served, for reading, while there is no quorum (readonlymode.enabled)
- * @param isAlwaysFresh whatever is read shows all that was committed when it was asked for (matriarch.reads)
+ * @param hasLocal whether new sessions are local to the server that creates them (localSessionsEnabled)
+ * @param mayUpgrade whether a local session becomes global when it first creates an ephemeral znode; otherwise the create is rejected
+ *     (localSessionsUpgradingEnabled)
+ * @param hasReadOnly whether a server without a quorum serves reads to clients that allow it (readonlymode.enabled)
+ * @param isAlwaysFresh whether all reads are linearizable (matriarch.reads)
  */
 public record SessionRules(boolean hasLocal, boolean mayUpgrade, boolean hasReadOnly, boolean isAlwaysFresh) {
-    /** Every session is known to all servers, and without a quorum nobody is served: ZooKeeper's defaults. */
+    /** ZooKeeper's defaults: all sessions are global, and no client is served without a quorum. */
     public static final SessionRules DEFAULT = new SessionRules(false, false, false);
 
-    /** Reads are answered from what their server has. */
+    /** Creates settings in which reads are answered from the local tree without a sync. */
     public SessionRules(boolean hasLocal, boolean mayUpgrade, boolean hasReadOnly) {
         this(hasLocal, mayUpgrade, hasReadOnly, false);
     }

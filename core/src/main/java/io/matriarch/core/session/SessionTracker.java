@@ -11,11 +11,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leader's clock of every session (CLIENT-10.1), and through which learner each is served (ZAB-12).
+ * Tracks on the leader the expiry time of each session (CLIENT-10.1) and the server that owns it (ZAB-12).
  *
- * <p>A session expires at the next boundary after its last touch plus its timeout, so between one timeout and one timeout plus
- * the distance of boundaries; that is one tick in Apache (CLIENT-10.1). Sessions with the same boundary share a bucket; a
- * touch within the same bucket costs a look-up. A new leader makes a new tracker and so gives every session its full timeout.
+ * <p>Expiry times are rounded up to the next multiple of an interval. A session therefore expires between one timeout and one timeout plus
+ * one interval after its last touch. In ZooKeeper the interval is one tick (CLIENT-10.1). Sessions with the same expiry time share a
+ * bucket, and a touch that stays in the same bucket costs only a lookup. A new leader creates a new tracker, which gives every session its
+ * full timeout.
  */
 public final class SessionTracker {
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -30,10 +31,10 @@ public final class SessionTracker {
         @Nullable
         ServerId owner;
 
-        /** The zxid's value. */
+        /** The zxid of the session's latest transaction. */
         long lastWrite;
 
-        /** The neighbours in its bucket. */
+        /** The neighbors in the session's bucket. */
         @Nullable
         Session previous;
 
@@ -45,7 +46,7 @@ public final class SessionTracker {
         }
     }
 
-    /** Sessions with the same boundary, in the order in which they came; they are their own list, as there may be many. */
+    /** The sessions with the same expiry time, in insertion order. The list is intrusive to save memory. */
     private static final class Bucket {
         @Nullable
         Session first;
@@ -91,16 +92,16 @@ public final class SessionTracker {
     private final long grainMillis;
     private final LongTable<Session> sessions = new LongTable<>();
 
-    /** By boundary, in grains since the origin. */
+    /** Keyed by expiry time, in intervals since the origin. */
     private final TreeMap<Long, Bucket> buckets = new TreeMap<>();
 
-    /** A tracker without sessions, whose boundaries lie {@code grainMillis} apart and count from {@code now}. */
+    /** Creates an empty tracker whose expiry times are multiples of {@code grainMillis} from {@code now}. */
     public SessionTracker(Now now, int grainMillis) {
         this.originNanos = now.nanos();
         this.grainMillis = grainMillis;
     }
 
-    /** Starts the clock of a session, new or known; a known one keeps its owner and its closing mark. */
+    /** Starts the timer of a new or known session. A known session keeps its owner and its closing flag. */
     public void track(Now now, long sessionId, int timeoutMillis) {
         Session session = sessions.get(sessionId);
         if (session == null) {
@@ -113,10 +114,10 @@ public final class SessionTracker {
     }
 
     /**
-     * Restarts the clock of a session, from now on with {@code timeoutMillis}.
+     * Restarts the session's timer with {@code timeoutMillis}.
      *
-     * @param now when it was heard of; may be earlier than what is known already
-     * @return false if it is unknown or closing
+     * @param now the time of the activity; may be earlier than the last recorded one
+     * @return false if the session is unknown or closing
      */
     public boolean touch(Now now, long sessionId, int timeoutMillis) {
         Session session = sessions.get(sessionId);
@@ -127,7 +128,7 @@ public final class SessionTracker {
         return true;
     }
 
-    /** Restarts the clock of a session with the timeout it has; nothing happens if it is unknown or closing. */
+    /** Restarts the session's timer with its current timeout. Does nothing if the session is unknown or closing. */
     public void touch(Now now, long sessionId) {
         Session session = sessions.get(sessionId);
         if (session != null) {
@@ -135,7 +136,7 @@ public final class SessionTracker {
         }
     }
 
-    /** The session has ended: its closing was applied. */
+    /** Removes a session after its closeSession has been applied. */
     public void forget(long sessionId) {
         Session session = sessions.remove(sessionId);
         if (session != null) {
@@ -143,7 +144,7 @@ public final class SessionTracker {
         }
     }
 
-    /** Its closing was proposed: it does not expire again, and its requests are refused. */
+    /** Marks a session whose closeSession has been proposed. It no longer expires, and its requests are rejected. */
     public void markClosing(long sessionId) {
         Session session = sessions.get(sessionId);
         if (session != null) {
@@ -163,7 +164,7 @@ public final class SessionTracker {
         return sessions.containsKey(sessionId);
     }
 
-    /** The session's newest transaction, committed or not. */
+    /** Records the session's latest transaction, committed or not. */
     public void wrote(long sessionId, Zxid zxid) {
         Session session = sessions.get(sessionId);
         if (session != null) {
@@ -171,18 +172,18 @@ public final class SessionTracker {
         }
     }
 
-    /** The newest that {@link #wrote} told of this session; {@code otherwise} if it is unknown. */
+    /** Returns the zxid last passed to {@link #wrote} for the session, or {@code otherwise} if the session is unknown. */
     public Zxid lastWrite(long sessionId, Zxid otherwise) {
         Session session = sessions.get(sessionId);
         return session == null ? otherwise : new Zxid(session.lastWrite);
     }
 
-    /** Sessions known, closing ones included. */
+    /** Returns the number of sessions, including closing ones. */
     public int count() {
         return sessions.size();
     }
 
-    /** The sessions whose time has passed, each marked as closing; each is returned once. */
+    /** Marks the expired sessions as closing and returns them. Each session is returned once. */
     public List<Long> expired(Now now) {
         List<Long> expired = new ArrayList<>();
         while (!buckets.isEmpty() && now.isAtOrAfter(nanosOf(buckets.firstKey()))) {
@@ -195,12 +196,12 @@ public final class SessionTracker {
         return expired;
     }
 
-    /** When {@link #expired} will have something to tell, unless sessions are touched; Long.MAX_VALUE if never. */
+    /** Returns the next expiry time, or Long.MAX_VALUE if there is none. */
     public long deadlineNanos() {
         return buckets.isEmpty() ? Long.MAX_VALUE : nanosOf(buckets.firstKey());
     }
 
-    /** All sessions that are not closing by when they expire, the next to expire first; a copy. */
+    /** Returns a copy of the sessions that are not closing, grouped by expiry time, earliest first. */
     public List<Expiry> expiries() {
         List<Expiry> expiries = new ArrayList<>(buckets.size());
         buckets.forEach((bucket, members) -> expiries.add(new Expiry(
@@ -212,12 +213,12 @@ public final class SessionTracker {
     // --- owners --------------------------------------------------------------------------------------------------
 
     /**
-     * Whether a request of the session may come through {@code through}: 0, SESSION_EXPIRED if the session is unknown or
-     * closing, SESSION_MOVED if another server owns it. The first request makes the server it came through the owner.
+     * Checks a request of the session that arrived via server {@code through}. Returns 0, SESSION_EXPIRED if the session is unknown or
+     * closing, or SESSION_MOVED if another server owns it. The first request sets the owner.
      *
-     * <p>A server that is gone goes on to own its sessions, until they are resumed elsewhere: what comes through another
-     * one without that was sent before the session moved, and is too late. So a learner that comes back over another link
-     * may go on with the clients it kept, unless they have moved meanwhile.
+     * <p>A disconnected server keeps its sessions until they are resumed elsewhere. A request that arrives via another server without a
+     * resume was sent before the session moved, and is stale. A learner that reconnects can therefore continue to serve the clients that it
+     * kept, unless they have moved in the meantime.
      */
     public int check(long sessionId, ServerId through) {
         Session session = sessions.get(sessionId);
@@ -230,7 +231,7 @@ public final class SessionTracker {
         return session.owner.equals(through) ? ErrorCode.OK : ErrorCode.SESSION_MOVED;
     }
 
-    /** The session was opened or resumed through {@code through}: requests through another server have come too late. */
+    /** Records that the session was opened or resumed on server {@code through}. Requests via other servers are now stale. */
     public void setOwner(long sessionId, ServerId through) {
         Session session = sessions.get(sessionId);
         if (session != null) {
@@ -238,7 +239,7 @@ public final class SessionTracker {
         }
     }
 
-    /** Whether the session is alive; then its client is heard through {@code through}, which owns it from now on. */
+    /** Touches the session and makes {@code through} its owner. Returns false if the session is not alive. */
     public boolean resume(Now now, long sessionId, int timeoutMillis, ServerId through) {
         boolean isAlive = touch(now, sessionId, timeoutMillis);
         if (isAlive) {
@@ -247,7 +248,7 @@ public final class SessionTracker {
         return isAlive;
     }
 
-    /** Who owns it; null if unknown or owned by nobody yet. */
+    /** Returns the owning server, or null if the session is unknown or has no owner yet. */
     public @Nullable ServerId owner(long sessionId) {
         Session session = sessions.get(sessionId);
         return session == null ? null : session.owner;

@@ -4,8 +4,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Objects by their hashes, in 10 to 14 bytes for each: two arrays, with linear probing. The caller brings the hash, whose high
- * bits must be well spread, and tells apart the objects that share one:
+ * A hash table with linear probing that uses two arrays and 10 to 14 bytes per object. The caller supplies the hash, whose high bits must
+ * be well distributed, and compares the objects that share a hash:
  *
  * <pre>{@code
  * for (int slot = slots.first(hash); slot >= 0; slot = slots.next(slot)) {
@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>Neither a search nor growth looks at an object with another hash, and nothing is written into the objects: in a large heap the
- * first is a miss of the processor's cache, and the second work for the garbage collector. It never shrinks.
+ * <p>Lookups and resizing never dereference an object with a different hash, which in a large heap would be a CPU cache miss. The table
+ * never writes to the objects, which would cause work for the garbage collector. The table never shrinks.
  */
 public final class HashSlots<T> {
     private static final int FREE = 0;
@@ -23,51 +23,51 @@ public final class HashSlots<T> {
 
     private final int firstSlots;
 
-    /** A fifth of them at least is free, and ends each search. */
+    /** At least a fifth of the slots are free. A free slot ends a search. */
     private int[] hashes = NO_HASHES;
 
     private @Nullable Object[] values = NO_VALUES;
     private int size;
 
     /**
-     * Takes no memory for slots until the first object comes.
+     * Creates a table that allocates no slots until the first object is added.
      *
-     * @param firstSlots how many there are then; each growth adds a third
+     * @param firstSlots the size of the first allocation; each resize adds a third
      */
     public HashSlots(int firstSlots) {
         this.firstSlots = firstSlots;
     }
 
-    /** How many objects it holds. */
+    /** Returns the number of objects. */
     public int size() {
         return size;
     }
 
-    /** The first slot with this hash; -1 if there is none. A slot is valid until the next change. */
+    /** Returns the first slot with this hash, or -1 if there is none. A slot is valid until the table is modified. */
     public int first(int hash) {
         int kept = kept(hash);
         return search(kept, home(kept));
     }
 
-    /** The next slot with the hash of {@code slot}; -1 if there is none. */
+    /** Returns the next slot with the same hash as {@code slot}, or -1 if there is none. */
     public int next(int slot) {
         return search(hashes[slot], after(slot));
     }
 
-    /** The object in a slot that {@link #first} or {@link #next} has named. */
-    @SuppressWarnings("unchecked") // only add brings objects
+    /** Returns the object in a slot obtained from {@link #first} or {@link #next}. */
+    @SuppressWarnings("unchecked") // add stores only values of type T
     public T at(int slot) {
         return (T) values[slot];
     }
 
-    /** Adds an object, beside any that has the same hash. */
+    /** Adds an object. Existing objects with the same hash are kept. */
     public void add(int hash, T value) {
         reserve(1);
         put(kept(hash), value);
         size++;
     }
 
-    /** Makes room for {@code count} more objects at once. */
+    /** Ensures capacity for {@code count} more objects. */
     public void reserve(int count) {
         int slots = hashes.length;
         while (5L * (size + count) > 4L * slots) {
@@ -78,13 +78,13 @@ public final class HashSlots<T> {
         }
     }
 
-    /** Removes this very object, which was added with this hash. */
+    /** Removes an object by identity. It must have been added with this hash. */
     public void remove(int hash, T value) {
         int gap = first(hash);
         while (values[gap] != value) {
             gap = next(gap);
         }
-        // What had to pass this slot on the way from its home moves up (Knuth, volume 3, 6.4, algorithm R).
+        // Shift back the entries whose probe sequence crossed this slot (Knuth, volume 3, 6.4, algorithm R).
         for (int slot = after(gap); hashes[slot] != FREE; slot = after(slot)) {
             if (distance(home(hashes[slot]), slot) >= distance(gap, slot)) {
                 hashes[gap] = hashes[slot];
@@ -97,7 +97,7 @@ public final class HashSlots<T> {
         size--;
     }
 
-    /** Shows all objects to {@code action}, which must not change the table. The same history gives the same order. */
+    /** Passes every object to {@code action}, which must not modify the table. The order depends only on the sequence of operations. */
     public void forEach(Consumer<T> action) {
         for (int slot = 0; slot < hashes.length; slot++) {
             if (hashes[slot] != FREE) {
@@ -136,12 +136,12 @@ public final class HashSlots<T> {
         }
     }
 
-    /** The hash as it stands in a slot: never {@link #FREE}. */
+    /** Returns the hash as stored in a slot, which is never {@link #FREE}. */
     private static int kept(int hash) {
         return hash | 1;
     }
 
-    /** Where the search begins: the hash as a fraction of the table, so that a table can have any length. */
+    /** Returns the first slot to probe. The hash is scaled to the table length, which therefore need not be a power of two. */
     private int home(int kept) {
         return (int) ((Integer.toUnsignedLong(kept) * hashes.length) >>> Integer.SIZE);
     }

@@ -11,21 +11,21 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values by numbers, in the order in which the numbers came: a {@link java.util.LinkedHashMap} that takes some 25 bytes for each
- * instead of 70 to 90, which counts for sessions and connections.
+ * An insertion-ordered map with long keys. It uses about 25 bytes per entry, compared with 70 to 90 for a {@link java.util.LinkedHashMap},
+ * which matters for sessions and connections.
  *
- * <p>Numbers and values lie in two arrays in their order, and a third finds them by hash, with linear probing. What is removed
- * leaves a gap until the arrays are full; then they are made anew for what is left, larger or smaller.
+ * <p>Keys and values are stored in insertion order in two arrays. A third array is a hash index with linear probing. A removal leaves a
+ * gap. When the arrays are full, they are compacted and resized to fit the remaining entries.
  */
 public final class LongTable<V> extends AbstractMap<Long, V> {
     private static final int FIRST_ROOM = 8;
-    /** Spreads numbers that differ in a few bits over all places: 2^64 divided by the golden ratio. */
+    /** The Fibonacci hashing multiplier, 2^64 divided by the golden ratio. It spreads keys that differ in only a few bits. */
     private static final long SPREAD = 0x9E3779B97F4A7C15L;
 
     private long[] keys = new long[FIRST_ROOM];
-    /** Null where one was removed. */
+    /** Null for a removed entry. */
     private @Nullable Object[] values = new Object[FIRST_ROOM];
-    /** At the place of its hash, or behind it, one more than where a number lies; 0 ends the search. */
+    /** The hash index. Each slot holds the position of a key plus one, or 0 if it is free. */
     private int[] places = new int[2 * FIRST_ROOM];
 
     private int end;
@@ -37,7 +37,7 @@ public final class LongTable<V> extends AbstractMap<Long, V> {
         return size;
     }
 
-    /** The value of {@code key}; null if it has none. */
+    /** Returns the value of {@code key}, or null if there is none. */
     public @Nullable V get(long key) {
         int at = find(key);
         return at < 0 ? null : value(at);
@@ -48,7 +48,7 @@ public final class LongTable<V> extends AbstractMap<Long, V> {
         return find(key) >= 0;
     }
 
-    /** Gives {@code key} another value, or its first; answers the one before, or null. */
+    /** Sets the value of {@code key}. Returns the previous value, or null. */
     public @Nullable V keep(long key, V value) {
         int at = find(key);
         if (at >= 0) {
@@ -68,7 +68,7 @@ public final class LongTable<V> extends AbstractMap<Long, V> {
         return null;
     }
 
-    /** Forgets {@code key}; answers its value, or null. */
+    /** Removes {@code key}. Returns its value, or null. */
     public @Nullable V remove(long key) {
         int at = find(key);
         if (at < 0) {
@@ -84,12 +84,12 @@ public final class LongTable<V> extends AbstractMap<Long, V> {
         return before;
     }
 
-    @SuppressWarnings("unchecked") // only keep fills the array
+    @SuppressWarnings("unchecked") // the array holds only values of type V
     private V value(int at) {
         return (V) values[at];
     }
 
-    /** Where the number lies; -1 if it is not there. */
+    /** Returns the position of the key, or -1 if it is absent. */
     private int find(long key) {
         int mask = places.length - 1;
         for (int place = placeOf(key, mask); places[place] != 0; place = (place + 1) & mask) {
@@ -114,7 +114,7 @@ public final class LongTable<V> extends AbstractMap<Long, V> {
         return (int) ((key * SPREAD) >>> 32) & mask;
     }
 
-    /** Closes the gaps, and makes room for {@code room} numbers. */
+    /** Compacts the arrays and resizes them to {@code room} entries. */
     private void rebuild(int room) {
         long[] oldKeys = keys;
         Object[] oldValues = values;
@@ -139,7 +139,7 @@ public final class LongTable<V> extends AbstractMap<Long, V> {
         Arrays.fill(values, end, values.length, null);
     }
 
-    // --- as any map --------------------------------------------------------------------------------------------------
+    // --- Map methods -------------------------------------------------------------------------------------------------
 
     @Override
     public @Nullable V get(@Nullable Object key) {
@@ -169,7 +169,7 @@ public final class LongTable<V> extends AbstractMap<Long, V> {
         rebuild(FIRST_ROOM);
     }
 
-    /** As they came; what is removed must be removed from the table itself. */
+    /** Returns the entries in insertion order. The iterator does not support removal. */
     @Override
     public Set<Map.Entry<Long, V>> entrySet() {
         return new AbstractSet<>() {

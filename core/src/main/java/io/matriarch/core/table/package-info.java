@@ -1,5 +1,5 @@
 /**
- * Tables for what there may be a million of.
+ * Memory-efficient hash tables for millions of entries.
  *
  * <p>May use: nothing.
  */

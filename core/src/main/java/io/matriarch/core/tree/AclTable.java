@@ -9,18 +9,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The distinct access lists of a tree, counted (DISK-5.3). Ids count from 1 and are never used twice; a list that no
- * znode names any more is dropped. The open list is not in the table.
+ * The distinct ACLs of a tree, with reference counts (DISK-5.3). Ids start at 1 and are never reused. An ACL is removed when no znode
+ * refers to it. The open ACL is not in the table.
  */
 final class AclTable {
-    /** Nobody may do anything: stands in for a list that a snapshot failed to define (DISK-R12). */
+    /** A placeholder that grants nothing, for an ACL that is missing from a snapshot (DISK-R12). */
     private static final List<Acl> CLOSED = List.of(new Acl(0, Id.ANYONE));
 
-    /** One list. Znodes refer to it directly. */
+    /** One distinct ACL. Znodes refer to it directly. */
     static final class Entry {
         final long id;
         final List<Acl> list;
-        /** Of all znodes with this list that have nothing particular. */
+        /** The details shared by all unmodified znodes with this ACL. */
         final Details untouched = new Details(this);
 
         long uses;
@@ -43,7 +43,7 @@ final class AclTable {
     private int unresolved;
     private long heapBytes;
 
-    /** The entry of {@code list}, with one use more. */
+    /** Returns the entry for {@code list} and increments its reference count. */
     Entry use(List<Acl> list) {
         if (list.equals(Acl.OPEN)) {
             return OPEN;
@@ -59,7 +59,7 @@ final class AclTable {
         return entry;
     }
 
-    /** An entry of its own for a znode whose list is not known yet. */
+    /** Returns a separate placeholder entry for a znode whose ACL is not known yet. */
     Entry useUnresolved(long id) {
         unresolved++;
         Entry entry = new Entry(id, CLOSED);
@@ -94,12 +94,12 @@ final class AclTable {
         return heapBytes;
     }
 
-    /** Znodes whose list is not known yet. */
+    /** Returns the number of znodes whose ACL is not known yet. */
     int unresolved() {
         return unresolved;
     }
 
-    /** A copy, in order of ids. */
+    /** Returns a copy of the ACLs, ordered by id. */
     Map<Long, List<Acl>> lists() {
         Map<Long, List<Acl>> lists = new LinkedHashMap<>();
         for (Entry entry : byId.values()) {

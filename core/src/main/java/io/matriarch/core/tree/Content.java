@@ -6,8 +6,7 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Name and data of a znode in one array, which is never written again: a text and an array of their own would take 40 bytes
- * more.
+ * Packs the name and data of a znode into one immutable array. A separate string and array would take 40 more bytes.
  *
  * <pre>
  * length of the name, 1 byte, up to 254 | name in Latin-1 | data
@@ -23,7 +22,7 @@ final class Content {
 
     private Content() {}
 
-    /** The name is what follows the first {@code nameStart} characters of {@code path}. */
+    /** Packs {@code data} with the name that starts at index {@code nameStart} of {@code path}. */
     static byte[] of(String path, int nameStart, @Nullable Bytes data) {
         int end = path.length();
         int units = 0;
@@ -45,12 +44,12 @@ final class Content {
         return content;
     }
 
-    @SuppressWarnings("deprecation") // it drops the high bytes, and there are none
+    @SuppressWarnings("deprecation") // getBytes drops the high bytes, which are all zero here
     private static void copyLatin1(String path, int from, byte[] target, int at) {
         path.getBytes(from, path.length(), target, at);
     }
 
-    /** The same name with other data. */
+    /** Returns a new array with the same name and the given data. */
     static byte[] withData(byte[] content, @Nullable Bytes data) {
         int nameBytes = nameBytes(content);
         byte[] changed = allocate(nameBytes, isWide(content), data);
@@ -79,7 +78,7 @@ final class Content {
 
     static String name(byte[] content) {
         if (isWide(content)) {
-            // No charset would do: half a surrogate pair would be lost.
+            // Copy the chars directly, because a charset decoder would lose an unpaired surrogate.
             char[] units = new char[nameLength(content)];
             copyName(content, units, 0);
             return new String(units);
@@ -87,7 +86,7 @@ final class Content {
         return new String(content, nameStart(content), nameBytes(content), StandardCharsets.ISO_8859_1);
     }
 
-    /** Bytes that the characters of {@code text} from {@code start} on take in a name or a string: one each, or two each. */
+    /** Returns the size of {@code text} from index {@code start} as a name or string: one or two bytes per character. */
     static long encodedBytes(String text, int start) {
         int units = 0;
         for (int i = start; i < text.length(); i++) {
@@ -96,12 +95,12 @@ final class Content {
         return (units > 0xff ? 2L : 1L) * (text.length() - start);
     }
 
-    /** Characters of the name. */
+    /** Returns the length of the name in characters. */
     static int nameLength(byte[] content) {
         return isWide(content) ? nameBytes(content) / 2 : nameBytes(content);
     }
 
-    /** Writes the name into {@code target} from {@code start} on. */
+    /** Copies the name into {@code target} at index {@code start}. */
     static void copyName(byte[] content, char[] target, int start) {
         int length = nameLength(content);
         for (int i = 0; i < length; i++) {
@@ -109,7 +108,7 @@ final class Content {
         }
     }
 
-    /** Whether the name stands in {@code path} from {@code start} to {@code end}. */
+    /** Whether the name equals the range of {@code path} from {@code start} to {@code end}. */
     static boolean isNameIn(byte[] content, String path, int start, int end) {
         if (end - start != nameLength(content)) {
             return false;
@@ -135,7 +134,7 @@ final class Content {
 
     // --- the data ------------------------------------------------------------------------------------------------
 
-    /** A slice of {@code content}; null if the znode has none. */
+    /** Returns the data as a slice of {@code content}, or null if the data is null. */
     static @Nullable Bytes data(byte[] content) {
         return isLong(content) && (content[1] & NO_DATA) != 0
                 ? null

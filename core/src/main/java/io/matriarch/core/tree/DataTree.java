@@ -17,16 +17,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The database: znodes, the sessions that are open, and the zxid of the last transaction applied. The same transactions
- * make the same tree on every server; nothing else changes it, but for {@link #setConfig}.
+ * The replicated state: the znodes, the open sessions, and the zxid of the last applied transaction. The same transactions produce the same
+ * tree on every server. Apart from transactions, only {@link #setConfig} changes the tree.
  *
- * <p>Source: CLIENT-9, DISK-7 to DISK-9. Paths are full; "/" and "" both name the root.
+ * <p>Source: CLIENT-9, DISK-7 to DISK-9. Paths are absolute. Both "/" and "" name the root.
  */
 public final class DataTree {
     static final String ZOOKEEPER = "/zookeeper";
     static final String QUOTA = "/zookeeper/quota";
 
-    /** Where clients read the membership. */
+    /** The znode from which clients read the ensemble configuration. */
     public static final String CONFIG = "/zookeeper/config";
 
     final AclTable acls = new AclTable();
@@ -45,14 +45,16 @@ public final class DataTree {
     private final DigestLog digestLog = new DigestLog();
 
     private Zxid lastApplied = Zxid.ZERO;
-    /** Of the znodes of the snapshot that this tree was loaded from; one that is fuzzy or restored has some above its label. */
+    /**
+     * The highest czxid in the snapshot that this tree was loaded from. In a fuzzy or restored snapshot it can exceed the snapshot's zxid.
+     */
     private Zxid newestLoaded = Zxid.ZERO;
 
     private long digest;
     private long dataBytes;
     private long znodeHeapBytes;
 
-    /** The empty database: the reserved znodes of DISK-8 and nothing else, at zxid 0. */
+    /** Creates an empty tree at zxid 0 that contains only the reserved znodes (DISK-8). */
     public DataTree() {
         this(true);
     }
@@ -69,8 +71,8 @@ public final class DataTree {
     // --- changing ------------------------------------------------------------------------------------------------
 
     /**
-     * Does what DISK-7 says, tells {@code listener} of it, and moves {@link #lastApplied} afterwards. Applying a
-     * transaction again, or onto a snapshot that already holds its effects, does no harm.
+     * Applies a transaction (DISK-7), notifies {@code listener}, and then advances {@link #lastApplied}. It is safe to apply a transaction
+     * again, or to a snapshot that already contains its effects.
      */
     public TxnResult apply(Txn txn, TreeListener listener) {
         TxnResult result = applier.apply(txn, listener);
@@ -85,14 +87,14 @@ public final class DataTree {
         return result;
     }
 
-    /** The tree is known to hold all that was committed up to {@code zxid}, though no transaction may carry it. */
+    /** Advances {@link #lastApplied} without a transaction. The tree must contain everything committed up to {@code zxid}. */
     public void advanceTo(Zxid zxid) {
         if (zxid.isAfter(lastApplied)) {
             lastApplied = zxid;
         }
     }
 
-    /** This tree, which was loaded from a backup, counts as the state at {@code zxid}, whatever its znodes say. */
+    /** Marks a tree loaded from a backup as the state at {@code zxid}, regardless of the zxids in its znodes. */
     public void restoredAt(Zxid zxid) {
         newestLoaded = newest();
         lastApplied = zxid;
@@ -100,10 +102,10 @@ public final class DataTree {
     }
 
     /**
-     * Writes the membership into {@link #CONFIG} without a transaction (DISK-8): on this server only, seen by no
-     * watch and by no digest.
+     * Writes the ensemble configuration to {@link #CONFIG} without a transaction (DISK-8). The change is local to this server, fires no
+     * watch and does not affect the digest.
      *
-     * @param version of the configuration, a zxid
+     * @param version the configuration version, a zxid
      */
     public void setConfig(String text, long version, long wallMillis) {
         addMissingReserved();
@@ -124,12 +126,12 @@ public final class DataTree {
         return lastApplied;
     }
 
-    /** No znode was created by a later transaction. */
+    /** Returns an upper bound on the czxid of all znodes. */
     public Zxid newest() {
         return newestLoaded.isAfter(lastApplied) ? newestLoaded : lastApplied;
     }
 
-    /** The znode with this path, which need not be a valid one; null if there is none. */
+    /** Returns the znode at this path, or null if there is none. The path may be invalid. */
     public @Nullable Znode find(String path) {
         return find(path, path.length());
     }
@@ -143,7 +145,7 @@ public final class DataTree {
         return index.find(path, end);
     }
 
-    /** Znodes, the root and the reserved ones included; Apache reports one more, having the root twice. */
+    /** Returns the number of znodes, including the root and the reserved ones. ZooKeeper counts the root twice and reports one more. */
     public int nodeCount() {
         return index.size() + 1;
     }
@@ -178,7 +180,7 @@ public final class DataTree {
         return sessions.size();
     }
 
-    /** Characters of all paths and bytes of all data, as {@code zk_approximate_data_size} counts. */
+    /** Returns the total length of all paths and data, as reported by {@code zk_approximate_data_size}. */
     public long approximateDataBytes() {
         return dataBytes;
     }
@@ -199,8 +201,8 @@ public final class DataTree {
     }
 
     /**
-     * The first transaction after which this tree's digest was not the one that the leader had given; null if all were
-     * equal. Then this tree is not the one it should be (DISK-R17).
+     * Returns the first transaction after which this tree's digest differed from the leader's, or null if all matched. A mismatch means
+     * that the trees have diverged (DISK-R17).
      */
     public @Nullable Zxid digestMismatch() {
         return digestCheck.mismatch();
@@ -216,25 +218,24 @@ public final class DataTree {
         digestCheck.ignoreThrough(zxid);
     }
 
-    /** After how many transactions the digest was not the one that the leader had given. */
+    /** Returns the number of transactions after which the digest differed from the leader's. */
     public long digestMismatches() {
         return digestCheck.mismatches();
     }
 
-    /** Digests at some zxids that every server has in common. */
+    /** Returns the digests recorded at zxids that all servers share. */
     public DigestLog digestLog() {
         return digestLog;
     }
 
     /**
-     * Nothing above {@code zxid} is in this tree, which was loaded from a snapshot that may have been written while
-     * transactions went on: from the next one on, digests are compared.
+     * Declares that the possibly fuzzy snapshot contained no change after {@code zxid}. Digests are compared from the next transaction on.
      */
     public void exactFrom(Zxid zxid) {
         digestCheck.exactFrom(zxid);
     }
 
-    /** How much there is below the znodes that have a quota. */
+    /** Returns the quota limits and usage. */
     public Quotas quotas() {
         return quotas;
     }
@@ -243,7 +244,7 @@ public final class DataTree {
         return sessions.containsKey(sessionId);
     }
 
-    /** Timeouts in milliseconds by session id, in the order of creation; a view. */
+    /** Returns a view of the session timeouts in milliseconds by session id, in creation order. */
     public Map<Long, Integer> sessions() {
         return Collections.unmodifiableMap(sessions);
     }
@@ -253,12 +254,12 @@ public final class DataTree {
         return paths(ephemerals.of(sessionId));
     }
 
-    /** The sessions that own ephemeral znodes, each once; a copy. */
+    /** Returns a copy of the ids of the sessions that own ephemeral znodes. */
     public List<Long> ephemeralOwners() {
         return ephemerals.owners();
     }
 
-    /** Sessions that own znodes but are not open: their closing must be proposed by a new leader (ZAB-R24). */
+    /** Returns the sessions that own znodes but are not open. A new leader must propose closing them (ZAB-R24). */
     public List<Long> unknownOwners() {
         List<Long> unknown = new ArrayList<>();
         for (Long owner : ephemerals.owners()) {
@@ -269,12 +270,12 @@ public final class DataTree {
         return unknown;
     }
 
-    /** Whether there are containers or znodes with a time to live, which servers of ZooKeeper 3.4 take for ephemeral ones. */
+    /** Whether the tree has container or TTL znodes, which ZooKeeper 3.4 would mistake for ephemeral znodes. */
     public boolean hasNodesAbove34() {
         return !containers.isEmpty() || !ttlNodes.isEmpty();
     }
 
-    /** Container znodes that had children once and have none now (CLIENT-9.5): their deletion may be proposed. */
+    /** Returns the containers that once had children and are now empty. The leader may propose their deletion (CLIENT-9.5). */
     public List<String> emptyContainers() {
         return containers.stream()
                 .filter(node -> node.childCount() == 0 && node.createdChildren() > 0)
@@ -282,7 +283,7 @@ public final class DataTree {
                 .toList();
     }
 
-    /** Container znodes that never had children and were made, or given data, before {@code wallMillis}. */
+    /** Returns the containers that never had children and were last modified before {@code wallMillis}. */
     public List<String> unusedContainers(long wallMillis) {
         return containers.stream()
                 .filter(node -> node.createdChildren() == 0 && node.mtime() < wallMillis)
@@ -290,7 +291,7 @@ public final class DataTree {
                 .toList();
     }
 
-    /** Childless znodes whose time to live has passed at {@code wallMillis} (CLIENT-9.5). */
+    /** Returns the childless TTL znodes that have expired at {@code wallMillis} (CLIENT-9.5). */
     public List<String> expiredTtlNodes(long wallMillis) {
         List<String> expired = new ArrayList<>();
         for (Znode node : ttlNodes) {
@@ -301,7 +302,7 @@ public final class DataTree {
         return expired;
     }
 
-    /** All znodes below {@code node}; takes time in proportion. */
+    /** Returns the number of descendants of {@code node}. Takes linear time. */
     public int descendantCount(Znode node) {
         int count = 0;
         Znode at = node;
@@ -322,8 +323,8 @@ public final class DataTree {
     }
 
     /**
-     * Refuses a tree in which some znode's access list was in no snapshot and in no transaction since (DISK-R12). Call
-     * it when the log has been replayed.
+     * Throws if a znode refers to an ACL that is in neither the snapshot nor a later transaction (DISK-R12). Call it after the log has been
+     * replayed.
      */
     public void requireResolvedAcls() {
         if (acls.unresolved() > 0) {
@@ -335,8 +336,8 @@ public final class DataTree {
     // --- snapshots -----------------------------------------------------------------------------------------------
 
     /**
-     * A view of the tree as it is now, to be read piece by piece while transactions go on being applied. Takes time in
-     * proportion to sessions and access lists, not to znodes. Close it.
+     * Returns a point-in-time view that can be read incrementally while transactions are applied. The cost is proportional to the number of
+     * sessions and ACLs, not znodes. The caller must close the view.
      */
     public FrozenTree freeze() {
         FrozenTree view = new FrozenTree(this, root);
@@ -348,7 +349,7 @@ public final class DataTree {
         frozen.remove(view);
     }
 
-    /** Whether an open view shows {@code node}, which was deleted. */
+    /** Whether an open view still contains the deleted {@code node}. */
     boolean isShown(Znode node) {
         for (FrozenTree view : frozen) {
             if (view.showsDeleted(node)) {
@@ -363,17 +364,17 @@ public final class DataTree {
         private final TreeLoader loader = new TreeLoader(new DataTree(false));
 
         /**
-         * Takes the next piece.
+         * Adds the next piece.
          *
-         * @throws MalformedException saying what is wrong and at which path; the loader is of no use afterwards
+         * @throws MalformedException with the problem and the path; the loader cannot be used afterward
          */
         public void accept(SnapshotPiece piece) {
             loader.accept(piece);
         }
 
         /**
-         * The tree, labelled {@code label}: the transactions after it are to be applied next. From which of them on their
-         * digests count, the snapshot's end tells, or later {@link DataTree#exactFrom}.
+         * Returns the tree at zxid {@code label}. Later transactions are applied next. The snapshot's trailer, or a later call to {@link
+         * DataTree#exactFrom}, determines the zxid from which digests are compared.
          *
          * @throws MalformedException if pieces are missing
          */
@@ -392,7 +393,7 @@ public final class DataTree {
 
     // --- for the applier and the loader --------------------------------------------------------------------------
 
-    /** Call before any field of a znode changes; {@link #afterChange} afterwards. */
+    /** Must be called before any field of a znode changes. Call {@link #afterChange} afterward. */
     void beforeChange(Znode node, String path) {
         digest -= digests.of(node, path);
         for (int i = 0; i < frozen.size(); i++) {
@@ -418,13 +419,13 @@ public final class DataTree {
         acls.release(before);
     }
 
-    /** Puts a finished znode into the tree; the parent's counters are the caller's. */
+    /** Adds a fully initialized znode to the tree. The caller updates the parent's cversion and pzxid. */
     void attach(Znode node, String path) {
         index.add(node, path);
         link(node, path);
     }
 
-    /** Lets the znodes be found, each of which was linked. */
+    /** Adds already linked znodes to the path index. */
     void index(LoadedZnodes loaded) {
         Znode twice = index.addAll(loaded);
         if (twice != null) {
@@ -432,7 +433,7 @@ public final class DataTree {
         }
     }
 
-    /** The same without letting the znode be found. */
+    /** Like {@link #attach}, but does not add the znode to the path index. */
     void link(Znode node, String path) {
         node.parent.linkChild(node);
         node.parent.own().childCount++;
@@ -445,7 +446,7 @@ public final class DataTree {
         register(node);
     }
 
-    /** Takes a childless znode out of the tree; the parent's counters are the caller's. */
+    /** Removes a childless znode from the tree. The caller updates the parent's pzxid. */
     void detach(Znode node, String path) {
         beforeChange(node, path);
         unregister(node);
@@ -465,7 +466,7 @@ public final class DataTree {
         }
     }
 
-    /** The session's ephemeral znodes; a copy. */
+    /** Returns a copy of the session's ephemeral znodes. */
     List<Znode> ephemeralNodes(long sessionId) {
         return ephemerals.of(sessionId);
     }

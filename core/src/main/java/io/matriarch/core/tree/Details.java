@@ -3,11 +3,11 @@ package io.matriarch.core.tree;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a znode has beyond name, data, czxid and ctime. Most were never changed, have no children and no owner: of those, all
- * with one access list share one object, which is never changed; the others have one each ({@link Znode#own}).
+ * The fields of a znode other than name, data, czxid and ctime. Most znodes are unmodified, childless and unowned. All such znodes with the
+ * same ACL share one immutable instance. Every other znode has its own ({@link Znode#own}).
  */
 final class Details {
-    /** Whether it belongs to all untouched znodes with this access list; then nothing but {@link #acl} counts. */
+    /** Whether this instance is shared by all unmodified znodes with its ACL. If so, only {@link #acl} is meaningful. */
     final boolean isShared;
 
     /** See {@link Znode#isDeleted}. */
@@ -22,7 +22,7 @@ final class Details {
     int childCount;
     int version;
 
-    /** How many children were ever created; clients see another number (CLIENT-9.2). */
+    /** The number of children ever created. Clients see a different cversion (CLIENT-9.2). */
     int cversion;
 
     int aversion;
@@ -30,16 +30,16 @@ final class Details {
     long mtime;
     long pzxid;
 
-    /** 0, a session id, or a mark of {@link NodeOwner}. */
+    /** 0, a session id, or a {@link NodeOwner} marker. */
     long owner;
 
-    /** Of all untouched znodes with this access list. */
+    /** Creates the shared instance for an ACL. */
     Details(AclTable.Entry acl) {
         this.acl = acl;
         this.isShared = true;
     }
 
-    /** Of one znode, as it was created. */
+    /** Creates a private instance with the initial values of a znode. */
     Details(AclTable.Entry acl, long czxid, long ctime) {
         this.acl = acl;
         this.isShared = false;

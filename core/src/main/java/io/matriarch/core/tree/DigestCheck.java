@@ -6,17 +6,16 @@ import io.matriarch.wire.txn.TxnDigest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the tree's digest with those that transactions carry (DISK-5.7, DISK-R17; ZAB-6.2).
+ * Compares the tree's digest with the digests in transactions (DISK-5.7, DISK-R17; ZAB-6.2).
  *
- * <p>A snapshot of Apache's may hold parts of transactions above its label, and then no digest means anything before the
- * last of them is replayed. Where that is:
+ * <p>A ZooKeeper snapshot is fuzzy: it may contain parts of transactions after its zxid. Digests are meaningless until the last of those
+ * has been replayed. That point is:
  *
  * <ul>
- *   <li>at the zxid of the file's trailer. The trailer's own digest proves nothing: the transaction after it may have been
- *       half applied when the tree was written, and is whole only when it is replayed;
- *   <li>without a trailer that says so, at the first transaction whose digest is right: what is wrong before is not held
- *       against the tree;
- *   <li>for a tree that came over the wire, at the last transaction committed before NEWLEADER ({@link #exactFrom}).
+ * <li>the zxid in the file's trailer. The trailer's own digest is not checked, because the next transaction may have been partly applied
+ * when the tree was written;
+ * <li>without such a trailer, the first transaction whose digest matches. Earlier mismatches are ignored;
+ * <li>for a tree received from a leader, the last transaction committed before NEWLEADER ({@link #exactFrom}).
  * </ul>
  */
 final class DigestCheck {
@@ -34,13 +33,13 @@ final class DigestCheck {
         isEndUnknown = !isTold && label.isAfter(Zxid.ZERO);
     }
 
-    /** Nothing above {@code zxid} is in the tree already. */
+    /** Declares that the tree contains no change after {@code zxid} yet. */
     void exactFrom(Zxid zxid) {
         fuzzyUntil = zxid;
         isEndUnknown = false;
     }
 
-    /** Whether the tree may hold parts of transactions above {@code zxid}, so that its digest means nothing. */
+    /** Whether the tree may contain parts of transactions after {@code zxid}, which makes its digest meaningless. */
     boolean isFuzzyAt(Zxid zxid) {
         return !zxid.isAfter(fuzzyUntil);
     }

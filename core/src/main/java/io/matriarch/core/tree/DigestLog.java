@@ -5,11 +5,11 @@ import java.util.ArrayDeque;
 import java.util.List;
 
 /**
- * The tree's digest after every 128th transaction, the newest 1024 of them: what operators compare between servers with the
+ * Records the tree's digest after every 128th transaction and keeps the latest 1024. Operators compare them between servers with the
  * four-letter word {@code hash} (SURFACE-3.2).
  */
 public final class DigestLog {
-    /** Compat: the same on every server, or there would be nothing to compare. */
+    /** Compat: the interval must be the same on every server for the digests to be comparable. */
     static final int INTERVAL = 128;
 
     static final int MAX_ENTRIES = 1024;
@@ -31,7 +31,7 @@ public final class DigestLog {
         entries.addLast(new Entry(zxid, digest));
     }
 
-    /** Oldest first; a copy. */
+    /** Returns a copy of the entries, oldest first. */
     public List<Entry> entries() {
         return List.copyOf(entries);
     }

@@ -5,14 +5,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The ephemeral znodes of each session, oldest first. Most sessions that have any have one, such as a candidate. */
+/** The ephemeral znodes of each session, oldest first. Optimized for the common case of one znode per session, as in an election. */
 final class Ephemerals {
-    /** A {@link Znode}, or a set of several. */
+    /** Each value is a single {@link Znode} or a set of them. */
     private final LongTable<Object> bySession = new LongTable<>();
 
     private int count;
 
-    /** Of all sessions. */
+    /** Returns the number of ephemeral znodes of all sessions. */
     int count() {
         return count;
     }
@@ -46,7 +46,7 @@ final class Ephemerals {
         count--;
     }
 
-    /** A copy. */
+    /** Returns a copy of the session's ephemeral znodes. */
     List<Znode> of(long sessionId) {
         Object known = bySession.get(sessionId);
         if (known == null) {
@@ -55,12 +55,12 @@ final class Ephemerals {
         return known instanceof Znode one ? List.of(one) : List.copyOf(severalIn(known));
     }
 
-    /** The sessions that have any; a copy. */
+    /** Returns a copy of the ids of the sessions that own ephemeral znodes. */
     List<Long> owners() {
         return List.copyOf(bySession.keySet());
     }
 
-    @SuppressWarnings("unchecked") // add puts nothing else there
+    @SuppressWarnings("unchecked") // add stores only znodes and sets of znodes
     private static Set<Znode> severalIn(Object known) {
         return (Set<Znode>) known;
     }

@@ -10,27 +10,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link DataTree} as it was at one zxid, read piece by piece while transactions go on being applied to it. Several may
- * be open at once.
+ * A copy-on-write view of a {@link DataTree} at one zxid. It is read incrementally while transactions are applied to the tree. Several
+ * views may be open at once.
  *
- * <p>Nothing is copied when it is made but the tables of sessions and access lists. Afterwards the tree does three things
- * for each open view:
+ * <p>Creating a view copies only the session and ACL tables. While the view is open:
  *
  * <ul>
- *   <li>before a znode changes for the first time, its state is saved here (data is shared, not copied);
- *   <li>a znode that is deleted stays in its parent's list of children, out of reach for everybody else, until no view
- *       shows it;
- *   <li>znodes that are created later are recognised by their czxid.
+ * <li>the state of a znode is saved here before its first change (the data is shared, not copied);
+ * <li>a deleted znode stays in its parent's child list, invisible to other readers, until no view contains it;
+ * <li>znodes created later are recognized by their czxid.
  * </ul>
  *
- * So the lists of children always hold everything that was there, in the same order, and a cursor may walk them depth
- * first with any pause between two steps. It rests only on znodes of the view, which cannot leave their lists.
+ * The child lists therefore keep every znode of the view in its original order, and a depth-first cursor can pause between any two steps.
+ * The cursor only stops on znodes of the view, which cannot be unlinked.
  */
 public final class FrozenTree implements AutoCloseable {
-    /** What a record takes besides path and data. */
+    /** The size of a record without its path and data. */
     private static final int RECORD_BYTES = 76;
 
-    /** Saved for a znode that does not belong to the view although its czxid says so. */
+    /** Marks a znode that was created after the view although its czxid is within the view's range. */
     private static final Saved BORN_LATER = new Saved();
 
     private final DataTree tree;
@@ -59,15 +57,12 @@ public final class FrozenTree implements AutoCloseable {
         this.tables = new SnapshotPiece.Tables(new LinkedHashMap<>(tree.sessions), tree.acls.lists());
     }
 
-    /** The transaction after which the tree looked like this. */
+    /** Returns the zxid of the last transaction in this view. */
     public Zxid zxid() {
         return zxid;
     }
 
-    /**
-     * The next piece: tables, then znodes of about {@code maxBytes} at most (one at least), then the end; null after
-     * that.
-     */
+    /** Returns the next piece: the tables, then batches of about {@code maxBytes} with at least one znode, then the end, then null. */
     public @Nullable SnapshotPiece next(int maxBytes) {
         if (isClosed) {
             throw new IllegalStateException("the view at " + zxid + " is closed");
@@ -96,7 +91,7 @@ public final class FrozenTree implements AutoCloseable {
         return new SnapshotPiece.End(zxid, digest);
     }
 
-    /** Lets the tree forget what it kept for this view. */
+    /** Releases the state that was retained for this view. */
     @Override
     public void close() {
         if (isClosed) {
@@ -115,21 +110,21 @@ public final class FrozenTree implements AutoCloseable {
 
     // --- for the tree --------------------------------------------------------------------------------------------
 
-    /** {@code node} is about to change or to be deleted. */
+    /** Called before {@code node} is changed or deleted. */
     void save(Znode node) {
         if (node.czxid <= newest && !saved.containsKey(node)) {
             remember(node, new Saved(node));
         }
     }
 
-    /** {@code node} was created. */
+    /** Called after {@code node} is created. */
     void born(Znode node) {
         if (node.czxid <= newest) {
             remember(node, BORN_LATER);
         }
     }
 
-    /** {@code node} was deleted. If the view shows it, it stays in its list until the view closes. */
+    /** Called when {@code node} is deleted. Returns true if the view contains it, so that it must stay linked until the view closes. */
     boolean keepsDeleted(Znode node) {
         if (!showsDeleted(node)) {
             return false;
@@ -138,7 +133,7 @@ public final class FrozenTree implements AutoCloseable {
         return true;
     }
 
-    /** Whether the view shows {@code node}, which is deleted: if so, its state was saved just before that. */
+    /** Whether the view contains the deleted {@code node}. If so, its state was saved before the deletion. */
     boolean showsDeleted(Znode node) {
         Saved state = saved.get(node);
         return state != null && state != BORN_LATER;
@@ -149,7 +144,7 @@ public final class FrozenTree implements AutoCloseable {
         saved.put(node, state);
     }
 
-    /** Most znodes are untouched and need no search, for which the JVM would first have to give each an identity hash. */
+    /** Skips the lookup for unmodified znodes, which are the majority. A lookup makes the JVM compute an identity hash. */
     private @Nullable Saved savedOf(Znode node) {
         return node.isUntouched() ? null : saved.get(node);
     }
@@ -198,7 +193,7 @@ public final class FrozenTree implements AutoCloseable {
         if (node.czxid > newest) {
             return false;
         }
-        // A deleted znode that is not saved was deleted before this view, and is kept for an older one.
+        // A deleted znode without saved state was deleted before this view and is retained for an older one.
         Saved state = savedOf(node);
         return state == null ? !node.isDeleted() : state != BORN_LATER;
     }

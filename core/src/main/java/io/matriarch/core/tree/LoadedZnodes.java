@@ -4,10 +4,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The znodes of a snapshot until all are there, each with its hash, by the shards of the {@link PathIndex}.
+ * Collects the znodes of a snapshot with their hashes, grouped by {@link PathIndex} shard, until they are indexed.
  *
- * <p>In small arrays: to write a reference into an object that the garbage collector has known for long costs more than all else that is
- * done for a znode.
+ * <p>It uses small arrays, because storing a reference into an old-generation object costs more than all other work for a znode.
  */
 final class LoadedZnodes {
     private static final int PART = 32;
@@ -15,7 +14,7 @@ final class LoadedZnodes {
     private final @Nullable Part[] newest = new Part[PathIndex.SHARDS];
     private final int[] counts = new int[PathIndex.SHARDS];
 
-    /** Some znodes of one shard. */
+    /** A batch of znodes of one shard. */
     static final class Part {
         final @Nullable Part older;
         final Znode[] nodes = new Znode[PART];
@@ -43,13 +42,13 @@ final class LoadedZnodes {
         return counts[shard];
     }
 
-    /** Where the znodes of a shard begin; null if there are none. */
+    /** Returns the head of the shard's list of batches, or null if the shard is empty. */
     @Nullable
     Part newest(int shard) {
         return newest[shard];
     }
 
-    /** Forgets all, and is ready for others: where parents come late, this happens for every few znodes. */
+    /** Resets the collection for reuse. If a snapshot is not in depth-first order, this happens every few znodes. */
     void clear() {
         Arrays.fill(newest, null);
         Arrays.fill(counts, 0);

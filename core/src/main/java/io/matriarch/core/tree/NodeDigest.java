@@ -9,32 +9,32 @@ import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The digest of one znode (DISK-9), version 2: CRC-32 over path, data and 60 bytes:
+ * Computes the digest of one znode (DISK-9), version 2. It is the CRC-32 of the path, the data and these 60 bytes:
  *
  * <pre>
  * czxid, mzxid, pzxid, ctime, mtime long | version, cversion, aversion int | ephemeralOwner long
  * </pre>
  *
- * Znodes below {@code /zookeeper} count 0. Deviation: the path is always UTF-8; Apache on an old JVM takes the
- * platform's charset (DISK-R18). Of use to one thread.
+ * Znodes below {@code /zookeeper} have digest 0. Deviation: the path is always encoded as UTF-8, whereas ZooKeeper on an old JVM uses the
+ * platform charset (DISK-R18). This class is not thread-safe.
  */
 public final class NodeDigest {
     private static final String RESERVED_PREFIX = DataTree.ZOOKEEPER + "/";
     private static final int MAX_GATHERED_BYTES = 2048;
 
     private final CRC32 crc = new CRC32();
-    /** What the checksum has not seen yet: a call takes as long as some hundred bytes more in it. */
+    /** Buffers input for the checksum, because each update call costs as much as several hundred bytes of input. */
     private final JuteWriter gathered = new JuteWriter();
 
-    /** Computes digests, one at a time. */
+    /** Creates a reusable instance. */
     public NodeDigest() {}
 
-    /** The digest of a znode that need not be in any tree; its path is {@code ""} for the root. */
+    /** Returns the digest of a snapshot record. The root has the path {@code ""}. */
     public long of(NodeRecord node) {
         return of(node, StandardCharsets.UTF_8);
     }
 
-    /** The same with the path encoded in {@code charset}. */
+    /** Returns the digest of a snapshot record with the path encoded in {@code charset}. */
     public long of(NodeRecord node, Charset charset) {
         if (node.path().startsWith(RESERVED_PREFIX)) {
             return 0;
@@ -83,7 +83,7 @@ public final class NodeDigest {
         }
     }
 
-    /** Path and data were taken before. */
+    /** Adds the stat fields after the path and data, and returns the digest. */
     private long withFields(
             long czxid,
             long mzxid,

@@ -1,39 +1,38 @@
 package io.matriarch.core.tree;
 
 /**
- * The stored owner of a znode (ZAB-6.5): 0 for a persistent one, a session id for an ephemeral one, and two kinds of
- * marks.
+ * Encodes the stored owner of a znode (ZAB-6.5): 0 for a persistent znode, the session id for an ephemeral znode, or one of two markers.
  *
  * <pre>
  * 0x8000000000000000                          container
- * 0xFF, 2 bytes 0, 5 bytes ttl in millis      znode with a time to live
+ * 0xFF, 2 bytes 0, 5 bytes ttl in millis      TTL znode
  * </pre>
  *
- * Deviation: marks of znodes with a time to live are always decoded, whatever {@code extendedTypesEnabled} says; Apache
- * without the flag takes them for sessions that do not exist (CLIENT-9.5).
+ * Deviation: TTL markers are decoded regardless of {@code extendedTypesEnabled}. Without that flag, ZooKeeper treats them as ids of
+ * nonexistent sessions (CLIENT-9.5).
  */
 public final class NodeOwner {
-    /** A container. */
+    /** The marker of a container znode. */
     public static final long CONTAINER = Long.MIN_VALUE;
 
-    /** Longest time to live, in milliseconds. */
+    /** The maximum TTL, in milliseconds. */
     public static final long MAX_TTL_MILLIS = 0x0000_00FF_FFFF_FFFFL;
 
     private static final long TTL_MARK = 0xFF00_0000_0000_0000L;
 
     private NodeOwner() {}
 
-    /** The mark of a znode with this time to live, 1 to {@link #MAX_TTL_MILLIS}. */
+    /** Returns the marker for a TTL from 1 to {@link #MAX_TTL_MILLIS}. */
     public static long ofTtl(long ttlMillis) {
         return TTL_MARK | (ttlMillis & MAX_TTL_MILLIS);
     }
 
-    /** Whether it marks a time to live. A session of server 255 begins alike, and goes on with a time that is not 0. */
+    /** Whether {@code owner} is a TTL marker. A session id of server 255 also starts with 0xFF, but its next bytes are not zero. */
     public static boolean isTtl(long owner) {
         return (owner & ~MAX_TTL_MILLIS) == TTL_MARK;
     }
 
-    /** The time to live, in milliseconds; of a mark of one only. */
+    /** Returns the TTL in milliseconds. {@code owner} must be a TTL marker. */
     public static long ttlMillis(long owner) {
         return owner & MAX_TTL_MILLIS;
     }

@@ -6,19 +6,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a znode by its full path: a hash table of znodes, which hold no path but only their name and parent. A candidate is
- * compared by walking up, so no substring is made.
+ * A hash index from full path to znode. A znode stores only its name and parent, so a lookup compares the path while walking up to the root
+ * and allocates no substring. The root is not in the index.
  *
- * <p>The low bits of a hash choose one of {@value #SHARDS} tables, each of which grows by itself, so that no insertion pays for
- * rehashing all of a large tree.
+ * <p>The low bits of the hash select one of {@value #SHARDS} shards. Each shard grows independently, so no insertion has to rehash the
+ * whole tree.
  *
- * <p>Why not a map by full path, or maps of children by name: with half a million znodes three levels deep and names of 17
- * characters, the first took 217 bytes a znode without data and without children, the second another 209.
- *
- * <p>The root is not in it.
+ * <p>Ordinary maps use too much memory. With 500,000 znodes, three levels and 17-character names, a map by full path took 217 bytes per
+ * empty leaf znode. Child maps by name took another 209.
  */
 final class PathIndex {
-    /** The unmixed hash of no characters. */
+    /** The unmixed hash of the empty string. */
     static final int EMPTY = 0x811C9DC5;
 
     static final int SHARDS = 256;
@@ -30,7 +28,7 @@ final class PathIndex {
 
     PathIndex() {
         for (int i = 0; i < SHARDS; i++) {
-            // Shards of one length would all grow at once, and one pause of the garbage collector would copy them all.
+            // Vary the sizes. Equal shards would all grow at once, and a single GC pause would copy them all.
             shards.add(new HashSlots<>(FIRST_SLOTS + i % (FIRST_SLOTS / 3)));
         }
     }
@@ -39,12 +37,12 @@ final class PathIndex {
         return size;
     }
 
-    /** Of the first {@code end} characters of {@code path}. */
+    /** Returns the hash of the first {@code end} characters of {@code path}. */
     private static int hash(String path, int end) {
         return mixed(unmixed(EMPTY, path, 0, end));
     }
 
-    /** FNV-1a over the path's UTF-16 units from {@code from} to {@code to}; {@code before} is that of those before. */
+    /** Continues the FNV-1a hash {@code before} over the UTF-16 units of the path from {@code from} to {@code to}. */
     static int unmixed(int before, String path, int from, int to) {
         int hash = before;
         for (int i = from; i < to; i++) {
@@ -53,7 +51,7 @@ final class PathIndex {
         return hash;
     }
 
-    /** The hash of a path whose {@link #unmixed} one this is. */
+    /** Returns the final hash for an {@link #unmixed} hash. */
     static int mixed(int unmixed) {
         int hash = unmixed ^ (unmixed >>> 16);
         hash *= 0x85EBCA6B;
@@ -87,10 +85,10 @@ final class PathIndex {
     }
 
     /**
-     * Adds the znodes of a snapshot; answers one that is there twice, and then the index is of no use.
+     * Adds the znodes of a snapshot. Returns a duplicate znode if there is one, in which case the index is unusable.
      *
-     * <p>Shard by shard, while its arrays are new and in the processor's cache: to write all over a large table would cost more than the
-     * rest of loading, most of it in the garbage collector, which looks at each old part that was written to.
+     * <p>Shards are filled one at a time, while their arrays are new and in the CPU cache. Random writes across a large table would cost
+     * more than the rest of loading, mostly because the garbage collector scans every modified part of the old generation.
      */
     @Nullable
     Znode addAll(LoadedZnodes loaded) {

@@ -6,15 +6,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What stands in a znode {@code zookeeper_limits} or {@code zookeeper_stats}: numbers by their keys, as text in UTF-8 (DISK-8).
+ * The content of a {@code zookeeper_limits} or {@code zookeeper_stats} znode: key-value pairs as UTF-8 text (DISK-8).
  *
  * <pre>
- * count=N,bytes=N                                               both always, first
- * count=N,bytes=N=;byteHardLimit=N;countHardLimit=N             with others, sorted; the lone = is for parsers of 3.4
+ * count=N,bytes=N                                               always present, and first
+ * count=N,bytes=N=;byteHardLimit=N;countHardLimit=N             other keys, sorted; the extra = is for 3.4 parsers
  * </pre>
  *
- * Read is what stands between runs of {@code ,} and {@code ;} as {@code key=number}, empty for -1. Deviation: what cannot be read
- * so counts for nothing; Apache's server falls over it.
+ * The parser splits on runs of {@code ,} and {@code ;} and reads each part as {@code key=number}. An empty value means -1. Deviation:
+ * malformed parts are ignored, whereas ZooKeeper fails on them.
  */
 final class QuotaText {
     static final String COUNT = "count";
@@ -22,7 +22,7 @@ final class QuotaText {
     static final String COUNT_HARD_LIMIT = "countHardLimit";
     static final String BYTE_HARD_LIMIT = "byteHardLimit";
 
-    /** None, or no limit. */
+    /** The value of a missing key, which means no limit. */
     static final long NONE = -1;
 
     private final TreeMap<String, Long> numbers = new TreeMap<>();

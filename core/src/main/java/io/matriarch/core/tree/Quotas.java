@@ -8,11 +8,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much there is below the znodes that have a quota (CLIENT-14, DISK-8). The quota of {@code /a/b} is what clients write to
- * {@code /zookeeper/quota/a/b/zookeeper_limits}; the usage is kept in {@code zookeeper_stats} beside it, by every server for
- * itself as it applies transactions: without a transaction, a change of Stat, a digest or a watch.
+ * Tracks the usage of subtrees that have a quota (CLIENT-14, DISK-8). Clients set the quota of {@code /a/b} by writing {@code
+ * /zookeeper/quota/a/b/zookeeper_limits}. Each server updates the sibling {@code zookeeper_stats} locally as it applies transactions. That
+ * update needs no transaction, changes no Stat or digest, and fires no watch.
  *
- * <p>Usage counts the znode with the quota and all below it, and their data; only the deepest quota above a path counts it.
+ * <p>Usage includes the znode with the quota, its descendants and their data. A znode counts only toward the nearest quota above it.
  */
 public final class Quotas {
     private static final String PREFIX = DataTree.QUOTA + "/";
@@ -20,16 +20,16 @@ public final class Quotas {
     private static final String STATS = "/zookeeper_stats";
 
     private final DataTree tree;
-    /** Paths whose limits were set. */
+    /** The paths that have a quota. */
     private final Set<String> limited = new HashSet<>();
 
     /**
-     * Something that goes, or would go, beyond a limit.
+     * A quota violation, actual or prospective.
      *
-     * @param path of the znode with the quota
-     * @param isOfBytes whether it is the limit of bytes, not of znodes
-     * @param isHard whether it is to be refused where quotas are enforced
-     * @param usage znodes or bytes that there would be
+     * @param path the znode that has the quota
+     * @param isOfBytes true for the byte limit, false for the znode count limit
+     * @param isHard whether it is a hard limit, which rejects the write if quotas are enforced
+     * @param usage the number of znodes or bytes after the write
      */
     public record Excess(String path, boolean isOfBytes, boolean isHard, long usage, long limit) {}
 
@@ -37,7 +37,7 @@ public final class Quotas {
         this.tree = tree;
     }
 
-    /** The deepest path with a quota at or above {@code path}; null if there is none. A quota of the root counts nothing. */
+    /** Returns the nearest path with a quota at or above {@code path}, or null if there is none. A quota on the root is ignored. */
     public @Nullable String above(String path) {
         if (limited.isEmpty()) {
             return null;
@@ -52,8 +52,8 @@ public final class Quotas {
     }
 
     /**
-     * Which limits {@code bytes} and {@code count} more at {@code path} would exceed, as the tree is now: the hard limit if there is
-     * one, else the soft one. Of znodes first; behind a hard one there is no other.
+     * Returns the limits that adding {@code bytes} and {@code count} at {@code path} would exceed in the current tree. A hard limit takes
+     * precedence over a soft one. The count is checked first; if it exceeds a hard limit, the bytes are not checked.
      */
     public List<Excess> excesses(String path, long bytes, long count) {
         String prefix = above(path);
@@ -87,7 +87,7 @@ public final class Quotas {
 
     // --- for the tree --------------------------------------------------------------------------------------------
 
-    /** A znode with so many bytes of data was created. */
+    /** Called after a znode with {@code bytes} of data is created. */
     void created(String path, int bytes) {
         String limits = withQuota(path, LIMITS);
         if (limits != null && !limits.isEmpty()) {
@@ -100,7 +100,7 @@ public final class Quotas {
         add(path, bytes, 1);
     }
 
-    /** A znode with so many bytes of data was deleted. */
+    /** Called after a znode with {@code bytes} of data is deleted. */
     void deleted(String path, int bytes) {
         String limits = withQuota(path, LIMITS);
         if (limits != null) {
@@ -109,12 +109,12 @@ public final class Quotas {
         add(path, -bytes, -1);
     }
 
-    /** A znode has so many bytes of data more. */
+    /** Called after the data size of a znode changes by {@code bytes}. */
     void changed(String path, int bytes) {
         add(path, bytes, 0);
     }
 
-    /** The tree was loaded: what a snapshot says of usage may be older or newer than the rest of it. */
+    /** Recomputes all usage after loading, because the usage in a snapshot may be older or newer than its znodes. */
     void loaded() {
         Znode root = tree.find(DataTree.QUOTA);
         if (root != null) {
@@ -125,7 +125,7 @@ public final class Quotas {
     private void register(Znode root) {
         Znode at = root;
         while (at != null) {
-            // Compat: one that has children is taken for none.
+            // Compat: a limits znode that has children is ignored.
             String path = at.firstChild() == null ? withQuota(at.path(), LIMITS) : null;
             if (path != null && !path.isEmpty()) {
                 limited.add(path);
@@ -135,7 +135,7 @@ public final class Quotas {
         }
     }
 
-    /** The path whose quota the znode at {@code path} tells something of; null if it does not. */
+    /** Returns the path to which the limits or stats znode at {@code path} applies, or null if it is not such a znode. */
     private static @Nullable String withQuota(String path, String name) {
         boolean isOfQuota = path.startsWith(PREFIX) && path.endsWith(name);
         return isOfQuota ? path.substring(DataTree.QUOTA.length(), path.length() - name.length()) : null;
@@ -154,7 +154,7 @@ public final class Quotas {
         store(path, QuotaText.usage(count, bytes));
     }
 
-    /** The next znode of the walk from {@code top} on, parents first. */
+    /** Returns the next znode in a pre-order traversal of the subtree at {@code top}. */
     private static @Nullable Znode after(Znode at, Znode top) {
         if (at.firstChild() != null) {
             return at.firstChild();

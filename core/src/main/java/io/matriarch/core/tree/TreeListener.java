@@ -4,11 +4,11 @@ import io.matriarch.wire.Acl;
 import java.util.List;
 
 /**
- * Told of every change that watches may see, in the order of the changes, each right after it was made. Paths are full;
- * the access lists are those that decide who may see the event (CLIENT-13.4).
+ * Receives every change that can trigger a watch, in order and immediately after the change. Paths are absolute. The ACL arguments
+ * determine which clients may receive the event (CLIENT-13.4).
  */
 public interface TreeListener {
-    /** Nobody listens. */
+    /** A listener that ignores all changes. */
     TreeListener NONE = new TreeListener() {
         @Override
         public void created(String path, List<Acl> acl, List<Acl> parentAcl, long zxid) {}

@@ -23,8 +23,8 @@ final class TreeLoader {
     private Place place = new Place();
 
     /**
-     * The last znode taken, its parent, and where that one's path ends. The next one's parent is mostly one of these two, and
-     * then only the name has to be hashed. A new object for each piece, for the reason that {@link LoadedZnodes} has.
+     * The last loaded znode, its parent, and the end of the parent's path. The next znode's parent is usually one of these two, so only its
+     * name has to be hashed. Each piece gets a new instance, to avoid writes to an old-generation object (see {@link LoadedZnodes}).
      */
     private static final class Place {
         String lastPath = "";
@@ -119,7 +119,7 @@ final class TreeLoader {
         at.lastHash = unmixed;
     }
 
-    /** Makes {@link Place#parent} the znode whose path is the first {@code end} characters of {@code path}; false if there is none. */
+    /** Sets {@link Place#parent} to the znode at the first {@code end} characters of {@code path}. Returns false if there is none. */
     private boolean findParent(Place at, String path, int end) {
         if (end == at.lastPath.length() && path.startsWith(at.lastPath)) {
             at.parent = at.last;
@@ -132,7 +132,7 @@ final class TreeLoader {
         return at.parent != null;
     }
 
-    /** Servers write depth first, so that it is above the last znode; others may do as they like. */
+    /** Searches the ancestors of the last znode first, because servers write snapshots depth-first. Other tools may use any order. */
     private @Nullable Znode otherParent(Place at, String path, int end) {
         Znode above = at.parent;
         int aboveEnd = at.parentEnd;

@@ -22,10 +22,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What each transaction does to a {@link DataTree}: the table of DISK-7, line by line. */
+/** Applies transactions to a {@link DataTree}, following the table in DISK-7. */
 final class TxnApplier {
     private final DataTree tree;
-    /** The object that sessions share: most have the same timeout. */
+    /** A boxed timeout shared between sessions, most of which have the same one. */
     private Integer lastTimeoutMillis = 0;
 
     TxnApplier(DataTree tree) {
@@ -79,7 +79,7 @@ final class TxnApplier {
         return new TxnResult(ErrorCode.OK, null, parts);
     }
 
-    /** The parts before the one that failed report 0, the one its code, the rest what they carry (CLIENT-12.3). */
+    /** Parts before the failure report 0. The failed part and later parts report their own error codes (CLIENT-12.3). */
     private static TxnResult failedMulti(MultiTxn multi) {
         List<TxnResult> parts = new ArrayList<>(multi.parts().size());
         for (SubTxn part : multi.parts()) {
@@ -102,14 +102,14 @@ final class TxnApplier {
         long zxid = header.zxid().value();
         Znode existing = tree.find(path);
         if (existing != null) {
-            // Replay onto a snapshot that was written while this ran: its table of lists may lack this one.
+            // Replay onto a fuzzy snapshot, whose ACL table may lack this ACL.
             tree.beforeChange(existing, path);
             tree.putAcl(existing, creation.acl());
             tree.afterChange(existing, path);
             raise(parent, path.substring(0, parentEnd), creation.parentCVersion(), zxid);
             return TxnResult.failed(ErrorCode.NODE_EXISTS);
         }
-        // The parent first, while the open views can still save it with the children it had.
+        // Update the parent first, so that open views save its state before the child is added.
         raise(parent, path.substring(0, parentEnd), creation.parentCVersion(), zxid);
         byte[] content = Content.of(path, parentEnd + 1, creation.data());
         AclTable.Entry acl = tree.acls.use(creation.acl());
@@ -124,7 +124,7 @@ final class TxnApplier {
         return result;
     }
 
-    /** The create counter and pzxid of a parent only ever rise, so that replay does not count a child twice. */
+    /** Updates the parent's creation count and pzxid. Both only increase, so that replay does not count a child twice. */
     private void raise(Znode parent, String path, int parentCVersion, long zxid) {
         int cversion = parentCVersion == CreateTxn.INCREMENT ? parent.createdChildren() + 1 : parentCVersion;
         if (cversion > parent.createdChildren()) {
@@ -162,8 +162,8 @@ final class TxnApplier {
     }
 
     /**
-     * Only when replaying onto a snapshot written while this ran: it may hold children that a later incarnation of this
-     * znode gets; their own transactions follow and create them again.
+     * Removes all descendants. This is needed only during replay onto a fuzzy snapshot, which may contain children of a later znode with
+     * the same path. Later transactions create those children again.
      */
     private void detachChildren(Znode node) {
         Znode at = node;

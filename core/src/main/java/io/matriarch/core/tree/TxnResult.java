@@ -6,15 +6,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of a transaction.
+ * The result of applying a transaction.
  *
- * @param err 0, the code of an error transaction, or why the tree did not take it (which happens in replay only)
- * @param stat of the znode right afterwards: create family, setData, setACL; otherwise null
- * @param parts of a multi, in order, each without parts; empty otherwise. A failed multi has err 0 and parts as CLIENT-12.3
- *     says
+ * @param err 0, the code of an error transaction, or the reason why it could not be applied (only during replay)
+ * @param stat the znode's stat after a create, setData or setACL; otherwise null
+ * @param parts the results of a multi's operations, in order; otherwise empty. A failed multi has err 0 and the parts of CLIENT-12.3
  */
 public record TxnResult(int err, @Nullable Stat stat, List<TxnResult> parts) {
-    /** Done, and nothing to tell. */
+    /** Success without a stat. */
     public static final TxnResult OK = new TxnResult(ErrorCode.OK, null, List.of());
 
     static TxnResult of(Stat stat) {

@@ -8,12 +8,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One znode. Reading it is public, changing it is {@link DataTree}'s.
+ * A znode. The accessors are public, but only {@link DataTree} modifies it.
  *
- * <p>Compact: 48 bytes on a 64-bit JVM with compressed references, besides {@link Content}, and 72 more once something about
- * it is particular ({@link Details}). Children hang on a linked list through the znodes themselves, oldest first:
- * adding or removing a child takes constant time. The list's ends meet: the first
- * child's {@code prev} is the last child, and the last child's {@code next} is null.
+ * <p>On a 64-bit JVM with compressed references it takes 48 bytes plus its {@link Content}, and 72 more once it needs its own {@link
+ * Details}. Children form an intrusive doubly linked list, oldest first, so adding or removing one takes constant time. The first child's
+ * {@code prev} is the last child, and the last child's {@code next} is null.
  */
 public final class Znode {
     /** Null for the root only. */
@@ -33,7 +32,7 @@ public final class Znode {
     long czxid;
     long ctime;
 
-    /** An untouched znode without owner. */
+    /** Creates an unmodified znode without an owner. */
     Znode(@Nullable Znode parent, byte[] content, AclTable.Entry acl, long czxid, long ctime) {
         this.parent = parent;
         this.content = content;
@@ -47,7 +46,7 @@ public final class Znode {
         return new Znode(null, Content.of("", 0, Bytes.EMPTY), AclTable.OPEN, 0, 0);
     }
 
-    /** Its details, to be changed. */
+    /** Returns the details for modification. Shared details are first replaced by a private instance. */
     Details own() {
         if (details.isShared) {
             details = new Details(details.acl, czxid, ctime);
@@ -55,12 +54,12 @@ public final class Znode {
         return details;
     }
 
-    /** Whether {@link #own} was never asked for. */
+    /** Whether {@link #own} has never been called. */
     boolean isUntouched() {
         return details.isShared;
     }
 
-    /** Takes over everything from another root; neither has children. */
+    /** Copies the state of another root. Neither may have children. */
     void become(Znode like) {
         content = like.content;
         details = like.details;
@@ -73,7 +72,7 @@ public final class Znode {
         return Content.data(content);
     }
 
-    /** The access list; never null, perhaps empty. */
+    /** The ACL; never null, but possibly empty. */
     public List<Acl> acl() {
         return details.acl.list;
     }
@@ -149,7 +148,7 @@ public final class Znode {
         return details.version;
     }
 
-    /** How many children were ever created, as transactions and snapshots carry it; not the cversion of {@link #stat}. */
+    /** The number of children ever created, as stored in transactions and snapshots. It differs from the cversion in {@link #stat}. */
     public int createdChildren() {
         return details.cversion;
     }
@@ -175,17 +174,17 @@ public final class Znode {
         return NodeOwner.sessionOf(details.owner);
     }
 
-    /** The owner as transactions and snapshots carry it: 0, a session, or a mark (ZAB-6.5). */
+    /** The owner as stored in transactions and snapshots: 0, a session id, or a marker (ZAB-6.5). */
     public long owner() {
         return details.owner;
     }
 
-    /** Wall-clock milliseconds of its creation. */
+    /** The creation time, in wall-clock milliseconds. */
     public long ctime() {
         return ctime;
     }
 
-    /** Wall-clock milliseconds of the last change of its data. */
+    /** The time of the last data change, in wall-clock milliseconds. */
     public long mtime() {
         return details.isShared ? ctime : details.mtime;
     }
@@ -198,7 +197,7 @@ public final class Znode {
         return details.owner == NodeOwner.CONTAINER;
     }
 
-    /** What clients see of it (CLIENT-9.1, CLIENT-9.2). */
+    /** Returns the stat that clients see (CLIENT-9.1, CLIENT-9.2). */
     public Stat stat() {
         return new Stat(
                 czxid,
@@ -218,7 +217,7 @@ public final class Znode {
         return Content.dataLength(content);
     }
 
-    /** Deleted, but still in its parent's list because an open {@link FrozenTree} shows it. */
+    /** Whether the znode is deleted but still linked to its parent, because an open {@link FrozenTree} contains it. */
     boolean isDeleted() {
         return details.isDeleted;
     }

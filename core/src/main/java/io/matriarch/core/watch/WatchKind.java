@@ -1,6 +1,6 @@
 package io.matriarch.core.watch;
 
-/** The kinds of watches (CLIENT-13.1). One link may have all of them on one path. */
+/** The kinds of watches (CLIENT-13.1). One connection may have all of them on the same path. */
 public enum WatchKind {
     /** One-shot, from getData and exists. */
     DATA(1),

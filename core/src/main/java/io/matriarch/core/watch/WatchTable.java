@@ -16,13 +16,13 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The watches of all links, keyed by link and path, and what fires them (CLIENT-13.2).
+ * Stores the watches of all connections by connection and path, and fires them (CLIENT-13.2).
  *
- * <p>Within one step of a change (such as "Deleted to data watches, then to child watches") a link is told once, however
- * many of its watches match. A one-shot watch that matches is used up even if the sink then withholds the event.
+ * <p>A change fires watches in steps, such as "NodeDeleted to data watches, then to child watches". A connection is notified once per step,
+ * even if several of its watches match. A matching one-shot watch is consumed even if the sink drops the event.
  *
- * <p>One {@link Watch} per link and path holds all kinds as bits; it is found from its path, in the order of arrival, and
- * from its link, so that a link goes in time proportional to its own watches.
+ * <p>One {@link Watch} per connection and path holds all kinds as bits. It is reachable from its path, in registration order, and from its
+ * connection. Removing a connection therefore takes time proportional to its own watches.
  */
 public final class WatchTable implements TreeListener {
     private static final int DATA_EVENTS =
@@ -62,7 +62,7 @@ public final class WatchTable implements TreeListener {
         final Place place;
         byte kinds;
 
-        /** The neighbours among the watches of its place. */
+        /** The neighbors in the list of watches on the same path. */
         @Nullable
         Watch older;
 
@@ -78,7 +78,7 @@ public final class WatchTable implements TreeListener {
     /** One path and its watches, oldest first. */
     private static final class Place {
         final String path;
-        /** Not of the path, so that no client can choose paths whose hashes are the same. */
+        /** Not derived from the path, so that a client cannot cause hash collisions. */
         final int hash;
 
         @Nullable
@@ -102,7 +102,7 @@ public final class WatchTable implements TreeListener {
             newest = watch;
         }
 
-        /** The watch still knows the next one, for a caller that goes through them. */
+        /** Unlinks the watch but keeps its {@code newer} pointer, so that the caller can continue iterating. */
         void remove(Watch watch) {
             if (watch.older == null) {
                 oldest = watch.newer;
@@ -126,7 +126,7 @@ public final class WatchTable implements TreeListener {
     private long heapBytes;
     private long step;
 
-    /** An empty table. The sink must not call back. */
+    /** Creates an empty table. The sink must not call back into it. */
     public WatchTable(WatchSink sink) {
         this.sink = sink;
     }
@@ -163,7 +163,7 @@ public final class WatchTable implements TreeListener {
         return watch != null && (watch.kinds & bits(kind)) != 0;
     }
 
-    /** Removes a watch, or those of all kinds if {@code kind} is null; says whether there was one. Nobody is notified. */
+    /** Removes the watch of {@code kind}, or all kinds if it is null. Returns whether there was one. No event is sent. */
     public boolean remove(LinkId link, String path, @Nullable WatchKind kind) {
         Watch watch = find(link, path);
         if (watch == null || (watch.kinds & bits(kind)) == 0) {
@@ -189,8 +189,8 @@ public final class WatchTable implements TreeListener {
     }
 
     /**
-     * setWatches and setWatches2 (CLIENT-13.7): fires what the client missed since {@code request.relativeZxid()}, and
-     * sets the other watches. Deviation: no event for a znode that the client may not read, as for live events.
+     * Handles setWatches and setWatches2 (CLIENT-13.7). Fires the events that the client missed since {@code request.relativeZxid()} and
+     * sets the remaining watches. Deviation: as with live events, no event is sent for a znode that the client may not read.
      */
     public void restore(LinkId link, Request.SetWatches request, DataTree tree) {
         long since = request.relativeZxid();
@@ -232,7 +232,9 @@ public final class WatchTable implements TreeListener {
 
     // --- counts --------------------------------------------------------------------------------------------------
 
-    /** Watches as ZooKeeper counts them: a persistent one twice, being in both of its tables. */
+    /**
+     * Returns the number of watches as ZooKeeper counts them. A persistent watch counts twice, because ZooKeeper stores it in two tables.
+     */
     public int count() {
         return count;
     }
@@ -248,25 +250,25 @@ public final class WatchTable implements TreeListener {
         return watcher == null ? 0 : watcher.heapBytes;
     }
 
-    /** Paths with at least one watch. */
+    /** Returns the number of paths with at least one watch. */
     public int pathCount() {
         return places.size();
     }
 
-    /** Links with at least one watch. */
+    /** Returns the number of connections with at least one watch. */
     public int linkCount() {
         return watchers.size();
     }
 
-    /** Takes watches one by one. */
+    /** A callback that receives one watch at a time. */
     public interface Visitor {
-        /** {@code link} is told of what happens to the znode at {@code path}. */
+        /** Reports that {@code link} watches the znode at {@code path}. */
         void watch(LinkId link, String path);
     }
 
     /**
-     * Shows the watches of {@code link} that fire when a znode comes, goes or gets other data, those that last included: what
-     * the words wchs and wchc tell of (SURFACE-3.2).
+     * Visits the data and existence watches of {@code link}, including persistent ones, for the four-letter words wchs and wchc
+     * (SURFACE-3.2).
      */
     public void visit(LinkId link, Visitor visitor) {
         Watcher watcher = watchers.get(link);
@@ -275,7 +277,7 @@ public final class WatchTable implements TreeListener {
         }
     }
 
-    /** Shows the same of all links, path by path: wchp. */
+    /** Visits the data and existence watches of all connections, grouped by path, for the four-letter word wchp. */
     public void visitByPath(Visitor visitor) {
         for (Place place : places.values()) {
             for (Watch watch = place.oldest; watch != null; watch = watch.newer) {
@@ -290,7 +292,7 @@ public final class WatchTable implements TreeListener {
         }
     }
 
-    // --- what fires them -----------------------------------------------------------------------------------------
+    // --- firing --------------------------------------------------------------------------------------------------
 
     @Override
     public void created(String path, List<Acl> acl, List<Acl> parentAcl, long zxid) {
@@ -301,7 +303,7 @@ public final class WatchTable implements TreeListener {
     @Override
     public void deleted(String path, List<Acl> acl, List<Acl> parentAcl, long zxid) {
         dataStep(path, WatchEvent.NODE_DELETED, acl, zxid);
-        // Same step: who was told by a data watch is not told again by a child watch.
+        // Same step: a connection that was notified for a data watch is not notified again for a child watch.
         match(path, CHILD_EVENTS, new WatchEvent(WatchEvent.NODE_DELETED, WatchEvent.SYNC_CONNECTED, path), acl, zxid);
         childrenChanged(path, parentAcl, zxid);
     }
@@ -340,7 +342,7 @@ public final class WatchTable implements TreeListener {
         match(parent, CHILD_EVENTS, event, parentAcl, zxid);
     }
 
-    /** Tells every link with a watch of one of {@code kinds} on {@code path} that was not told in this step. */
+    /** Notifies every connection that has a watch of one of {@code kinds} on {@code path} and was not yet notified in this step. */
     private void match(String path, int kinds, WatchEvent event, List<Acl> acl, long zxid) {
         Place place = places.get(path);
         if (place == null) {

@@ -1,5 +1,5 @@
 /**
- * Who waits for what: the watches of the clients of one server.
+ * The watches of one server's clients.
  *
  * <p>Source: CLIENT-13. May use: wire, {@code core.port}, {@code core.table}, {@code core.tree}.
  */
