@@ -134,7 +134,7 @@ class AuthenticationReaderTest {
                         .required())
                 .containsExactly("sasl");
         assertRefused("", enforced, "requires enforce.auth.schemes");
-        assertRefused("", enforced + "enforce.auth.schemes=digest,kerberos\n", "by kerberos");
+        assertRefused("", enforced + "enforce.auth.schemes=digest,kerberos\n", "with kerberos");
         assertRefused(USERS, "sessionRequireClientSASLAuth=true\n", "add authProvider.sasl=");
         assertRefused("", SASL + "sessionRequireClientSASLAuth=true\n", "a Server section");
         assertRefused("", "enforce.auth.enabled=yes\n", "must be true or false");
