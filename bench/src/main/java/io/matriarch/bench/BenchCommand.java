@@ -28,8 +28,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code matriarch bench}: measures Matriarch and Apache ZooKeeper in turn and prints both and their ratio. Exits 0 when every round
- * went through, else 1.
+ * {@code matriarch bench}: benchmarks Matriarch and Apache ZooKeeper alternately and prints both results and their ratio. Exits with 0 if
+ * every round succeeded, otherwise with 1.
  */
 @Command(
         name = "bench",
@@ -138,10 +138,10 @@ public final class BenchCommand implements Callable<Integer> {
     @Nullable
     Path etcd;
 
-    /** For the command line, which fills in the options. */
+    /** Creates the command; picocli sets the options. */
     public BenchCommand() {}
 
-    /** Exits with the command's code: 0 sound, 1 a round broke off, 2 wrong options. */
+    /** Runs the command. The exit code is 0 on success, 1 if a round failed, and 2 for invalid options. */
     public static void main(String[] arguments) {
         System.exit(new CommandLine(new BenchCommand()).execute(arguments));
     }

@@ -25,8 +25,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The rounds of a run. In each round each flavour gets fresh directories and fresh processes and goes through all workloads; which
- * flavour begins alternates, so that neither always meets the warmer machine.
+ * Runs the rounds of a benchmark. In each round, each implementation runs all workloads with new directories and processes. The order
+ * alternates, so that neither implementation always gets the warmer machine.
  */
 final class BenchRun {
     private static final Duration START_BOUND = Duration.ofSeconds(60);
@@ -40,13 +40,16 @@ final class BenchRun {
     private final List<Measurement> measurements = new ArrayList<>();
     private final List<String> failures = new ArrayList<>();
 
-    /** @param progress told one line per step */
+    /**
+     * Creates a benchmark run.
+     * @param progress receives one line per step
+     */
     BenchRun(BenchSettings settings, Consumer<String> progress) {
         this.settings = settings;
         this.progress = progress;
     }
 
-    /** Runs all rounds. A round that breaks is told in {@link #failures()} and the others go on. */
+    /** Runs all rounds. A failed round is recorded in {@link #failures()}, and the remaining rounds continue. */
     List<Measurement> run() {
         for (int round = 1; round <= settings.rounds(); round++) {
             List<Flavour> order = new ArrayList<>(settings.flavours());
@@ -72,7 +75,7 @@ final class BenchRun {
         return List.copyOf(measurements);
     }
 
-    /** Rounds that broke off, and why; empty in a sound run. */
+    /** Returns the failed rounds with their errors. */
     List<String> failures() {
         return List.copyOf(failures);
     }
@@ -100,13 +103,13 @@ final class BenchRun {
             boolean isDisturbing = isKilling || isWanted(Workload.SILENCE);
             List<Workload> loads = withoutCreates();
             if (isDisturbing || !loads.isEmpty()) {
-                // With no load at all this still warms the servers up for what follows.
+                // Even with no workloads, this warms up the servers for the following measurements.
                 throughput(flavour, ensemble, loads);
             }
             if (isKilling) {
                 for (int i = 0; i < settings.kills(); i++) {
                     if (i > 0) {
-                        // The server killed before has just started; in service servers run for longer than that.
+                        // Warm up the server that was just restarted, because production servers have run for longer.
                         throughput(flavour, ensemble, List.of());
                     }
                     failover(flavour, ensemble);
@@ -115,7 +118,7 @@ final class BenchRun {
             if (isWanted(Workload.SILENCE)) {
                 silence(flavour, ensemble);
             }
-            // Last, because it leaves a large tree behind, which would weigh on the others.
+            // Runs last, because the large tree that it leaves would slow down the other workloads.
             if (isWanted(Workload.CREATE_PIPELINED)) {
                 throughput(flavour, ensemble, List.of(Workload.CREATE_PIPELINED));
             }
@@ -174,7 +177,7 @@ final class BenchRun {
         measure(flavour, ensemble, workload, () -> client.run(load, settings.warmUp(), settings.duration()));
     }
 
-    /** What clients do to servers, and what came of it. */
+    /** A client workload that returns its result. */
     interface Activity {
         LoadResult run() throws IOException;
     }
@@ -212,7 +215,7 @@ final class BenchRun {
         ensemble.awaitServing(START_BOUND);
     }
 
-    /** Before all load, so that the first of a round is what an operator sees who never handed over before. */
+    /** Runs before the load tests, so that the first transfer of a round runs on cold code, like an operator's first transfer. */
     private void handOvers(Flavour flavour, EnsembleProcess ensemble) throws IOException {
         try (LoadClient client =
                 new LoadClient(addresses(ensemble.servers()), 1, ZNODES_PER_CONNECTION, settings.payloadBytes())) {
@@ -227,7 +230,7 @@ final class BenchRun {
         }
     }
 
-    /** Once a round: Apache's servers take syncLimit ticks for it. */
+    /** Runs only once per round, because ZooKeeper needs syncLimit ticks to detect a silent leader. */
     private void silence(Flavour flavour, EnsembleProcess ensemble) throws IOException {
         ServerProcess leader = ensemble.leader();
         List<ServerProcess> others =

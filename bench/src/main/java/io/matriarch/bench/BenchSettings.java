@@ -7,22 +7,21 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What a run of the bench does.
- *
- * @param workloads what to measure
- * @param flavours whose servers; both for a comparison
- * @param rounds how often each flavour is set up afresh; the figures are medians over rounds
- * @param duration measured time of each throughput workload in each round
- * @param warmUp unmeasured time before each; the first of a round has it five times
- * @param servers members of the ensemble
- * @param connectionsPerServer client sessions on each server
- * @param window requests outstanding per session in pipelined workloads
- * @param payloadBytes data of every znode
- * @param kills leaders killed per round
- * @param handOvers how often per round the lead passes to another server by wish
- * @param heapMegabytes heap of each server
- * @param directory where servers keep their data
- * @param isDataKept whether data and logs of servers stay when the run is over
+ * The settings of a benchmark run.
+ * @param workloads the workloads to measure
+ * @param flavours the implementations to measure; both for a comparison
+ * @param rounds how often each ensemble is set up again; results are medians over the rounds
+ * @param duration measurement time per throughput workload and round
+ * @param warmUp warm-up time before each workload; five times as long before the first of a round
+ * @param servers the ensemble size
+ * @param connectionsPerServer client sessions per server
+ * @param window requests in flight per session in pipelined workloads
+ * @param payloadBytes data size of each znode
+ * @param kills leader kills per round
+ * @param handOvers leadership transfers per round
+ * @param heapMegabytes heap size per server
+ * @param directory the parent directory for server data
+ * @param isDataKept whether server data and logs are kept after the run
  */
 public record BenchSettings(
         Set<Workload> workloads,

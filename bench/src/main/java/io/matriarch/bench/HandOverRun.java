@@ -11,15 +11,15 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * One hand-over of the lead to the next server by id, while clients of every server write, each one write at a time and without
- * a rest: what the slowest of these writes took is what a writer sees of it.
+ * Measures one leadership transfer to the server with the next id. Clients on every server write continuously, with one request in flight
+ * each. The maximum write latency is the pause that a writer sees.
  */
 final class HandOverRun {
-    /** By then a server has done what it does once after its start. */
+    /** Long enough for a server to finish its one-time work after startup. */
     static final Duration FIRST_WARM_UP = Duration.ofSeconds(3);
 
     private static final Duration WARM_UP = Duration.ofMillis(800);
-    /** Many times what it takes; a write that waits longer is waited for. */
+    /** Many times the duration of a transfer. Writes that are still in flight afterward are measured too. */
     private static final Duration MEASURED = Duration.ofMillis(300);
 
     private static final Duration ANSWER_BOUND = Duration.ofSeconds(10);
@@ -34,9 +34,8 @@ final class HandOverRun {
     }
 
     /**
-     * Milliseconds of the slowest write under way from the wish on.
-     *
-     * @throws IOException if the wish is refused, a connection breaks, or the named server does not lead in the end
+     * Requests a transfer and returns the maximum latency of the writes in flight from then on.
+     * @throws IOException if the transfer is rejected, a connection breaks, or the target does not become leader
      */
     double slowestWriteMillis() throws IOException {
         ServerProcess leader = ensemble.leader();
@@ -52,7 +51,7 @@ final class HandOverRun {
         return slowest;
     }
 
-    /** The same while nothing happens. */
+    /** Returns the maximum write latency without a transfer, as a baseline. */
     double slowestCalmWriteMillis() throws IOException {
         return client.slowestMillis(WRITES, WARM_UP, () -> {}, MEASURED);
     }

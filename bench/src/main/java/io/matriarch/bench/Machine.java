@@ -9,16 +9,15 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * What the figures were measured on.
- *
- * @param fileSystem type of the file system that holds the servers' data; on tmpfs a force costs nothing
- * @param loadAverage processes that wanted to run in the last minute before the run; negative if the system does not tell
- * @param forceMicros median time to append 1 KiB to a file there and force it
+ * Describes the machine that runs the benchmark.
+ * @param fileSystem type of the file system that holds the server data; fsync is free on tmpfs
+ * @param loadAverage the one-minute load average before the run; negative if unavailable
+ * @param forceMicros median time to append 1 KiB to a file on that file system and fsync it
  */
 record Machine(int processors, String system, String java, String fileSystem, double loadAverage, double forceMicros) {
     private static final int FORCES = 200;
 
-    /** Looks at this machine and tries the disk under the directory, which is made if missing. */
+    /** Inspects this machine and measures fsync latency in the directory, which is created if missing. */
     static Machine look(Path directory) throws IOException {
         Files.createDirectories(directory);
         return new Machine(
@@ -31,12 +30,12 @@ record Machine(int processors, String system, String java, String fileSystem, do
                 forceMicros(directory));
     }
 
-    /** Whether others keep this machine so busy that the figures tell of them too. */
+    /** Returns whether other processes load this machine enough to distort the results. */
     boolean isBusy() {
         return loadAverage > processors / 2.0;
     }
 
-    /** In one line, for a page. */
+    /** Returns a one-line description for the HTML report. */
     String line() {
         return String.format(
                 Locale.ROOT,

@@ -3,14 +3,13 @@ package io.matriarch.bench;
 import io.matriarch.bench.ensemble.Flavour;
 
 /**
- * One figure of one round.
- *
- * @param value in the workload's unit
- * @param p50Millis median latency of requests; NaN where the figure is itself a time
- * @param p99Millis latency that 99 of 100 requests did not exceed; NaN likewise
- * @param clientCpus processors the load client kept busy; NaN likewise
- * @param serverCpus processors that all servers together kept busy; NaN likewise
- * @param errors requests refused; 0 in a sound run
+ * One result from one round. The latency and CPU fields are NaN if the result is itself a duration.
+ * @param value the result, in the workload's unit
+ * @param p50Millis median request latency
+ * @param p99Millis p99 request latency
+ * @param clientCpus average number of CPUs used by the load generator
+ * @param serverCpus average number of CPUs used by all servers together
+ * @param errors number of failed requests; 0 in a valid run
  */
 public record Measurement(
         Workload workload,
@@ -22,7 +21,7 @@ public record Measurement(
         double serverCpus,
         long errors) {
 
-    /** A figure that is a time. */
+    /** Creates a result that is a duration. */
     static Measurement ofMillis(Workload workload, Flavour flavour, double millis) {
         return new Measurement(workload, flavour, millis, Double.NaN, Double.NaN, Double.NaN, Double.NaN, 0);
     }

@@ -23,8 +23,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code matriarch bench reconnect}: all servers end and start again, and then all clients come back at once, some new ones among
- * them. Exits 0 when no session was lost, else 1.
+ * {@code matriarch bench reconnect}: kills and restarts all servers, then reconnects all clients at once, together with some new clients.
+ * Exits with 0 if no session was lost, otherwise with 1.
  */
 @Command(
         name = "reconnect",
@@ -54,7 +54,7 @@ public final class ReconnectCommand implements Callable<Integer> {
     @Option(names = "--flavour", paramLabel = "NAME", description = "Measure only matriarch or only apache.")
     private @Nullable Flavour flavour;
 
-    /** For the command line, which fills in the options. */
+    /** Creates the command; picocli sets the options. */
     public ReconnectCommand() {}
 
     @Override
@@ -91,7 +91,7 @@ public final class ReconnectCommand implements Callable<Integer> {
         return lost == 0 ? 0 : 1;
     }
 
-    /** Answers how many sessions were lost. */
+    /** Prints one row of results and returns the number of lost sessions. */
     private int measure(Flavour of, int size, PrintWriter out) throws IOException {
         EnsembleOptions options = EnsembleOptions.of(
                         ChildProcesses.temporaryDirectory("matriarch-bench-reconnect-"), of, servers)
@@ -140,7 +140,7 @@ public final class ReconnectCommand implements Callable<Integer> {
         return lost;
     }
 
-    /** Of all servers; what else the machine does meanwhile changes it little. */
+    /** Returns the total CPU time of all servers, which other load on the machine barely affects. */
     private static double cpuMillis(EnsembleProcess ensemble) {
         return ensemble.servers().stream()
                 .mapToDouble(server -> server.cpuTime().toNanos() / 1e6)

@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** The outcome of a run as a table to read and as JSON to keep (docs/testing.md, "Benches"). */
+/** Formats the results of a run as a table and as JSON (docs/performance.md). */
 final class Report {
     private static final int SCHEMA = 1;
     private static final String ROW = "%-22s %-10s %32s %32s %7s  %s%n";
@@ -39,7 +39,7 @@ final class Report {
         this.failures = failures;
     }
 
-    /** One measurement in one line, for progress. */
+    /** Formats one measurement as a progress line. */
     static String line(Measurement measurement) {
         Workload workload = measurement.workload();
         String value = number(workload, measurement.value());
@@ -63,7 +63,7 @@ final class Report {
                         measurement.errors() == 0 ? "" : ", " + measurement.errors() + " ERRORS");
     }
 
-    /** The table: medians, spread, ratio, latencies. */
+    /** Returns the table of medians, ranges, ratios and latencies. */
     String table() {
         StringBuilder text = new StringBuilder();
         text.append(String.format(
@@ -110,7 +110,7 @@ final class Report {
         return text.toString();
     }
 
-    /** Writes the JSON form. */
+    /** Writes the results as JSON. */
     void writeJson(Path file) throws IOException {
         ObjectMapper mapper = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
         Files.writeString(file, mapper.writeValueAsString(json()) + System.lineSeparator());
@@ -196,7 +196,7 @@ final class Report {
                         : "");
     }
 
-    /** How much of a figure is left over TLS, and what each request costs the servers; empty if it was not measured. */
+    /** Formats TLS throughput relative to plaintext, and the server CPU time per request. Empty if not measured. */
     private String left(Workload clear, Workload secure) {
         StringBuilder text = new StringBuilder();
         for (Flavour flavour : settings.flavours()) {

@@ -7,13 +7,12 @@ import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
 /**
- * One flavour's figures for one workload over all rounds.
- *
- * @param values in the order measured; never empty
+ * The results of one implementation for one workload, over all rounds.
+ * @param values the results in measurement order; never empty
  */
 record Summary(Workload workload, Flavour flavour, List<Measurement> values) {
 
-    /** The figures of this workload and flavour; empty if there are none. */
+    /** Returns the summary for this workload and implementation, or empty if there are no results. */
     static Optional<Summary> of(List<Measurement> all, Workload workload, Flavour flavour) {
         List<Measurement> values = all.stream()
                 .filter(m -> m.workload() == workload && m.flavour() == flavour)
@@ -33,7 +32,7 @@ record Summary(Workload workload, Flavour flavour, List<Measurement> values) {
         return values.stream().mapToDouble(Measurement::value).max().orElseThrow();
     }
 
-    /** The middle one of some figure; of an even number the mean of the middle two. */
+    /** Returns the median of one field. For an even count, this is the mean of the two middle values. */
     double median(ToDoubleFunction<Measurement> figure) {
         double[] sorted = values.stream().mapToDouble(figure).sorted().toArray();
         int middle = sorted.length / 2;

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
- * One round that tells what TLS costs: the same loads in clear text and over TLS, on the same servers and the same port, and
+ * One round that measures TLS overhead. It runs the same loads in plaintext and over TLS on the same servers and port, and then measures
  * handshakes.
  */
 final class TlsRun {

@@ -9,64 +9,64 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What is measured. {@code --only} takes the names in lower case with dashes. */
+/** The available workloads. {@code --only} accepts the names in lowercase with dashes. */
 public enum Workload {
-    /** setData of 1 KiB, many requests outstanding per client. */
+    /** setData of 1 KiB, with many requests in flight per client. */
     WRITE_PIPELINED(Unit.PER_SECOND, Load.Kind.WRITE, true),
-    /** setData of 1 KiB, each client waits for the answer. */
+    /** setData of 1 KiB, with one request in flight per client. */
     WRITE_ONE_AT_A_TIME(Unit.PER_SECOND, Load.Kind.WRITE, false),
-    /** create with 1 KiB, many requests outstanding per client. */
+    /** create of 1 KiB, with many requests in flight per client. */
     CREATE_PIPELINED(Unit.PER_SECOND, Load.Kind.CREATE, true),
-    /** getData of 1 KiB, many requests outstanding per client. */
+    /** getData of 1 KiB, with many requests in flight per client. */
     READ_PIPELINED(Unit.PER_SECOND, Load.Kind.READ, true),
-    /** getData of 1 KiB, each client waits for the answer. */
+    /** getData of 1 KiB, with one request in flight per client. */
     READ_ONE_AT_A_TIME(Unit.PER_SECOND, Load.Kind.READ, false),
-    /** Nine reads to one write, many requests outstanding per client. */
+    /** Nine reads per write, with many requests in flight per client. */
     MIX_PIPELINED(Unit.PER_SECOND, Load.Kind.MIX, true),
-    /** Nine reads to one write, each client waits for the answer. */
+    /** Nine reads per write, with one request in flight per client. */
     MIX_ONE_AT_A_TIME(Unit.PER_SECOND, Load.Kind.MIX, false),
-    /** From SIGKILL of the leader until a client of a surviving server has a write acknowledged. */
+    /** Time from SIGKILL of the leader until a write by a client of a surviving server is acknowledged. */
     FAILOVER(Unit.MILLISECONDS, null, false),
-    /** From SIGKILL of the leader until a client of the killed server has a write acknowledged elsewhere. */
+    /** Time from SIGKILL of the leader until a write by one of its clients is acknowledged by another server. */
     FAILOVER_MOVED(Unit.MILLISECONDS, null, false),
-    /** From SIGSTOP of the leader, whose connections stay, until a client of another server has a write acknowledged. */
+    /** Time from SIGSTOP of the leader, whose connections stay open, until a write on another server is acknowledged. */
     SILENCE(Unit.MILLISECONDS, null, false),
-    /** The slowest write of clients that write one at a time, on every server, while the lead is handed to a named server. */
+    /** Maximum write latency during a leadership transfer, with clients on every server and one request in flight each. */
     HAND_OVER(Unit.MILLISECONDS, null, false),
-    /** The same in as long a time in which nothing happens: what a writer waits for on this machine anyway. */
+    /** The baseline for {@link #HAND_OVER}: maximum write latency over an equally long period without a transfer. */
     HAND_OVER_CALM(Unit.MILLISECONDS, null, false),
-    /** From starting all processes on empty directories until a write is acknowledged. */
+    /** Time from starting all servers on empty directories until a write is acknowledged. */
     COLD_START(Unit.MILLISECONDS, null, false),
-    /** One client's writes on servers that have just started, one at a time: the median of the first 250. */
+    /** Median latency of the first 250 sequential writes of one client on freshly started servers. */
     FIRST_WRITES_250(Unit.MILLISECONDS, null, false),
-    /** The same of the next 250. */
+    /** Median latency of writes 251 to 500. */
     FIRST_WRITES_500(Unit.MILLISECONDS, null, false),
-    /** The same of the next 250. */
+    /** Median latency of writes 501 to 750. */
     FIRST_WRITES_750(Unit.MILLISECONDS, null, false),
-    /** The same of the next 250. */
+    /** Median latency of writes 751 to 1,000. */
     FIRST_WRITES_1000(Unit.MILLISECONDS, null, false),
     /** {@link #WRITE_PIPELINED} over TLS. */
     TLS_WRITE_PIPELINED(Unit.PER_SECOND, Load.Kind.WRITE, true),
     /** {@link #READ_PIPELINED} over TLS. */
     TLS_READ_PIPELINED(Unit.PER_SECOND, Load.Kind.READ, true),
-    /** Clients that connect with a certificate, ask one four-letter word and go. */
+    /** Clients connect with a certificate, send one four-letter word and disconnect. */
     TLS_HANDSHAKE(Unit.PER_SECOND, null, false);
 
-    /** What is measured to tell the price of TLS, on servers whose one port takes both. */
+    /** The workloads that measure TLS overhead, on a port that accepts both plaintext and TLS. */
     static final Set<Workload> OF_TLS =
             EnumSet.of(WRITE_PIPELINED, READ_PIPELINED, TLS_WRITE_PIPELINED, TLS_READ_PIPELINED, TLS_HANDSHAKE);
 
-    /** In the order of writing; so many writes each. */
+    /** The batches of first writes, in order. Each has {@link #FIRST_WRITES_EACH} writes. */
     static final List<Workload> FIRST_WRITES =
             List.of(FIRST_WRITES_250, FIRST_WRITES_500, FIRST_WRITES_750, FIRST_WRITES_1000);
 
     static final int FIRST_WRITES_EACH = 250;
 
-    /** What a figure counts, and which way is better. */
+    /** The unit of a result, and whether higher or lower is better. */
     public enum Unit {
-        /** Successful answers per second; more is better. */
+        /** Successful responses per second; higher is better. */
         PER_SECOND("per second", true),
-        /** Milliseconds; fewer is better. */
+        /** Milliseconds; lower is better. */
         MILLISECONDS("ms", false);
 
         private final String label;
@@ -82,7 +82,7 @@ public enum Workload {
             return label;
         }
 
-        /** Whether a greater figure is the better one. */
+        /** Returns whether a higher result is better. */
         public boolean isMoreBetter() {
             return isMoreBetter;
         }
@@ -103,17 +103,17 @@ public enum Workload {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** What its figures count. */
+    /** Returns the unit of this workload's results. */
     public Unit unit() {
         return unit;
     }
 
-    /** Whether its clients speak TLS. */
+    /** Returns whether the clients use TLS. */
     boolean isSecure() {
         return name().startsWith("TLS_");
     }
 
-    /** The load to run; empty for faults. */
+    /** Returns the load to generate, or empty if this workload is not a steady stream of requests. */
     Optional<Load> load(int pipelineWindow) {
         return Optional.ofNullable(kind).map(k -> new Load(k, isPipelined ? pipelineWindow : 1));
     }

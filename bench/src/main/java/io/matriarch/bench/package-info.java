@@ -1,6 +1,6 @@
 /**
- * {@code matriarch bench}: measurements of ours and of Apache ZooKeeper in one run, on one machine, with one configuration
- * (docs/testing.md, "Benches"). Start at {@link io.matriarch.bench.BenchRun}.
+ * {@code matriarch bench}: benchmarks Matriarch and Apache ZooKeeper in one run, on one machine, with the same configuration
+ * (docs/performance.md). Start reading at {@link io.matriarch.bench.BenchRun}.
  */
 @NullMarked
 package io.matriarch.bench;

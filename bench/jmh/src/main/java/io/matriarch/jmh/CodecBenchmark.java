@@ -19,7 +19,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** A write of 1 KiB as bytes and back. */
+/** Measures encoding and decoding of a 1 KiB write. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -36,20 +36,20 @@ public class CodecBenchmark {
             new Txn(new TxnHeader(1, 1, new Zxid(1), 1, OpCode.SET_DATA), new SetDataTxn(PATH, data, 1), null);
     private final Bytes txnBytes = txn.encode();
 
-    /** A client's request as the server reads it. */
+    /** Decodes a client request, as a server does. */
     @Benchmark
     public Request decodeRequest() {
         ClientRequest request = ClientRequest.decode(frame);
         return Request.decode(request.opcode(), request.body());
     }
 
-    /** A transaction as the leader writes it, for the log and the followers. */
+    /** Encodes a transaction, as the leader does for its log and its followers. */
     @Benchmark
     public Bytes encodeTxn() {
         return txn.encode();
     }
 
-    /** The same as a follower reads it. */
+    /** Decodes a transaction, as a follower does. */
     @Benchmark
     public Txn decodeTxn() {
         return Txn.decode(txnBytes);

@@ -35,7 +35,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** One write of 1 KiB as the core of one server of three sees it, with a disk and others that answer at once. */
+/** Measures a 1 KiB write in the core of one of three servers. The disk and the other servers respond immediately. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -60,7 +60,7 @@ public class ServerBenchmark {
     private int xid;
     private long counter;
 
-    /** One server leads, with a client; the other follows. */
+    /** Sets up one server as a leader with a client, and another as a follower. */
     @Setup
     public void elect() {
         learners = leader.leadsWith(1, 2);
@@ -81,7 +81,7 @@ public class ServerBenchmark {
         learners.forEach(learner -> learner.ack(last));
     }
 
-    /** From a client's request to the answer. */
+    /** Processes a write on the leader, from request to reply. */
     @Benchmark
     public int leaderWrites() {
         Bytes frame = new ClientRequest(++xid, OpCode.SET_DATA, new Request.SetData(PATH, data, -1).encode()).encode();
@@ -99,7 +99,7 @@ public class ServerBenchmark {
         return host.packets;
     }
 
-    /** From the leader's proposal, which is made here too, until it is applied. */
+    /** Processes a write on a follower, from proposal to apply. Includes the time to build the proposal. */
     @Benchmark
     public int followerWrites() {
         Zxid zxid = Zxid.of(2, ++counter);
@@ -118,7 +118,7 @@ public class ServerBenchmark {
         return host.packets;
     }
 
-    /** Does what the server waits for, and counts what it sends. */
+    /** A minimal host that completes the core's effects and counts the messages sent. */
     private static final class Host {
         private final Peer peer;
         private final ArrayDeque<LinkId> awaited = new ArrayDeque<>();
@@ -147,7 +147,7 @@ public class ServerBenchmark {
             }
         }
 
-        /** What was logged last becomes durable; answers its zxid. */
+        /** Reports the last appended entry as durable and returns its zxid. */
         long store() {
             Effect.Append logged = append;
             if (logged == null) {

@@ -24,7 +24,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** One change of a tree with 100,000 znodes, and one look into it. */
+/** Measures single updates and lookups in a tree of 100,000 znodes. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -78,7 +78,7 @@ public class TreeBenchmark {
         return tree.apply(new Txn(new TxnHeader(1, 1, new Zxid(zxid), zxid, type), body, null), TreeListener.NONE);
     }
 
-    /** Far apart, so that they are not all in the processor's cache. */
+    /** Returns a path far from the previous one, to avoid CPU cache hits. */
     private String next() {
         at = (at + 7_919) % paths.length;
         return paths[at];

@@ -1,4 +1,4 @@
-/** What the hot pieces cost by themselves, without sockets and disks. Run by JMH. */
+/** JMH microbenchmarks of the hot code paths, without network or disk I/O. */
 @NullMarked
 package io.matriarch.jmh;
 

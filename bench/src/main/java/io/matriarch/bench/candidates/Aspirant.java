@@ -11,8 +11,8 @@ import org.apache.curator.framework.recipes.leader.LeaderLatchListener;
 import org.apache.curator.retry.RetryForever;
 
 /**
- * A process that wants to lead, with its library's defaults, and says {@code leads} when it is called to. Arguments: {@code matriarch} or
- * {@code latch}, servers, path.
+ * A candidate process that uses its library's defaults and prints {@code leads} when it becomes leader. The arguments are {@code matriarch}
+ * or {@code latch}, the connect string and the election path.
  */
 final class Aspirant {
     private static final int RETRY_MILLIS = 50;

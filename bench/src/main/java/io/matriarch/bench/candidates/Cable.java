@@ -11,7 +11,7 @@ import java.net.Socket;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** What a client connects through: it can be silenced, so that nobody hears the other although no connection closes. */
+/** A TCP proxy for a client. It can drop all traffic without closing any connection, to simulate a partition. */
 public final class Cable implements AutoCloseable {
     private static final int CONNECT_MILLIS = 5_000;
 
@@ -21,12 +21,12 @@ public final class Cable implements AutoCloseable {
     private volatile boolean isSilent;
     private volatile long lastSentNanos;
 
-    /** To a port of this machine. */
+    /** Creates a proxy to a local port. */
     public Cable(int target) {
         this(local(0), local(target));
     }
 
-    /** From one address to another. */
+    /** Creates a proxy that listens on {@code near} and forwards to {@code target}. */
     public Cable(InetSocketAddress near, InetSocketAddress target) {
         this.target = target;
         try {
@@ -45,23 +45,23 @@ public final class Cable implements AutoCloseable {
         return "127.0.0.1:" + entrance.getLocalPort();
     }
 
-    /** From now on bytes vanish, both ways. */
+    /** Starts dropping all traffic in both directions. */
     public void silence() {
         isSilent = true;
     }
 
-    /** When something of the client was last passed on to the server, as {@link System#nanoTime}; 0 for never. */
+    /** Returns the {@link System#nanoTime} at which client data was last forwarded to the server, or 0 if never. */
     public long lastSentNanos() {
         return lastSentNanos;
     }
 
-    /** Bytes arrive again, on connections made from now on. */
+    /** Closes the existing connections and forwards traffic on new ones. */
     public void heal() {
         breakConnections();
         isSilent = false;
     }
 
-    /** Ends every connection; new ones can be made. */
+    /** Closes all connections. New connections are still accepted. */
     public void breakConnections() {
         sockets.forEach(this::end);
     }
@@ -83,7 +83,7 @@ public final class Cable implements AutoCloseable {
                 sockets.add(near);
                 start(() -> connect(near));
             } catch (IOException e) {
-                // The entrance was closed.
+                // The listening socket was closed.
             }
         }
     }
@@ -96,7 +96,7 @@ public final class Cable implements AutoCloseable {
             start(() -> pump(far, near, false));
             pump(near, far, true);
         } catch (IOException e) {
-            // The server is not there: the client hears so, and tries again.
+            // The server is unreachable. Close the connection so that the client retries.
             end(near);
             end(far);
         }
@@ -110,14 +110,14 @@ public final class Cable implements AutoCloseable {
             for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
                 if (!isSilent) {
                     if (isClients) {
-                        lastSentNanos = System.nanoTime(); // first: who reads the bytes at once may ask for it
+                        lastSentNanos = System.nanoTime(); // set before the write, because the receiver may query it immediately
                     }
                     out.write(buffer, 0, count);
                     out.flush();
                 }
             }
         } catch (IOException e) {
-            // One side is gone: so is the other.
+            // One side closed the connection; the other side is closed below.
         }
         if (!isSilent) {
             end(from);

@@ -7,14 +7,14 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
 
-/** The candidates under a path, as another client sees them. */
+/** Observes the candidates under a path through a separate client. */
 final class CandidateList {
     private static final int TIMEOUT_MILLIS = 10_000;
     private static final long LOOK_AGAIN_MILLIS = 20;
 
     private CandidateList() {}
 
-    /** Waits until so many candidates stand, and a little longer, so that the last one watches. */
+    /** Waits until {@code size} candidates have joined, and a little longer so that the last one has set its watch. */
     static void awaitSize(String servers, String path, int size) throws InterruptedException {
         CountDownLatch connected = new CountDownLatch(1);
         ZooKeeper client = connect(servers, connected);

@@ -22,8 +22,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code matriarch bench candidates}: the time from a leader's resignation, and from its last sign of life, to the callback of the
- * next one, with candidates of this house and Curator's LeaderLatch in turn on the same server.
+ * {@code matriarch bench candidates}: measures the time from a leader's resignation or crash until its successor's callback. Alternates
+ * between Matriarch's candidate library and Curator's LeaderLatch on the same server.
  */
 @Command(
         name = "candidates",
@@ -56,7 +56,7 @@ public final class CandidatesCommand implements Callable<Integer> {
             description = "tickTime of the server, to which session expiry is rounded (default 500).")
     private int tickMillis;
 
-    /** For the command line, which fills in the options. */
+    /** Creates the command; picocli sets the options. */
     public CandidatesCommand() {}
 
     @Override
@@ -66,7 +66,7 @@ public final class CandidatesCommand implements Callable<Integer> {
                     spec.commandLine(), "--runs, --crashes and --tick must be at least 1, and --session-timeout"
                             + " at least two ticks");
         }
-        System.setProperty("slf4j.internal.verbosity", "ERROR"); // nobody wants the clients' logs here
+        System.setProperty("slf4j.internal.verbosity", "ERROR"); // suppress the client logs
         PrintWriter out = spec.commandLine().getOut();
         Installation.prepare(spec.commandLine().getErr()::println);
         out.printf(
@@ -107,7 +107,7 @@ public final class CandidatesCommand implements Callable<Integer> {
             }
             Map<Contender.Library, Figures> figures = new EnumMap<>(Contender.Library.class);
             for (int i = 0; i < Math.max(runs, crashes); i++) {
-                // In turn: what else the machine and its disk do meanwhile falls on both.
+                // Alternate, so that background load on the CPU and the disk affects both libraries equally.
                 for (Contender.Library library : Contender.Library.values()) {
                     Figures of = figures.computeIfAbsent(library, none -> new Figures());
                     if (i < runs) {
@@ -131,7 +131,7 @@ public final class CandidatesCommand implements Callable<Integer> {
         }
     }
 
-    /** Milliseconds, in the order measured. */
+    /** Results in milliseconds, in measurement order. */
     private static final class Figures {
         final List<Double> resigned = new ArrayList<>();
         final List<Double> forced = new ArrayList<>();

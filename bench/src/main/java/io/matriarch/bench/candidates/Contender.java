@@ -15,15 +15,15 @@ import org.apache.curator.framework.recipes.leader.LeaderLatch;
 import org.apache.curator.framework.recipes.leader.LeaderLatchListener;
 import org.apache.curator.retry.RetryForever;
 
-/** One candidate, that tells when it is called to lead. */
+/** A candidate under measurement, which reports when it becomes leader. */
 interface Contender {
-    /** Gives leadership up; what leaves the election with it is its own affair. */
+    /** Gives up leadership. Whether the candidate also leaves the election depends on the library. */
     void leave();
 
-    /** Ends what was begun. */
+    /** Releases all resources. */
     void end();
 
-    /** Whose candidates. */
+    /** The client library that implements the candidate. */
     enum Library {
         MATRIARCH("Matriarch") {
             @Override
@@ -60,7 +60,7 @@ interface Contender {
                 });
                 try {
                     latch.start();
-                } catch (Exception e) { // that is what it declares
+                } catch (Exception e) { // LeaderLatch.start declares Exception
                     throw new IllegalStateException(e);
                 }
                 return new Latch(client, latch);
@@ -86,11 +86,11 @@ interface Contender {
             return label;
         }
 
-        /** Enters the election; {@code leadsAt} gets the nanosecond at which it is called to lead. */
+        /** Joins the election. {@code leadsAt} receives the {@link System#nanoTime} at which the candidate becomes leader. */
         abstract Contender enter(String servers, String path, int timeoutMillis, LongConsumer leadsAt);
     }
 
-    /** A candidacy of ours. */
+    /** A Matriarch candidacy. */
     record Ours(Candidacy candidacy) implements Contender {
         @Override
         public void leave() {
@@ -103,7 +103,7 @@ interface Contender {
         }
     }
 
-    /** Curator's latch. */
+    /** A Curator LeaderLatch. */
     record Latch(CuratorFramework client, LeaderLatch latch) implements Contender {
         @Override
         public void leave() {

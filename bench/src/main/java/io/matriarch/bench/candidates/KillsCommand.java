@@ -26,8 +26,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code matriarch bench kills}: how long a service has no leader after {@code kill -9} of the process that leads, with candidates of ours
- * on both kinds of servers, and with other libraries at their defaults.
+ * {@code matriarch bench kills}: measures how long a service has no leader after {@code kill -9} of its leader process. Runs Matriarch's
+ * candidate library on both server implementations, and other libraries with their defaults.
  */
 @Command(
         name = "kills",
@@ -78,7 +78,7 @@ public final class KillsCommand implements Callable<Integer> {
 
     private final KillsPicture drawn = new KillsPicture();
 
-    /** For the command line, which fills in the options. */
+    /** Creates the command; picocli sets the options. */
     public KillsCommand() {}
 
     @Override

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Draws how long services had no leader, on a scale on which each step is ten times the one before. */
+/** Draws the failover times as a bar chart with a logarithmic scale. */
 final class KillsPicture {
     private static final int WIDTH = 760;
     private static final int ROW = 44;
@@ -15,7 +15,7 @@ final class KillsPicture {
     private static final int LEFT = 250;
     private static final int RIGHT = 700;
 
-    /** From one millisecond to 100 seconds. */
+    /** The scale ranges from 1 ms to 100 s. */
     private static final int DECADES = 5;
 
     private static final String[] MARKS = {"1 ms", "10 ms", "100 ms", "1 s", "10 s", "100 s"};
@@ -23,9 +23,8 @@ final class KillsPicture {
     private final List<Row> rows = new ArrayList<>();
 
     /**
-     * What was measured of one kind of candidates.
-     *
-     * @param servers whose they were
+     * The results for one client library.
+     * @param servers the name of the server implementation
      */
     record Row(String candidates, String servers, int kills, double medianMillis, double worstMillis) {}
 

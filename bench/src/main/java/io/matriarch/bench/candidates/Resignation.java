@@ -5,7 +5,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Elections of two candidates on one server: the first leads, and leaves; the second is called. Each has a path of its own. */
+/**
+ * Measures failover between two candidates on one server: the leader resigns or crashes, and the second candidate takes over. Each election
+ * uses a new path.
+ */
 final class Resignation {
     private static final long PATIENCE_SECONDS = 60;
 
@@ -13,7 +16,10 @@ final class Resignation {
     private final int timeoutMillis;
     private int elections;
 
-    /** @param port of the server, on this machine */
+    /**
+     * Creates the benchmark.
+     * @param port the client port of the local server
+     */
     Resignation(int port, int timeoutMillis) {
         this.port = port;
         this.timeoutMillis = timeoutMillis;
@@ -27,7 +33,7 @@ final class Resignation {
         return "127.0.0.1:" + port;
     }
 
-    /** From the call that gives leadership up to the next one's callback, milliseconds. */
+    /** Returns the milliseconds from the leader's resignation until the successor's callback. */
     double resignationMillis(Contender.Library library) throws InterruptedException {
         String path = nextPath();
         CompletableFuture<Long> firstLeads = new CompletableFuture<>();
@@ -44,7 +50,10 @@ final class Resignation {
         return millis;
     }
 
-    /** From the session timeout after the last byte that the server had of the leader to the next one's callback, milliseconds. */
+    /**
+     * Returns the milliseconds by which the successor's callback exceeds the session timeout. The timeout counts from the last byte that
+     * the server received from the leader.
+     */
     double crashMillis(Contender.Library library) throws InterruptedException {
         String path = nextPath();
         CompletableFuture<Long> firstLeads = new CompletableFuture<>();

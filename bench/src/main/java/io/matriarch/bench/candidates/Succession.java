@@ -9,21 +9,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Processes that lead one after the other: the leader is killed, and the next one says when it is called. */
+/** Measures failover between candidate processes: kills the leader and waits until its successor reports that it leads. */
 final class Succession {
-    /** For the next one to stand in line, and for what its start has stirred up to settle. */
+    /** Time for the successor to join the election and for its startup load to subside. */
     private static final long SETTLING_MILLIS = 1500;
 
     private final String label;
     private final List<String> command;
 
-    /** @param command starts one that wants to lead, and prints a line once it does; another one before, {@code will}, is passed over */
+    /**
+     * Creates the benchmark.
+     * @param command starts a candidate that prints a line when it becomes leader; a preceding line {@code will} is ignored
+     */
     Succession(String label, List<String> command) {
         this.label = label;
         this.command = command;
     }
 
-    /** One of ours, or Curator's latch. */
+    /** Creates the benchmark for Matriarch's candidate library or Curator's LeaderLatch. */
     static Succession inJava(String label, String library, String servers, String path) {
         return new Succession(
                 label,
@@ -43,7 +46,7 @@ final class Succession {
         return label;
     }
 
-    /** Milliseconds from each kill to the word of the next one. */
+    /** Returns the milliseconds from each kill until the successor reported that it leads. */
     List<Double> kill(int times) throws IOException, InterruptedException {
         List<Double> millis = new ArrayList<>();
         Process leader = start();

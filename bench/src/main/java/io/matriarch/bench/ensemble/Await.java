@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Waiting for something outside this process, by asking again and again until a bound. */
+/** Polls a condition outside this process until a timeout. */
 final class Await {
     private static final long POLL_NANOS = Duration.ofMillis(10).toNanos();
 
     private Await() {}
 
-    /** Whether the condition came true within the bound; it is asked at least once. */
+    /** Returns whether the condition became true within the timeout. It is evaluated at least once. */
     static boolean isTrueWithin(Duration bound, BooleanSupplier condition) {
         long deadlineNanos = System.nanoTime() + bound.toNanos();
         while (!condition.getAsBoolean()) {

@@ -19,21 +19,20 @@ import javax.net.ssl.TrustManagerFactory;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.jspecify.annotations.Nullable;
 
-/** An authority of one run, and keys with certificates from it, made by the JDK's keytool in a directory of their own. */
+/** A temporary certificate authority and the keys that it signs, generated with the JDK's keytool in one directory. */
 public final class Certificates {
-    /** Of every store. */
+    /** The password of every key store and trust store. */
     public static final String PASSWORD = "changeit-1";
 
-    /** For whoever is reached over the loopback. */
+    /** The subject alternative names for a server on the loopback interface. */
     public static final String LOOPBACK = "san=ip:127.0.0.1,dns:localhost";
 
     private final Path directory;
     private int issued;
 
     /**
-     * Makes the authority.
-     *
-     * @param directory made if missing; what an earlier run left there goes
+     * Creates the certificate authority.
+     * @param directory created if missing; an authority from an earlier run is replaced
      */
     public Certificates(Path directory) {
         this.directory = directory.toAbsolutePath();
@@ -49,16 +48,15 @@ public final class Certificates {
         }
     }
 
-    /** Where the authority's certificate is, for those who trust it. */
+    /** Returns the path of the trust store that contains the CA certificate. */
     public Path trust() {
         return store("trust");
     }
 
     /**
-     * A key with a certificate of the authority for {@code CN=name}, in place of an earlier one of that name.
-     *
-     * @param extension of the certificate as keytool writes it, such as {@link #LOOPBACK}; null for none
-     * @param dates further arguments of keytool, such as {@code -startdate -9d -validity 3}; valid for 30 days without
+     * Issues a key and a certificate for {@code CN=name}, replacing any earlier one with that name.
+     * @param extension a certificate extension in keytool syntax, such as {@link #LOOPBACK}; null for none
+     * @param dates keytool arguments such as {@code -startdate -9d -validity 3}; the default validity is 30 days
      */
     public Path issue(String name, @Nullable String extension, String... dates) {
         String validity = dates.length == 0 ? " -validity 30" : " " + String.join(" ", dates);
@@ -86,7 +84,7 @@ public final class Certificates {
         return store;
     }
 
-    /** In one step, for a server that reads it at any time. */
+    /** Replaces the store atomically, because a server may read it at any time. */
     private Path save(KeyStore keys, String name) throws IOException, GeneralSecurityException {
         Path fresh = directory.resolve(name + ".new");
         try (OutputStream out = Files.newOutputStream(fresh)) {
@@ -95,18 +93,18 @@ public final class Certificates {
         return Files.move(fresh, store(name), StandardCopyOption.REPLACE_EXISTING);
     }
 
-    /** What a server of either flavour needs to speak TLS to clients on {@code port}, with this key. */
+    /** Configures servers of either implementation to accept TLS clients on {@code port} with this key. */
     public EnsembleOptions serving(EnsembleOptions options, int port, Path key) {
         return withKey(options, key)
                 .withSetting("secureClientPort", String.valueOf(port))
                 .withSetting("secureClientPortAddress", "127.0.0.1");
     }
 
-    /** The key, whom a server trusts, and the one way in which Apache's server speaks TLS. */
+    /** Configures the key store, the trust store, and Netty, the only transport on which ZooKeeper supports TLS. */
     public EnsembleOptions withKey(EnsembleOptions options, Path key) {
         return options.withSetting("serverCnxnFactory", "org.apache.zookeeper.server.NettyServerCnxnFactory")
-                // Apache's server adds it by itself where there is a secureClientPort, and refuses every certificate
-                // without.
+                // ZooKeeper adds this provider only if secureClientPort is set, and rejects every certificate without
+                // it.
                 .withSetting("authProvider.x509", "org.apache.zookeeper.server.auth.X509AuthenticationProvider")
                 .withSetting("ssl.keyStore.location", key.toString())
                 .withSetting("ssl.keyStore.password", PASSWORD)
@@ -114,7 +112,7 @@ public final class Certificates {
                 .withSetting("ssl.trustStore.password", PASSWORD);
     }
 
-    /** Settings of a client that speaks TLS, and shows this key unless that is null. */
+    /** Returns the configuration of a TLS client that presents {@code key}, or no certificate if it is null. */
     public ZKClientConfig client(@Nullable Path key) {
         ZKClientConfig config = new ZKClientConfig();
         config.setProperty(ZKClientConfig.SECURE_CLIENT, "true");
@@ -128,7 +126,7 @@ public final class Certificates {
         return config;
     }
 
-    /** For clients that speak TLS by themselves: makes a context each time that knows of no session before. */
+    /** Returns a factory of new TLS contexts for raw clients. A new context has no TLS session to resume. */
     public Supplier<SSLContext> contexts(Path key) {
         char[] password = PASSWORD.toCharArray();
         try {

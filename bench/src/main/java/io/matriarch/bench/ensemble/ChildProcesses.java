@@ -8,12 +8,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Every process started here and not seen to end; whatever is left is killed when this JVM ends, by Ctrl-C too, and the
- * directories that were only for them go with it.
- */
+/** Tracks running child processes. When this JVM exits, including on Ctrl-C, it kills them and deletes their temporary directories. */
 public final class ChildProcesses {
-    /** A killed process has written its last in far less. */
+    /** A killed process stops writing files well within this time. */
     private static final long ENDING_MILLIS = 2_000;
 
     private static final Set<Process> RUNNING = ConcurrentHashMap.newKeySet();
@@ -25,17 +22,17 @@ public final class ChildProcesses {
 
     private ChildProcesses() {}
 
-    /** From now on it is killed when this JVM ends. */
+    /** Registers a process to be killed when this JVM exits. */
     public static void started(Process process) {
         RUNNING.add(process);
     }
 
-    /** It was seen to end. */
+    /** Unregisters a process that has exited. */
     public static void ended(Process process) {
         RUNNING.remove(process);
     }
 
-    /** A new directory for files that nobody needs once this JVM has ended. */
+    /** Creates a temporary directory that is deleted when this JVM exits. */
     public static Path temporaryDirectory(String prefix) throws IOException {
         Path directory = Files.createTempDirectory(prefix);
         DIRECTORIES.add(directory);
@@ -61,6 +58,6 @@ public final class ChildProcesses {
                 delete(one);
             }
         }
-        file.delete(); // what cannot be deleted stays, as after a kill
+        file.delete(); // best effort
     }
 }

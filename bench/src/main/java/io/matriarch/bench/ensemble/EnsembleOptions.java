@@ -9,17 +9,15 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * How an ensemble is laid out; the same for servers of either flavour.
- *
- * @param directory holds one directory per server; made if missing
- * @param flavours of servers 1, 2, 3…; one alone is a standalone server
- * @param observers ids of those that do not vote
- * @param heapMegabytes minimum and maximum heap of each server
- * @param settings keys of zoo.cfg beyond those written anyway, or in place of them
- * @param jvmFlags further flags for each server's JVM
- * @param apacheLogLevel what Apache's servers log: WARN costs least, INFO explains most
- * @param apacheLibraries by server id, the directory with the jars of the release that it runs as one of Apache's; the one copied
- *     beside us where there is none
+ * The layout and settings of an ensemble, for servers of either implementation.
+ * @param directory contains one directory per server; created if missing
+ * @param flavours the implementation of servers 1, 2, 3…; a single entry means a standalone server
+ * @param observers the server ids of the observers
+ * @param heapMegabytes minimum and maximum heap size per server
+ * @param settings zoo.cfg entries that extend or override the defaults
+ * @param jvmFlags additional flags for each server's JVM
+ * @param apacheLogLevel log level of ZooKeeper servers: WARN for low overhead, INFO for diagnosis
+ * @param apacheLibraries by server id, the directory with the jars of a ZooKeeper release; the default is the release that the build copied
  */
 public record EnsembleOptions(
         Path directory,
@@ -31,18 +29,18 @@ public record EnsembleOptions(
         String apacheLogLevel,
         Map<Integer, Path> apacheLibraries) {
 
-    /** {@code count} servers of one flavour with small heaps, two-second ticks and Apache's usual log. */
+    /** Returns options for {@code count} servers of one implementation, with small heaps, two-second ticks and log level INFO. */
     public static EnsembleOptions of(Path directory, Flavour flavour, int count) {
         return of(directory, Collections.nCopies(count, flavour));
     }
 
-    /** Servers 1, 2, 3… of these flavours, otherwise as {@link #of(Path, Flavour, int)}. */
+    /** Returns options for servers 1, 2, 3… of these implementations, with the defaults of {@link #of(Path, Flavour, int)}. */
     public static EnsembleOptions of(Path directory, List<Flavour> flavours) {
         return new EnsembleOptions(
                 directory, List.copyOf(flavours), Set.of(), 256, Map.of(), List.of(), "INFO", Map.of());
     }
 
-    /** The same with these servers as observers. */
+    /** Returns a copy in which these servers are observers. */
     public EnsembleOptions withObservers(Set<Integer> sids) {
         return new EnsembleOptions(
                 directory,
@@ -55,13 +53,13 @@ public record EnsembleOptions(
                 apacheLibraries);
     }
 
-    /** The same with another heap. */
+    /** Returns a copy with another heap size. */
     public EnsembleOptions withHeapMegabytes(int megabytes) {
         return new EnsembleOptions(
                 directory, flavours, observers, megabytes, settings, jvmFlags, apacheLogLevel, apacheLibraries);
     }
 
-    /** The same with one more line in zoo.cfg. */
+    /** Returns a copy with an additional zoo.cfg entry. */
     public EnsembleOptions withSetting(String key, String value) {
         Map<String, String> more = new LinkedHashMap<>(settings);
         more.put(key, value);
@@ -69,7 +67,7 @@ public record EnsembleOptions(
                 directory, flavours, observers, heapMegabytes, more, jvmFlags, apacheLogLevel, apacheLibraries);
     }
 
-    /** The same with one more flag for every server's JVM. */
+    /** Returns a copy with an additional JVM flag for every server. */
     public EnsembleOptions withJvmFlag(String flag) {
         List<String> more = new ArrayList<>(jvmFlags);
         more.add(flag);
@@ -77,13 +75,13 @@ public record EnsembleOptions(
                 directory, flavours, observers, heapMegabytes, settings, more, apacheLogLevel, apacheLibraries);
     }
 
-    /** The same with another log level for Apache's servers. */
+    /** Returns a copy with another log level for ZooKeeper servers. */
     public EnsembleOptions withApacheLogLevel(String level) {
         return new EnsembleOptions(
                 directory, flavours, observers, heapMegabytes, settings, jvmFlags, level, apacheLibraries);
     }
 
-    /** The same with another release of Apache's for all servers, whose jars this directory holds. */
+    /** Returns a copy in which all ZooKeeper servers run the release in this directory of jars. */
     public EnsembleOptions withApacheLibrary(Path library) {
         EnsembleOptions options = this;
         for (int sid = 1; sid <= flavours.size(); sid++) {
@@ -92,7 +90,7 @@ public record EnsembleOptions(
         return options;
     }
 
-    /** The same with another release of Apache's for one server. */
+    /** Returns a copy in which one ZooKeeper server runs the release in this directory of jars. */
     public EnsembleOptions withApacheLibrary(int sid, Path library) {
         Map<Integer, Path> more = new LinkedHashMap<>(apacheLibraries);
         more.put(sid, library.toAbsolutePath());

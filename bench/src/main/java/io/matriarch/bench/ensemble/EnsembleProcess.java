@@ -14,8 +14,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Server processes that form one ensemble, or one standalone server, on free loopback ports. {@link #close()} kills whatever still
- * runs, and so does the end of this JVM. Not safe for use by several threads.
+ * The server processes of one ensemble, or one standalone server, on free loopback ports. They are killed by {@link #close()} or when this
+ * JVM exits. Not thread-safe.
  */
 public final class EnsembleProcess implements AutoCloseable {
     private final List<ServerProcess> servers;
@@ -24,7 +24,7 @@ public final class EnsembleProcess implements AutoCloseable {
         this.servers = List.copyOf(servers);
     }
 
-    /** Writes directories, configurations and ids; starts nothing yet. */
+    /** Creates the directories, configuration files and myid files, but starts no server. */
     public static EnsembleProcess create(EnsembleOptions options) {
         int count = options.flavours().size();
         Map<String, String> shared = new LinkedHashMap<>();
@@ -66,7 +66,7 @@ public final class EnsembleProcess implements AutoCloseable {
         return new EnsembleProcess(servers);
     }
 
-    /** Lays out and starts all servers and waits until every one serves. */
+    /** Creates and starts all servers, and waits until all are serving. */
     public static EnsembleProcess start(EnsembleOptions options) {
         EnsembleProcess ensemble = create(options);
         try {
@@ -79,7 +79,7 @@ public final class EnsembleProcess implements AutoCloseable {
         }
     }
 
-    /** Starts every server that does not run; returns at once. */
+    /** Starts every server that is not running, without waiting. */
     public void startAll() {
         for (ServerProcess server : servers) {
             if (!server.isAlive()) {
@@ -89,9 +89,8 @@ public final class EnsembleProcess implements AutoCloseable {
     }
 
     /**
-     * Waits until every server that was started and not killed serves, and, in an ensemble, one of them leads.
-     *
-     * @throws IllegalStateException if that does not happen in time or a process ended by itself; with the ends of the logs
+     * Waits until all running servers are serving and, in an ensemble, one is the leader.
+     * @throws IllegalStateException on timeout or if a process exited unexpectedly; the message includes the log tails
      */
     public void awaitServing(Duration bound) {
         boolean isDecided = Await.isTrueWithin(bound, () -> hasFailed() || isServing());
@@ -116,44 +115,44 @@ public final class EnsembleProcess implements AutoCloseable {
         return statuses.size() == running().size() && isLed;
     }
 
-    /** All members, server 1 first. */
+    /** Returns all servers, ordered by id. */
     public List<ServerProcess> servers() {
         return servers;
     }
 
-    /** The member with this id. */
+    /** Returns the server with this id. */
     public ServerProcess server(int sid) {
         return servers.get(sid - 1);
     }
 
-    /** Members whose process runs. */
+    /** Returns the servers whose process is running. */
     public List<ServerProcess> running() {
         return servers.stream().filter(ServerProcess::isAlive).toList();
     }
 
-    /** The member that says it leads; waits for one up to ten seconds. */
+    /** Returns the server that reports being the leader, waiting up to ten seconds. */
     public ServerProcess leader() {
         return withStatus(ServerStatus::isLeader, "no server is the leader");
     }
 
-    /** The first member that says it follows; waits for one up to ten seconds. */
+    /** Returns the first server that reports being a follower, waiting up to ten seconds. */
     public ServerProcess follower() {
         return withStatus(ServerStatus::isFollower, "no server is a follower");
     }
 
-    /** Host and port of every member's client port, as ZooKeeper's clients want it. */
+    /** Returns the ZooKeeper connect string for all servers. */
     public String connectString() {
         return connectString(servers);
     }
 
-    /** The same for some members. */
+    /** Returns the ZooKeeper connect string for the given servers. */
     public static String connectString(List<ServerProcess> some) {
         return some.stream()
                 .map(server -> "127.0.0.1:" + server.clientAddress().getPort())
                 .collect(Collectors.joining(","));
     }
 
-    /** The ends of all servers' logs. */
+    /** Returns the last lines of each server's log. */
     public String logTails() {
         return servers.stream().map(server -> server + ", " + server.logTail()).collect(Collectors.joining("\n"));
     }

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Whose server runs in a process. Both read the same {@code zoo.cfg}. */
+/** A server implementation. Both read the same {@code zoo.cfg}. */
 public enum Flavour {
-    /** Ours, through {@code bin/matriarch server CONF}; the launcher replaces itself by the JVM. */
+    /** Matriarch, started with {@code bin/matriarch server CONF}. The launcher execs the JVM. */
     MATRIARCH("Matriarch") {
         @Override
         List<String> command(Path configFile, Path directory, Optional<Path> apacheLibrary, List<String> jvmFlags) {
@@ -21,7 +21,7 @@ public enum Flavour {
         }
     },
 
-    /** Apache ZooKeeper, by default of the version that the build copied beside us, on a class path of its own. */
+    /** Apache ZooKeeper on a separate class path. The default release is the one that the build copied. */
     APACHE("Apache ZooKeeper") {
         @Override
         List<String> command(Path configFile, Path directory, Optional<Path> apacheLibrary, List<String> jvmFlags) {
@@ -29,7 +29,7 @@ public enum Flavour {
             command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
             command.addAll(jvmFlags);
             command.add("-Dlogback.configurationFile=" + directory.resolve(ServerProcess.LOGBACK_FILE));
-            // Releases before 3.8 log through the successor of log4j 1.2.
+            // Releases before 3.8 log through reload4j, the successor of log4j 1.2.
             command.add("-Dlog4j.configuration="
                     + directory.resolve(ServerProcess.LOG4J_FILE).toUri());
             command.add("-Dzookeeper.jmx.log4j.disable=true");

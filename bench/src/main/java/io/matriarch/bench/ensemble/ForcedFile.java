@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** A file beside those of the servers, to tell what a forced write costs there. It goes when it is closed. */
+/** A temporary file that measures fsync latency on the servers' disk. It is deleted when closed. */
 public final class ForcedFile implements AutoCloseable {
     private static final int APPENDED_BYTES = 1024;
 
@@ -18,14 +18,14 @@ public final class ForcedFile implements AutoCloseable {
         this.channel = channel;
     }
 
-    /** A new one in the directory, which is made if missing. */
+    /** Creates the file in the directory, which is created if missing. */
     public static ForcedFile in(Path directory) throws IOException {
         Files.createDirectories(directory);
         Path file = Files.createTempFile(directory, "force", ".tmp");
         return new ForcedFile(FileChannel.open(file, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE));
     }
 
-    /** Appends 1 KiB and forces it; the nanoseconds that this took. */
+    /** Appends 1 KiB, fsyncs the file, and returns the elapsed nanoseconds. */
     public long appendNanos() throws IOException {
         long beganNanos = System.nanoTime();
         channel.write(bytes.rewind());

@@ -6,15 +6,14 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
-/** Asks a server with a four-letter word (SURFACE-3). */
+/** Sends a four-letter word to a server (SURFACE-3). */
 public final class FourLetterWord {
     private FourLetterWord() {}
 
     /**
-     * The whole answer.
-     *
-     * @param bound for connecting and for every wait for more of the answer
-     * @throws IOException when nobody listens, or the answer does not end in time
+     * Sends the command and returns the complete response.
+     * @param bound the timeout for connecting and for each read
+     * @throws IOException if the connection fails or times out
      */
     public static String ask(InetSocketAddress server, String word, Duration bound) throws IOException {
         int boundMillis = Math.toIntExact(bound.toMillis());

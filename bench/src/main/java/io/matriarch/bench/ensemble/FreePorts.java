@@ -8,14 +8,14 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Loopback ports that nobody listens on. They lie below the range that the system gives to outgoing connections, so that a client
- * cannot take one away while its server is down; and none is handed out twice by one JVM.
+ * Allocates unused loopback ports. They are below the ephemeral port range, so an outgoing connection cannot take the port of a stopped
+ * server. One JVM never returns the same port twice.
  */
 public final class FreePorts {
     private static final int FIRST = 12_000;
     private static final int COUNT = 18_000;
 
-    /** JVMs that run one module's tests side by side begin where the others do not get to. */
+    /** Parallel test JVMs of one module start in separate halves of the range. */
     private static final int FORK = Integer.getInteger("matriarch.fork", 0) % 2;
 
     private static final AtomicInteger NEXT =
@@ -24,8 +24,7 @@ public final class FreePorts {
     private FreePorts() {}
 
     /**
-     * Another one.
-     *
+     * Returns an unused port.
      * @throws IllegalStateException if there is none
      */
     public static int next() {

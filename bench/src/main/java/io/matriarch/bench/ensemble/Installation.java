@@ -12,10 +12,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the programs are that server processes run: the checkout's {@code bin/matriarch} and the class path of Apache's server,
- * which the build copies to {@code bench/target/apache-lib}. System property {@code matriarch.home} names the checkout; without
- * it, it is looked for upwards from the working directory and from this class's own file. System property
- * {@code matriarch.launcher} names another launcher than the checkout's, for example an older version's.
+ * Locates the server programs: the checkout's {@code bin/matriarch}, and the ZooKeeper jars that the build copies to {@code
+ * bench/target/apache-lib}. The system property {@code matriarch.home} specifies the checkout. By default it is searched upward from the
+ * working directory and from this class's location. The system property {@code matriarch.launcher} specifies another launcher, such as that
+ * of an older version.
  */
 public final class Installation {
     private static final String HOME_PROPERTY = "matriarch.home";
@@ -25,7 +25,7 @@ public final class Installation {
 
     private Installation() {}
 
-    /** Whether servers of this flavour can be started here. */
+    /** Returns whether servers of this implementation can be started. */
     public static boolean offers(Flavour flavour) {
         return home().map(home -> switch (flavour) {
                     case MATRIARCH -> Files.isExecutable(namedLauncher().orElse(home.resolve(LAUNCHER)));
@@ -34,7 +34,7 @@ public final class Installation {
                 .orElse(false);
     }
 
-    /** The checkout, absolute; empty if this program does not run inside one. */
+    /** Returns the absolute path of the checkout, or empty if this program does not run inside one. */
     public static Optional<Path> home() {
         String named = System.getProperty(HOME_PROPERTY);
         if (named != null) {
@@ -53,10 +53,9 @@ public final class Installation {
     }
 
     /**
-     * Lets the launcher do what it does only once, building above all, so that no start that is waited for includes it.
-     *
-     * @param output told what the launcher prints
-     * @throws IOException if it does not end well within ten minutes
+     * Runs the launcher once, so that one-time work such as building is not part of a measured start.
+     * @param output receives the launcher's output
+     * @throws IOException if the launcher fails or takes more than ten minutes
      */
     public static void prepare(Consumer<String> output) throws IOException {
         Process process = new ProcessBuilder(launcher().toString(), "--version")
@@ -79,7 +78,7 @@ public final class Installation {
         }
     }
 
-    /** The program {@code bin/matriarch}. */
+    /** Returns the path of {@code bin/matriarch}. */
     public static Path launcher() {
         return namedLauncher().orElseGet(() -> existing(LAUNCHER, "it is part of the repository"));
     }

@@ -4,18 +4,17 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.TimeUnit;
 
-/** What a process can be sent beside the signals that the JDK knows. */
+/** Signals that the JDK's process API cannot send. */
 public enum ProcessSignal {
-    /** It does nothing any more until CONT or SIGKILL; what it has open stays open. */
+    /** Suspends the process until CONT or SIGKILL. Its files and connections stay open. */
     STOP,
-    /** It goes on. */
+    /** Resumes the process. */
     CONT;
 
     private static final int BOUND_SECONDS = 10;
 
     /**
-     * Sends it; returns when that is done.
-     *
+     * Sends the signal and waits until it has been sent.
      * @throws IllegalStateException if there is no such process
      */
     public void sendTo(long pid) {

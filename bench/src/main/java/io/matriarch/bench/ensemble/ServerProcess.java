@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One member's directory, ports and configuration, and the process that runs on them now, if any. The directory outlives the
- * process: what was killed can be started again, as either flavour. Not safe for use by several threads.
+ * One server's directory, ports and configuration, and its current process, if any. The directory outlives the process, so a killed server
+ * can be restarted as either implementation. Not thread-safe.
  */
 public final class ServerProcess implements AutoCloseable {
     static final String LOGBACK_FILE = "logback.xml";
@@ -42,37 +42,37 @@ public final class ServerProcess implements AutoCloseable {
         this.jvmFlags = jvmFlags;
     }
 
-    /** This member's id; 1 for a standalone server. */
+    /** Returns the server id; 1 for a standalone server. */
     public int sid() {
         return sid;
     }
 
-    /** Whose server ran here last, or will at the next {@link #start()}. */
+    /** Returns the implementation that ran last, which the next {@link #start()} also uses. */
     public Flavour flavour() {
         return flavour;
     }
 
-    /** Holds zoo.cfg, server.log and data/ with myid and version-2/. */
+    /** Returns the directory that contains zoo.cfg, server.log, and data/ with myid and version-2/. */
     public Path directory() {
         return directory;
     }
 
-    /** The file with everything that its processes printed. */
+    /** Returns the file that collects the output of this server's processes. */
     public Path log() {
         return directory.resolve("server.log");
     }
 
-    /** Where it listens for clients. */
+    /** Returns the address of the client port. */
     public InetSocketAddress clientAddress() {
         return new InetSocketAddress(InetAddress.getLoopbackAddress(), clientPort);
     }
 
-    /** Starts the server as the flavour it last was; returns at once. */
+    /** Starts the server with its current implementation, without waiting. */
     public void start() {
         startBehind(List.of());
     }
 
-    /** The same behind the words of a program that becomes what stands after them, such as {@code nsenter}. */
+    /** Starts the server through a wrapper command that execs its arguments, such as {@code nsenter}. */
     public void startBehind(List<String> words) {
         if (isAlive()) {
             throw new IllegalStateException(this + " already runs as process " + pid());
@@ -94,19 +94,19 @@ public final class ServerProcess implements AutoCloseable {
         }
     }
 
-    /** Starts the server on the same directory and ports as another flavour. */
+    /** Starts another implementation on the same directory and ports. */
     public void startAs(Flavour other) {
         flavour = other;
         start();
     }
 
-    /** SIGKILL; returns when the process is gone. */
+    /** Sends SIGKILL and waits for the process to exit. */
     public void kill() {
         signalKill();
         awaitEnd(STOP_BOUND);
     }
 
-    /** SIGKILL; returns at once. */
+    /** Sends SIGKILL without waiting. */
     public void signalKill() {
         isEndWanted = true;
         if (process != null) {
@@ -114,12 +114,12 @@ public final class ServerProcess implements AutoCloseable {
         }
     }
 
-    /** SIGSTOP: it does nothing any more, and its connections stay; {@link #kill} ends it all the same. */
+    /** Sends SIGSTOP. The connections stay open, and {@link #kill} still works. */
     public void pause() {
         signal("-STOP");
     }
 
-    /** SIGCONT: it goes on after {@link #pause}. */
+    /** Sends SIGCONT to continue after {@link #pause}. */
     public void resume() {
         signal("-CONT");
     }
@@ -139,16 +139,15 @@ public final class ServerProcess implements AutoCloseable {
     }
 
     /**
-     * Waits until its process ends without being told to.
-     *
-     * @return its exit code
-     * @throws IllegalStateException if it still runs after {@code bound}
+     * Waits until the process exits on its own.
+     * @return the exit code
+     * @throws IllegalStateException if it is still running after {@code bound}
      */
     public int awaitOwnEnd(Duration bound) {
         if (process == null || !awaitEnd(bound)) {
             throw new IllegalStateException(this + " did not exit within " + bound + "; " + logTail());
         }
-        // Known now; what waits for others to serve need not complain of it.
+        // This exit is expected, so waiting for the other servers must not report it as a failure.
         isEndWanted = true;
         return process.exitValue();
     }
@@ -172,12 +171,12 @@ public final class ServerProcess implements AutoCloseable {
         return process.exitValue();
     }
 
-    /** Whether its process runs. */
+    /** Returns whether the process is running. */
     public boolean isAlive() {
         return process != null && process.isAlive();
     }
 
-    /** Whether its process ended though nobody here ended it. */
+    /** Returns whether the process exited unexpectedly. */
     public boolean hasEndedByItself() {
         return process != null && !process.isAlive() && !isEndWanted;
     }
@@ -190,14 +189,14 @@ public final class ServerProcess implements AutoCloseable {
         return process.pid();
     }
 
-    /** Processor time that the running process has used so far; zero if none runs. */
+    /** Returns the CPU time that the process has used, or zero if none is running. */
     public Duration cpuTime() {
         return process == null
                 ? Duration.ZERO
                 : process.info().totalCpuDuration().orElse(Duration.ZERO);
     }
 
-    /** What it says of itself; empty while it does not serve. */
+    /** Returns the status that the server reports, or empty if it is not serving. */
     public Optional<ServerStatus> status() {
         if (!isAlive()) {
             return Optional.empty();
@@ -210,9 +209,8 @@ public final class ServerProcess implements AutoCloseable {
     }
 
     /**
-     * Waits until it serves clients.
-     *
-     * @throws IllegalStateException if its process ends or the time is up; with the end of its log
+     * Waits until the server is serving clients.
+     * @throws IllegalStateException on timeout or if the process exits; the message includes the log tail
      */
     public ServerStatus awaitServing(Duration bound) {
         boolean decided = Await.isTrueWithin(bound, () -> !isAlive() || status().isPresent());
@@ -224,7 +222,7 @@ public final class ServerProcess implements AutoCloseable {
         return status.get();
     }
 
-    /** The last lines it printed, under a heading. */
+    /** Returns the last lines of the log, with a heading. */
     public String logTail() {
         try {
             List<String> lines = Files.readAllLines(log(), StandardCharsets.ISO_8859_1);
@@ -264,7 +262,7 @@ public final class ServerProcess implements AutoCloseable {
                 }
                 return ended;
             } catch (InterruptedException e) {
-                // A child must not be left behind because somebody gave up waiting for a test.
+                // Keep waiting, so that an interrupted test leaves no child process behind.
                 wasInterrupted = true;
             } finally {
                 if (wasInterrupted) {
@@ -274,7 +272,7 @@ public final class ServerProcess implements AutoCloseable {
         }
     }
 
-    /** Writes zoo.cfg, myid and Apache's log configurations. */
+    /** Writes zoo.cfg, myid and the logging configuration for ZooKeeper. */
     void writeFiles(List<String> configLines, String apacheLogLevel) throws IOException {
         Path data = directory.resolve("data");
         Files.createDirectories(data);

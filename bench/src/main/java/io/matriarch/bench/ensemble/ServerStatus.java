@@ -3,26 +3,25 @@ package io.matriarch.bench.ensemble;
 import java.util.Optional;
 
 /**
- * What a serving server says of itself in answer to {@code srvr}.
- *
+ * The status that a server reports in response to {@code srvr}.
  * @param mode standalone, leader, follower, observer or read-only
- * @param zxid last transaction it processed
+ * @param zxid the last processed transaction
  */
 public record ServerStatus(String mode, long zxid) {
     private static final String MODE = "Mode: ";
     private static final String ZXID = "Zxid: 0x";
 
-    /** Whether it leads an ensemble. */
+    /** Returns whether the server is a leader. */
     public boolean isLeader() {
         return mode.equals("leader");
     }
 
-    /** Whether it follows a leader. */
+    /** Returns whether the server is a follower. */
     public boolean isFollower() {
         return mode.equals("follower");
     }
 
-    /** Reads the answer; empty if it is not that of a serving server. */
+    /** Parses a {@code srvr} response. Returns empty if the server is not serving. */
     static Optional<ServerStatus> parse(String srvr) {
         String mode = null;
         long zxid = -1;

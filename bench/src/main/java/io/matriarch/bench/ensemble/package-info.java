@@ -1,8 +1,7 @@
 /**
- * Real server processes, ours and Apache ZooKeeper's, behind one face: write {@code zoo.cfg} and {@code myid}, start, wait
- * for service, kill without warning, start again, perhaps as the other one on the same directory. Measurements here and the
- * tests of {@code compat} use it.
- *
+ * Manages real Matriarch and ZooKeeper server processes through one API. It writes {@code zoo.cfg} and {@code myid}, starts servers, waits
+ * until they serve, kills them, and restarts them, optionally as the other implementation. The benchmarks and the tests in {@code compat}
+ * use it.
  * <p>Source: SURFACE-1 (settings), 3 (four-letter words), 12 (directories). Uses the JDK only.
  */
 @NullMarked

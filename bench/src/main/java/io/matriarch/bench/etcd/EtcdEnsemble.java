@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Servers of etcd on free loopback ports, all at their defaults, if it is installed here. */
+/** An etcd cluster with default settings on free loopback ports. Requires an etcd installation. */
 public final class EtcdEnsemble implements AutoCloseable {
     private final List<Process> processes = new ArrayList<>();
     private final List<Integer> clientPorts = new ArrayList<>();
@@ -23,15 +23,14 @@ public final class EtcdEnsemble implements AutoCloseable {
     }
 
     /**
-     * Whether it is installed.
-     *
-     * @param programs directory with etcd and etcdctl; null: on the PATH
+     * Returns whether etcd is installed.
+     * @param programs the directory of etcd and etcdctl, or null to use the PATH
      */
     public static boolean isInstalled(@Nullable Path programs) {
         return succeeds(program(programs, "etcd"), "--version");
     }
 
-    /** Whether etcdctl is there too, which Debian packs apart. */
+    /** Returns whether both etcd and etcdctl are installed. Debian packages them separately. */
     public static boolean isInstalledWithClient(@Nullable Path programs) {
         return isInstalled(programs) && succeeds(program(programs, "etcdctl"), "--help");
     }
@@ -51,7 +50,7 @@ public final class EtcdEnsemble implements AutoCloseable {
         }
     }
 
-    /** Starts so many servers, which keep their data below the directory; returns at once. */
+    /** Starts the servers with their data under the directory, without waiting. */
     public static EtcdEnsemble start(@Nullable Path programs, Path directory, int servers) throws IOException {
         EtcdEnsemble ensemble = new EtcdEnsemble(programs);
         List<String> peers = new ArrayList<>();
@@ -93,7 +92,7 @@ public final class EtcdEnsemble implements AutoCloseable {
         }
     }
 
-    /** A command that prints the key and the value of the one that leads. */
+    /** Returns a command that joins an election and prints the leader's key and value. */
     public List<String> elect() {
         return List.of(
                 program(programs, "etcdctl"),
@@ -104,14 +103,14 @@ public final class EtcdEnsemble implements AutoCloseable {
                 "me");
     }
 
-    /** Where the servers listen for clients. */
+    /** Returns the client addresses of the servers. */
     public List<InetSocketAddress> addresses() {
         return clientPorts.stream()
                 .map(port -> new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
                 .toList();
     }
 
-    /** Processor time that all servers have used so far. */
+    /** Returns the total CPU time that the servers have used. */
     public double cpuMicros() {
         return processes.stream()
                 .mapToDouble(process ->

@@ -17,7 +17,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
 import org.HdrHistogram.Histogram;
 
-/** Clients that put or get one key each, a thread for each of them. */
+/** A load generator for etcd. Each client has its own thread and puts or gets its own key. */
 public final class EtcdLoad {
     private static final byte[] PUT = GrpcConnection.headers("/etcdserverpb.KV/Put");
     private static final byte[] RANGE = GrpcConnection.headers("/etcdserverpb.KV/Range");
@@ -29,17 +29,20 @@ public final class EtcdLoad {
     private final List<InetSocketAddress> servers;
     private final int payloadBytes;
 
-    /** What the clients do. */
+    /** The operation that the clients perform. */
     public enum Kind {
         /** Write a value. */
         PUT,
-        /** Read what the asked server has, which may be a moment old, as ZooKeeper's reads are. */
+        /** Read the server's local state, which can be stale, like a ZooKeeper read. */
         SERIALIZABLE_READ,
-        /** Read what is committed: etcd's default. */
+        /** Read the latest committed state. This is etcd's default. */
         LINEARIZABLE_READ
     }
 
-    /** @param payloadBytes of every value */
+    /**
+     * Creates a load generator.
+     * @param payloadBytes the size of each value
+     */
     public EtcdLoad(List<InetSocketAddress> servers, int payloadBytes) {
         this.servers = List.copyOf(servers);
         this.payloadBytes = payloadBytes;
@@ -61,7 +64,7 @@ public final class EtcdLoad {
         }
     }
 
-    /** So many clients keep so many requests under way each for a time. */
+    /** Runs the clients for the given time, with {@code window} requests in flight each. */
     public LoadResult run(Kind kind, int clients, int window, Duration time) throws IOException {
         ExecutorService threads = Executors.newFixedThreadPool(clients);
         try {
@@ -107,7 +110,7 @@ public final class EtcdLoad {
             }
             connection.flush();
             if (sentNanos.isEmpty() && connection.takes(message.length)) {
-                break; // the time was up in between
+                break; // the deadline passed between the two checks
             }
             do {
                 Long sent = sentNanos.remove(connection.receive());
@@ -119,7 +122,7 @@ public final class EtcdLoad {
         return latencies;
     }
 
-    /** In protocol buffers: a field's number and type, a length, the bytes. */
+    /** Encodes the request in protocol buffers: field number and type, length, bytes. */
     private byte[] message(Kind kind, int client) {
         ByteArrayOutputStream message = new ByteArrayOutputStream();
         field(message, KEY, ("bench-" + client).getBytes(StandardCharsets.US_ASCII));

@@ -14,8 +14,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Calls of gRPC over HTTP/2 in clear text, as far as they need it (RFC 9113): each call is a stream with one message each way. An
- * answer without a message is an error.
+ * A minimal gRPC client over plaintext HTTP/2 (RFC 9113). Each call is a stream with one message in each direction. A response without a
+ * message is an error.
  */
 final class GrpcConnection implements AutoCloseable {
     private static final int DATA = 0;
@@ -58,7 +58,7 @@ final class GrpcConnection implements AutoCloseable {
         }
     }
 
-    /** The headers of every call of this method, in the literal form of RFC 7541, which leaves no state behind. */
+    /** Encodes the headers for calls of this method. Uses the stateless literal form of RFC 7541. */
     static byte[] headers(String path) {
         ByteArrayOutputStream block = new ByteArrayOutputStream();
         block.write(0x83); // :method POST
@@ -67,7 +67,7 @@ final class GrpcConnection implements AutoCloseable {
         string(block, path);
         block.write(0x01); // :authority
         string(block, "localhost");
-        block.write(0x0f); // content-type, the 31st name
+        block.write(0x0f); // content-type, index 31 of the static table
         block.write(31 - 15);
         string(block, "application/grpc");
         block.write(0x00);
@@ -81,7 +81,7 @@ final class GrpcConnection implements AutoCloseable {
         block.writeBytes(text.getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** Sends a call with the next {@link #flush}; answers its stream. */
+    /** Queues a call for the next {@link #flush} and returns its stream id. */
     int call(byte[] headers, byte[] message) throws IOException {
         int stream = nextStream;
         nextStream += 2;
@@ -96,7 +96,7 @@ final class GrpcConnection implements AutoCloseable {
         return stream;
     }
 
-    /** Whether the server takes a call with so long a message now; else an answer has to be awaited first. */
+    /** Returns whether the flow control window has room for a message of this size. */
     boolean takes(int messageBytes) {
         return sendWindowBytes >= MESSAGE_PREFIX_BYTES + messageBytes;
     }
@@ -105,12 +105,12 @@ final class GrpcConnection implements AutoCloseable {
         out.flush();
     }
 
-    /** Whether more has been received already. */
+    /** Returns whether more data can be read without blocking. */
     boolean hasMore() throws IOException {
         return in.available() > 0;
     }
 
-    /** Reads one frame. Answers the stream of a call that ended well with it, else 0. */
+    /** Reads one frame. Returns the stream id if the frame completes a call successfully, otherwise 0. */
     int receive() throws IOException {
         int lengthAndType = in.readInt();
         int length = lengthAndType >>> 8;
@@ -144,7 +144,7 @@ final class GrpcConnection implements AutoCloseable {
             case WINDOW_UPDATE ->
                 sendWindowBytes += stream == 0 ? ByteBuffer.wrap(content).getInt() : 0;
             case RST_STREAM -> {
-                // One may follow a whole answer, which stands (RFC 9113, 8.1).
+                // RST_STREAM can follow a complete response, which remains valid (RFC 9113, 8.1).
                 if (unanswered.contains(stream)) {
                     int code = ByteBuffer.wrap(content).getInt();
                     throw new IOException("etcd reset a call with HTTP/2 error " + code);

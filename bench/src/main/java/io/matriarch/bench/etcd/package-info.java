@@ -1,7 +1,5 @@
 /**
- * Servers of etcd, and a small client for them that speaks gRPC on raw sockets, as {@code bench.load} does with ZooKeeper's
- * protocol: no library comes between.
- *
+ * Runs etcd servers and provides a small gRPC client on raw sockets. As in {@code bench.load}, no client library affects the results.
  * <p>Uses {@code bench.ensemble} for processes and ports, and {@code bench.load} for results.
  */
 @NullMarked

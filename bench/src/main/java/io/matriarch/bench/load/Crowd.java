@@ -8,9 +8,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Many clients with a session each, spread over all servers. They leave together, and come back together, with others among them. */
+/**
+ * Many clients with one session each, spread over all servers. They disconnect together and reconnect together, along with some new
+ * clients.
+ */
 public final class Crowd implements AutoCloseable {
-    /** One client in so many that come is new. */
+    /** One new client connects for this many returning clients. */
     private static final int NEW_AMONG = 10;
 
     private static final int POLL_MILLIS = 20;
@@ -19,7 +22,7 @@ public final class Crowd implements AutoCloseable {
     private final List<CrowdMember> members = new ArrayList<>();
     private final List<CrowdMember> newcomers = new ArrayList<>();
 
-    /** Nobody connects yet. */
+    /** Creates the clients without connecting them. */
     public Crowd(List<InetSocketAddress> servers, int size) throws IOException {
         selector = Selector.open();
         for (int i = 0; i < size; i++) {
@@ -31,26 +34,25 @@ public final class Crowd implements AutoCloseable {
     }
 
     /**
-     * How clients were served that came at once.
-     *
-     * @param allMillis until the last client was served that had a session
-     * @param medianMillis until half of those were
-     * @param newMedianMillis until half of the new ones were
-     * @param lostSessions of clients that had one
+     * The result of reconnecting all clients at once.
+     * @param allMillis time until the last session was resumed
+     * @param medianMillis median time to resume a session
+     * @param newMedianMillis median time to open a new session
+     * @param lostSessions number of sessions that could not be resumed
      */
     public record Return(double allMillis, double medianMillis, double newMedianMillis, int lostSessions) {}
 
-    /** Those with a session for later get it now. */
+    /** Opens the sessions that are resumed later. */
     public void arrive(Duration bound) throws IOException {
         serve(members, bound);
     }
 
-    /** All hang up, and keep their sessions. */
+    /** Disconnects all clients without closing their sessions. */
     public void leave() {
         members.forEach(CrowdMember::disconnect);
     }
 
-    /** All come back at once, and as many new ones with them as make a tenth. */
+    /** Reconnects all clients at once, together with 10% new clients. */
     public Return comeBack(Duration bound) throws IOException {
         List<CrowdMember> all = new ArrayList<>();
         for (int i = 0; i < members.size(); i++) {

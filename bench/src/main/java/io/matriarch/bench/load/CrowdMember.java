@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One client of a {@link Crowd}: it has a session, or wants one, and tries server after server until it is served. */
+/** One client of a {@link Crowd}. It tries the servers in turn until its session is opened or resumed. */
 final class CrowdMember {
     private static final long RETRY_NANOS = Duration.ofMillis(100).toNanos();
     private static final int SESSION_TIMEOUT_MILLIS = 40_000;
@@ -24,14 +24,17 @@ final class CrowdMember {
     private long triedNanos;
     private long servedNanos;
 
-    /** @param first which of the servers it turns to first */
+    /**
+     * Creates a client.
+     * @param first the index of the server to try first
+     */
     CrowdMember(Selector selector, List<InetSocketAddress> servers, int first) {
         this.selector = selector;
         this.servers = servers;
         this.serverAt = first % servers.size();
     }
 
-    /** Connects now, whatever was before. */
+    /** Starts a new connection attempt immediately. */
     void connect(long nowNanos) {
         triedNanos = nowNanos;
         servedNanos = 0;
@@ -43,7 +46,7 @@ final class CrowdMember {
         }
     }
 
-    /** Hangs up; the session stays. */
+    /** Closes the connection but keeps the session. */
     void disconnect() {
         FrameConnection broken = link;
         link = null;
@@ -52,12 +55,12 @@ final class CrowdMember {
             try {
                 broken.close();
             } catch (IOException alreadyGone) {
-                // It is given up either way.
+                // The connection is discarded anyway.
             }
         }
     }
 
-    /** Does what its socket is ready for; says whether it is served since. */
+    /** Handles the ready socket operations. Returns true if this call established the session. */
     boolean ready() {
         boolean wasServed = isServed();
         try {
@@ -76,7 +79,7 @@ final class CrowdMember {
         return isServed() && !wasServed;
     }
 
-    /** Tries the next server when it is time to. */
+    /** Tries the next server if the retry delay has passed. */
     void timePassed(long nowNanos) {
         if (link == null && nowNanos - triedNanos >= RETRY_NANOS) {
             connect(nowNanos);
@@ -102,7 +105,7 @@ final class CrowdMember {
         return servedNanos;
     }
 
-    /** Whether a server said that its session is gone. */
+    /** Returns whether a server reported the session as expired. */
     boolean hasLostSession() {
         return hasLostSession;
     }

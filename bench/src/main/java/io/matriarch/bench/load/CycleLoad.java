@@ -12,7 +12,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.HdrHistogram.Histogram;
 
-/** Eight clients that come, do something and go, again and again. */
+/** A load of eight clients that repeatedly connect, perform an operation and disconnect. */
 public final class CycleLoad {
     private static final int THREADS = 8;
 
@@ -20,23 +20,22 @@ public final class CycleLoad {
     private final Cycle cycle;
     private final AtomicInteger next = new AtomicInteger();
 
-    /** One client's whole stay. */
+    /** One cycle of a client, from connect to disconnect. */
     public interface Cycle {
         /**
-         * The client comes, does what it came for, and goes.
-         *
-         * @param number no two cycles have the same
+         * Connects, performs the operation and disconnects.
+         * @param number a unique number for this cycle
          */
         void run(InetSocketAddress server, int number) throws IOException;
     }
 
-    /** Nothing runs yet. */
+    /** Creates the load without starting it. */
     public CycleLoad(List<InetSocketAddress> servers, Cycle cycle) {
         this.servers = List.copyOf(servers);
         this.cycle = cycle;
     }
 
-    /** As {@link LoadClient#run}. */
+    /** Runs the load; see {@link LoadClient#run}. */
     public LoadResult run(Duration warmUp, Duration measured) throws IOException {
         keepBusy(warmUp);
         long cpuBefore = LoadClient.cpuNanos();

@@ -13,8 +13,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * What one client waits for when servers are young: it writes one at a time, with nobody else there. Most services ask little of a
- * coordination service, so its code is as cold as this whenever they need it.
+ * Measures the latency of sequential writes by a single client on freshly started servers. Most applications send few requests to a
+ * coordination service, so its code is usually this cold when they need it.
  */
 public final class FirstWrites {
     private static final int SESSION_MILLIS = 20_000;
@@ -23,7 +23,7 @@ public final class FirstWrites {
 
     private FirstWrites() {}
 
-    /** Medians of so many writes each, in the order of writing. */
+    /** Returns the median latency of each batch of {@code writesEach} writes, in order. */
     public static List<Duration> measure(InetSocketAddress server, int groups, int writesEach, int payloadBytes)
             throws IOException {
         try (Socket socket = new Socket()) {

@@ -12,15 +12,15 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One non-blocking connection that moves whole frames. What is written is kept until {@link #flush()}, so that a batch of requests
- * is one system call.
+ * A non-blocking connection that transfers whole frames. Writes are buffered until {@link #flush()}, so that a batch of requests takes one
+ * system call.
  */
 final class FrameConnection implements AutoCloseable {
     static final int BUFFER_BYTES = 512 * 1024;
 
-    /** Told of every frame read. */
+    /** Receives each frame that is read. */
     interface FrameSink {
-        /** The frame's content lies between the buffer's position and limit; it is only valid during the call. */
+        /** Receives a frame's content, between the buffer's position and limit. The buffer is valid only during the call. */
         void frame(ByteBuffer content) throws IOException;
     }
 
@@ -35,9 +35,8 @@ final class FrameConnection implements AutoCloseable {
     }
 
     /**
-     * Starts to connect; {@code owner} becomes the key's attachment.
-     *
-     * @param context for TLS; null for clear text
+     * Starts to connect. {@code owner} becomes the attachment of the selection key.
+     * @param context the TLS context, or null for plaintext
      */
     FrameConnection(
             Selector selector, InetSocketAddress server, Object owner, int bufferBytes, @Nullable SSLContext context)
@@ -61,7 +60,7 @@ final class FrameConnection implements AutoCloseable {
         this(selector, server, owner, BUFFER_BYTES);
     }
 
-    /** Whether the connection stands; completes it if it just came about. */
+    /** Completes a pending connect and returns whether the connection is established. */
     boolean isConnected() throws IOException {
         if (key.isValid() && key.isConnectable()) {
             channel.finishConnect();
@@ -70,7 +69,7 @@ final class FrameConnection implements AutoCloseable {
         return channel.isConnected();
     }
 
-    /** Keeps a frame for the next flush. */
+    /** Buffers a frame for the next flush. */
     void write(byte[] frame) throws IOException {
         if (out.remaining() < frame.length) {
             throw new IOException("the requests in flight exceed the connection's send buffer");
@@ -78,7 +77,7 @@ final class FrameConnection implements AutoCloseable {
         out.put(frame);
     }
 
-    /** Sends what the socket takes; the rest follows when it is writable again. */
+    /** Sends as much as the socket accepts. The rest is sent when the socket is writable again. */
     void flush() throws IOException {
         if (out.position() > 0 && channel.isConnected()) {
             out.flip();
@@ -94,9 +93,8 @@ final class FrameConnection implements AutoCloseable {
     }
 
     /**
-     * Reads what is there and hands over every whole frame.
-     *
-     * @throws EOFException when the server closed the connection
+     * Reads the available data and passes each complete frame to the sink.
+     * @throws EOFException if the server closed the connection
      */
     void read(FrameSink sink) throws IOException {
         if (tls == null) {
@@ -106,7 +104,7 @@ final class FrameConnection implements AutoCloseable {
         do {
             take(tls.read(in), sink);
         } while (tls.hasMore());
-        // What waited for the end of the handshake.
+        // Send the data that waited for the TLS handshake.
         flush();
     }
 

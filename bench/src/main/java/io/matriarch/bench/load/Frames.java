@@ -6,12 +6,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * The few messages that a measurement sends and reads (CLIENT-2-5). Everything written here is a whole frame with its length in
- * front; everything read here is a frame's content.
+ * Encodes and decodes the few messages that the benchmarks use (CLIENT-2-5). Encoders return a whole frame with its length prefix. Decoders
+ * take the frame's content without the prefix.
  */
 final class Frames {
     static final int LENGTH_BYTES = 4;
-    /** Where the xid stands in a request's frame, counted from its length field. */
+    /** The offset of the xid in a request frame, including the length prefix. */
     static final int XID_OFFSET = LENGTH_BYTES;
 
     static final int NODE_EXISTS = -110;
@@ -36,9 +36,12 @@ final class Frames {
 
     private Frames() {}
 
-    /** What the server answers to a handshake; {@code timeoutMillis <= 0}: the session is gone. The password is its 16 bytes. */
+    /**
+     * The server's response to a handshake. {@code timeoutMillis <= 0} means that the session has expired. The two password fields hold the
+     * 16-byte password.
+     */
     record Session(int timeoutMillis, long id, long passwordHigh, long passwordLow) {
-        /** Before the first handshake. */
+        /** The value before the first handshake. */
         static final Session NONE = new Session(0, 0, 0, 0);
     }
 
@@ -60,7 +63,7 @@ final class Frames {
         return new Session(timeoutMillis, id, content.getLong(), content.getLong());
     }
 
-    /** {@code int xid, int type} and the request; the xid is left 0, see {@link #XID_OFFSET}. */
+    /** Encodes a create request. The caller fills in the xid at {@link #XID_OFFSET}. */
     static byte[] create(String path, byte[] data) {
         return create(path, data, 0);
     }
@@ -89,7 +92,7 @@ final class Frames {
         buffer.putInt(flags);
     }
 
-    /** Many znodes in one transaction. */
+    /** Encodes a multi that creates all the znodes. */
     static byte[] createAll(List<String> paths, byte[] data) {
         List<byte[]> names =
                 paths.stream().map(p -> p.getBytes(StandardCharsets.UTF_8)).toList();
@@ -107,7 +110,7 @@ final class Frames {
         return frame;
     }
 
-    /** Ends the session; the server answers and hangs up. */
+    /** Encodes a closeSession request. The server responds and closes the connection. */
     static byte[] closeSession() {
         return request(CLOSE_SESSION, 0);
     }
@@ -146,7 +149,7 @@ final class Frames {
         return frame;
     }
 
-    /** Whether the znode exists, and a watch on it. */
+    /** Encodes an exists request that sets a watch. */
     static byte[] watch(String path) {
         byte[] name = path.getBytes(StandardCharsets.UTF_8);
         byte[] frame = request(EXISTS, 4 + name.length + 1);

@@ -11,8 +11,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
- * Clients that connect, shake hands with certificates on both sides, ask {@code ruok}, which shows that the server is content too, and
- * go. No handshake makes use of an earlier one.
+ * A load of clients that connect with mutual TLS, send {@code ruok} and disconnect. The response proves that the server accepted the
+ * handshake. TLS sessions are never resumed.
  */
 public final class HandshakeLoad {
     private static final int PATIENCE_MILLIS = 30_000;
@@ -21,13 +21,16 @@ public final class HandshakeLoad {
     private final List<InetSocketAddress> servers;
     private final Supplier<SSLContext> contexts;
 
-    /** @param contexts makes a new one each time, which knows of no session before */
+    /**
+     * Creates the load.
+     * @param contexts returns a new context on each call, so that no TLS session is resumed
+     */
     public HandshakeLoad(List<InetSocketAddress> servers, Supplier<SSLContext> contexts) {
         this.servers = List.copyOf(servers);
         this.contexts = contexts;
     }
 
-    /** As {@link LoadClient#run}. */
+    /** Runs the load; see {@link LoadClient#run}. */
     public LoadResult run(Duration warmUp, Duration measured) throws IOException {
         return new CycleLoad(servers, this::shake).run(warmUp, measured);
     }

@@ -1,13 +1,12 @@
 package io.matriarch.bench.load;
 
 /**
- * What one measurement asks of the servers.
- *
- * @param kind what the requests do
- * @param window requests that each connection keeps outstanding: 1 is one at a time
+ * The load of one measurement.
+ * @param kind the type of requests
+ * @param window requests in flight per connection
  */
 public record Load(Kind kind, int window) {
-    /** Which requests are sent. */
+    /** The type of requests. */
     public enum Kind {
         /** setData of existing znodes. */
         WRITE,
@@ -15,7 +14,7 @@ public record Load(Kind kind, int window) {
         CREATE,
         /** getData of existing znodes. */
         READ,
-        /** One setData among nine getData, drawn evenly. */
+        /** A random mix of 10% setData and 90% getData. */
         MIX
     }
 }

@@ -15,8 +15,8 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps many sessions on all servers busy from the calling thread. Any broken connection or refused request ends the measurement
- * with an exception: figures of a run in which something went wrong are worth nothing.
+ * Generates load over many sessions on all servers, from the calling thread. A broken connection or a failed request aborts the measurement
+ * with an exception, because its results would be invalid.
  */
 public final class LoadClient implements AutoCloseable {
     private static final Duration ANSWER_BOUND = Duration.ofSeconds(30);
@@ -28,11 +28,10 @@ public final class LoadClient implements AutoCloseable {
     private Histogram latencies = newHistogram();
 
     /**
-     * Connects, and creates the znodes to work on; no two connections share one.
-     *
-     * @param connectionsPerServer sessions on each server
+     * Connects and creates the znodes for the load. Each connection has its own znodes.
+     * @param connectionsPerServer sessions per server
      * @param znodesPerConnection znodes that each session reads and writes
-     * @param payloadBytes size of every znode's data
+     * @param payloadBytes data size of each znode
      */
     public LoadClient(
             List<InetSocketAddress> servers, int connectionsPerServer, int znodesPerConnection, int payloadBytes)
@@ -40,7 +39,7 @@ public final class LoadClient implements AutoCloseable {
         this(servers, connectionsPerServer, znodesPerConnection, payloadBytes, null);
     }
 
-    /** The same over TLS, unless {@code tls} is null. */
+    /** Connects over TLS, or in plaintext if {@code tls} is null, and creates the znodes for the load. */
     public LoadClient(
             List<InetSocketAddress> servers,
             int connectionsPerServer,
@@ -67,10 +66,9 @@ public final class LoadClient implements AutoCloseable {
     }
 
     /**
-     * Runs a load: first unmeasured, then measured, then until every request is answered.
-     *
-     * @param warmUp unmeasured time at the start
-     * @param measured time whose answers count
+     * Runs a load: warms up, measures, and then waits for the remaining responses.
+     * @param warmUp the warm-up time
+     * @param measured the measurement time
      */
     public LoadResult run(Load load, Duration warmUp, Duration measured) throws IOException {
         long startNanos = System.nanoTime();
@@ -89,13 +87,12 @@ public final class LoadClient implements AutoCloseable {
     }
 
     /**
-     * Keeps up a load while something happens.
-     *
-     * @param warmUp how long before
-     * @param happening called then, and to return at once
-     * @param measured how long after
-     * @return milliseconds of the slowest request that was under way at any time from {@code happening} on, whenever it was
-     *     answered
+     * Runs a load while an action takes place.
+     * @param warmUp the time before the action
+     * @param happening the action; must not block
+     * @param measured the time after the action
+     * @return the maximum latency in milliseconds of all requests in flight at or after the action, including those that complete after
+     *     {@code measured}
      */
     public double slowestMillis(Load load, Duration warmUp, Runnable happening, Duration measured) throws IOException {
         keepBusyUntil(System.nanoTime() + warmUp.toNanos(), load);

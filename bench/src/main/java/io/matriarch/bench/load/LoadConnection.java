@@ -10,8 +10,8 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One session that keeps a window of requests outstanding. Answers come in the order of the requests (CLIENT-4), so a ring of
- * send times is all the bookkeeping there is.
+ * One session that keeps a fixed number of requests in flight. Responses arrive in request order (CLIENT-4), so a ring buffer of send times
+ * is enough to measure latency.
  */
 final class LoadConnection implements AutoCloseable {
     private static final int SESSION_TIMEOUT_MILLIS = 40_000;
@@ -68,12 +68,12 @@ final class LoadConnection implements AutoCloseable {
         return errors;
     }
 
-    /** The code of the last answer that was an error; 0 if there was none. */
+    /** Returns the error code of the last failed request, or 0 if none failed. */
     int lastError() {
         return lastError;
     }
 
-    /** Sends the requests that make the znodes this connection works on, one after the other. */
+    /** Sends the requests that create this connection's znodes. */
     void prepare() throws IOException {
         send(Frames.create(directoryPath, new byte[0]));
         for (int i = 0; i < writes.length; i++) {
@@ -90,7 +90,7 @@ final class LoadConnection implements AutoCloseable {
         link.flush();
     }
 
-    /** Does what the socket is ready for. */
+    /** Handles the ready socket operations. */
     void ready(Histogram latencies) throws IOException {
         if (!link.isConnected()) {
             return;

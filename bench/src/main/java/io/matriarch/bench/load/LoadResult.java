@@ -4,25 +4,24 @@ import java.time.Duration;
 import org.HdrHistogram.Histogram;
 
 /**
- * What came back during the measured part of a load.
- *
- * @param elapsed how long the measured part was
- * @param clientCpu processor time that this process used in it
- * @param latencies nanoseconds from writing a request to reading its answer, of every answer in it
- * @param errors answers with an error code; not among the latencies
+ * The results of the measured part of a load.
+ * @param elapsed the measurement time
+ * @param clientCpu the CPU time that this process used
+ * @param latencies nanoseconds from sending a request to reading its response
+ * @param errors the number of error responses, which are excluded from the latencies
  */
 public record LoadResult(Duration elapsed, Duration clientCpu, Histogram latencies, long errors) {
-    /** Successful answers per second. */
+    /** Returns the successful responses per second. */
     public double perSecond() {
         return latencies.getTotalCount() / seconds(elapsed);
     }
 
-    /** Processors that this process kept busy: 1.0 means that the client limits the figures. */
+    /** Returns the average number of CPUs that this process used. At 1.0, the load generator is the bottleneck. */
     public double clientCpus() {
         return seconds(clientCpu) / seconds(elapsed);
     }
 
-    /** Latency in milliseconds that this share of the answers did not exceed. */
+    /** Returns the latency in milliseconds at this percentile. */
     public double latencyMillis(double percentile) {
         return latencies.getValueAtPercentile(percentile) / 1e6;
     }

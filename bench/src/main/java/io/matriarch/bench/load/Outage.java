@@ -3,9 +3,8 @@ package io.matriarch.bench.load;
 import java.time.Duration;
 
 /**
- * How long writes stopped after a fault.
- *
- * @param ofServing until a write was acknowledged to a client of a server that the fault left alone
- * @param ofMoving until a write was acknowledged to a client of the failed server, wherever it went; zero if no server failed
+ * The time during which writes were unavailable after a fault.
+ * @param ofServing time until a write by a client of an unaffected server was acknowledged
+ * @param ofMoving time until a write by a client of the failed server was acknowledged by any server; zero if no server failed
  */
 public record Outage(Duration ofServing, Duration ofMoving) {}

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures how long nobody can write after a fault. It holds a few sessions on every server; at the fault each submits a write at
- * once and retries until that is acknowledged. All from the calling thread.
+ * Measures how long writes are unavailable after a fault. It holds a few sessions on every server. At the fault, each session submits a
+ * write and retries until it is acknowledged. Everything runs on the calling thread.
  */
 public final class OutageProbe implements AutoCloseable {
     private static final long SELECT_MILLIS = 1;
@@ -26,9 +26,8 @@ public final class OutageProbe implements AutoCloseable {
 
     /**
      * Starts to connect to all servers.
-     *
-     * @param failing the server that is going to fail; its clients may go to any other. Null if none is
-     * @param others servers whose clients stay with them
+     * @param failing the server that will fail, or null if none will; its clients can move to any other server
+     * @param others the servers whose clients do not move
      */
     public OutageProbe(@Nullable InetSocketAddress failing, List<InetSocketAddress> others, int connectionsPerServer)
             throws IOException {
@@ -47,17 +46,16 @@ public final class OutageProbe implements AutoCloseable {
         }
     }
 
-    /** Waits until every session stands and has written once. */
+    /** Waits until every session is established and has completed one write. */
     public void connect(Duration bound) throws IOException {
         submitAll();
         runUntil("every session", () -> all().allMatch(Prober::isAcknowledged), bound);
     }
 
     /**
-     * Brings about the fault and waits for the ends of the outage.
-     *
-     * @param fault must return at once
-     * @throws IOException if no write gets through in time
+     * Injects the fault and waits until the outage ends.
+     * @param fault injects the fault; must not block
+     * @throws IOException if no write succeeds within the timeout
      */
     public Outage measure(Runnable fault, Duration bound) throws IOException {
         long startNanos = System.nanoTime();

@@ -9,11 +9,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One session with one write to get through an outage: whenever its connection breaks or stays silent it connects again, to the next
- * of its servers, resumes its session and submits the write again, pausing only {@link #RETRY_NANOS}.
+ * A session that retries one write through an outage. If its connection breaks or times out, it waits {@link #RETRY_NANOS}, connects to its
+ * next server, resumes the session and resubmits the write.
  */
 final class Prober {
-    /** Short beside any outage, yet long enough that trying costs the servers next to nothing: 2 ms cost Apache's a tenth. */
+    /** Much shorter than any outage, but long enough not to load the servers. Retrying every 2 ms slows ZooKeeper by 10%. */
     private static final long RETRY_NANOS = Duration.ofMillis(10).toNanos();
 
     private static final long SILENCE_NANOS = Duration.ofSeconds(1).toNanos();
@@ -33,7 +33,10 @@ final class Prober {
     private boolean isAcknowledged;
     private long acknowledgedNanos;
 
-    /** @param servers where to connect, the first one first; with one server it stays with that one */
+    /**
+     * Creates a prober.
+     * @param servers the servers to try, in order
+     */
     Prober(Selector selector, List<InetSocketAddress> servers) {
         this.selector = selector;
         this.servers = servers;
@@ -48,12 +51,12 @@ final class Prober {
         return isAcknowledged;
     }
 
-    /** When the answer to the write was read, if it was. */
+    /** Returns the time at which the write was acknowledged. Valid only after the acknowledgment. */
     long acknowledgedNanos() {
         return acknowledgedNanos;
     }
 
-    /** Submits a write to a znode of its own: now if the session stands, else as soon as it does. */
+    /** Submits a write that creates a znode. It is sent as soon as the session is established. */
     void submit(String path) {
         write = Frames.create(path, new byte[0]);
         isAcknowledged = false;
@@ -62,7 +65,7 @@ final class Prober {
         }
     }
 
-    /** Does what the socket is ready for. */
+    /** Handles the ready socket operations. */
     void ready() {
         guarded(() -> {
             if (link == null || !link.isConnected()) {
@@ -78,7 +81,7 @@ final class Prober {
         });
     }
 
-    /** Connects again when it is time to. */
+    /** Reconnects after the retry delay, and drops a connection that has timed out. */
     void timePassed(long nowNanos) {
         if (link == null && nowNanos - changedNanos >= RETRY_NANOS) {
             changedNanos = nowNanos;
@@ -112,7 +115,7 @@ final class Prober {
         long zxid = content.getLong();
         int error = content.getInt();
         lastZxid = Math.max(lastZxid, zxid);
-        // The znode exists already when an earlier try was carried out and only its answer was lost.
+        // The znode exists if an earlier attempt succeeded and only its response was lost.
         if (write != null && (error == 0 || error == Frames.NODE_EXISTS)) {
             isAcknowledged = true;
             acknowledgedNanos = System.nanoTime();
@@ -141,7 +144,7 @@ final class Prober {
             try {
                 broken.close();
             } catch (IOException alreadyGone) {
-                // It is given up either way.
+                // The connection is discarded anyway.
             }
         }
     }

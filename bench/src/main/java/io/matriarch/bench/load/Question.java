@@ -3,17 +3,16 @@ package io.matriarch.bench.load;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the clients of a {@link Swarm} ask: a request's frame for each client and each of its requests. */
+/** Generates the request frames for the clients of a {@link Swarm}. */
 public interface Question {
     /**
-     * The whole frame; its xid is filled in later.
-     *
-     * @param client which of the swarm
-     * @param number the client's how many-th of this question, from 0
+     * Returns a complete frame. The caller fills in the xid.
+     * @param client the index of the client
+     * @param number the index of the request for this client, from 0
      */
     byte[] frame(int client, long number);
 
-    /** Requests that are always sent together. */
+    /** Returns the number of requests that are always sent together. */
     default int together() {
         return 1;
     }
@@ -24,7 +23,7 @@ public interface Question {
         return (client, number) -> frame;
     }
 
-    /** Reads it. */
+    /** Reads one znode. */
     static Question read(String path) {
         byte[] frame = Frames.getData(path);
         return (client, number) -> frame;
@@ -32,8 +31,7 @@ public interface Question {
 
     /**
      * Reads and writes the children {@code c0}, {@code c1}, … of one znode.
-     *
-     * @param writesInTen how many of ten requests write
+     * @param writesInTen the number of writes per ten requests
      */
     static Question mix(String parent, int children, int payloadBytes, int writesInTen) {
         byte[][] reads = new byte[children][];
@@ -48,7 +46,7 @@ public interface Question {
         };
     }
 
-    /** Creates it. */
+    /** Creates one znode. */
     static Question create(String path, int payloadBytes) {
         byte[] frame = Frames.create(path, new byte[payloadBytes]);
         return (client, number) -> frame;
@@ -59,24 +57,24 @@ public interface Question {
         return (client, number) -> Frames.create(path + client, new byte[0]);
     }
 
-    /** Leaves a watch on one znode. */
+    /** Sets a watch on one znode. */
     static Question watch(String path) {
         byte[] frame = Frames.watch(path);
         return (client, number) -> frame;
     }
 
-    /** Leaves watches on the children {@code c0}, {@code c1}, … of one znode. */
+    /** Sets watches on the children {@code c0}, {@code c1}, … of one znode. */
     static Question watchChildren(String parent) {
         return (client, number) -> Frames.watch(parent + "/c" + number);
     }
 
-    /** First an ephemeral znode of its own below this one, then a watch on it. */
+    /** Creates an ephemeral child of {@code parent} for each client, and then sets a watch on that child. */
     static Question join(String parent) {
         return (client, number) ->
                 number == 0 ? Frames.createEphemeral(parent + "/" + client) : Frames.watch(parent + "/" + client);
     }
 
-    /** Asks its server to catch up with the leader, and reads at once. */
+    /** Sends a sync, immediately followed by a read. */
     static Question syncAndRead(String path) {
         byte[] sync = Frames.sync(path);
         byte[] read = Frames.getData(path);
@@ -93,17 +91,16 @@ public interface Question {
         };
     }
 
-    /** Says that this client wants fresh reads; Matriarch only. */
+    /** Enables linearizable reads for the client. Matriarch only. */
     static Question freshReads() {
         return (client, number) -> Frames.auth("matriarch", "reads=linearizable");
     }
 
     /**
-     * Creates children {@code c0}, {@code c1}, … of a znode for each client, many in each transaction.
-     *
-     * @param parent followed by the client's number
-     * @param each in one request
-     * @param payloadBytes data of each
+     * Creates the children {@code c0}, {@code c1}, … of one znode per client, with many creates per multi.
+     * @param parent the parent's path, to which the client's index is appended
+     * @param each the number of znodes per request
+     * @param payloadBytes data size of each znode
      */
     static Question createChildren(String parent, int each, int payloadBytes) {
         byte[] data = new byte[payloadBytes];

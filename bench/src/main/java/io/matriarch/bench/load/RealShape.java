@@ -4,13 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Creates a tree as services have them: paths of 115 characters and data of 46 bytes on average, last names of 24, one parent with a
- * tenth of all znodes, and many with two dozen children.
- *
- * @param clients how many create it together
+ * Generates a realistic tree. Paths have 115 characters and data has 46 bytes on average, and the last path component has 24 characters.
+ * One parent holds a tenth of all znodes, and many parents have two dozen children.
+ * @param clients the number of clients that create the tree together
  */
 public record RealShape(int clients) implements Question {
-    /** Znodes in one request. */
+    /** The number of znodes per request. */
     public static final int EACH = 250;
 
     private static final String TOP = "/warehouse/tables/shard-0001/events_by_customers/replicas/server-1";
@@ -19,7 +18,7 @@ public record RealShape(int clients) implements Question {
     private static final int FAMILY = 25;
     private static final int MEAN_BYTES = 46;
 
-    /** Creates the few znodes above all others; to be asked first. */
+    /** Creates the common ancestors of all znodes. Must be sent first. */
     public static Question top() {
         List<String> paths = new ArrayList<>();
         for (int end = LARGE_PARENT.length(); end > 0; end = LARGE_PARENT.lastIndexOf('/', end - 1)) {

@@ -8,14 +8,14 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 
-/** A client as a command of an operator is one: it opens a session, makes an ephemeral znode, and closes the session. */
+/** A short-lived client, like a command-line tool. It opens a session, creates an ephemeral znode and closes the session. */
 public final class ShortSession {
     private static final int SESSION_MILLIS = 20_000;
     private static final int PATIENCE_MILLIS = 30_000;
 
     private ShortSession() {}
 
-    /** The whole stay; returns when the server has confirmed that the session is closed. */
+    /** Runs one session. Returns when the server has confirmed that it is closed. */
     public static void use(InetSocketAddress server, int number) throws IOException {
         try (Socket socket = new Socket()) {
             socket.setTcpNoDelay(true);

@@ -11,8 +11,8 @@ import java.util.function.Predicate;
 import org.HdrHistogram.Histogram;
 
 /**
- * Up to many thousand clients with a session each, spread over all servers, that all do the same. A lost session or a refused request
- * ends the measurement with an exception; a broken connection is made anew, and the client begins again with its question.
+ * Up to many thousands of clients with one session each, spread over all servers and running the same requests. A lost session or a failed
+ * request aborts the measurement with an exception. After a broken connection, the client reconnects and restarts its sequence of requests.
  */
 public final class Swarm implements AutoCloseable {
     private static final int SMALL_BUFFER_BYTES = 4 * 1024;
@@ -24,12 +24,15 @@ public final class Swarm implements AutoCloseable {
     private Histogram latencies = LoadClient.newHistogram();
     private long checkedNanos = System.nanoTime();
 
-    /** Nobody connects yet. */
+    /** Creates the clients without connecting them. */
     public Swarm(List<InetSocketAddress> servers, int size) throws IOException {
         this(servers, size, SMALL_BUFFER_BYTES);
     }
 
-    /** @param bufferBytes of each client in both directions: its requests under way must fit in */
+    /**
+     * Creates the clients without connecting them.
+     * @param bufferBytes the size of each client's send and receive buffers; must hold its requests in flight
+     */
     public Swarm(List<InetSocketAddress> servers, int size, int bufferBytes) throws IOException {
         selector = Selector.open();
         for (int i = 0; i < size; i++) {
@@ -38,16 +41,15 @@ public final class Swarm implements AutoCloseable {
     }
 
     /**
-     * Every client asks so often, one request at a time; those without a connection connect first, and resume their session.
-     *
-     * @return milliseconds until all were answered
-     * @throws IOException if that takes longer than the bound
+     * Sends {@code each} requests per client, one at a time. Disconnected clients first connect and resume their sessions.
+     * @return the milliseconds until all responses arrived
+     * @throws IOException on timeout
      */
     public double serve(Question question, int each, Duration bound) throws IOException {
         return serve(question, each, 1, bound);
     }
 
-    /** The same with more requests at a time. */
+    /** Sends {@code each} requests per client, with {@code window} requests in flight. */
     public double serve(Question question, int each, int window, Duration bound) throws IOException {
         long startNanos = System.nanoTime();
         for (SwarmClient client : clients) {
@@ -57,7 +59,7 @@ public final class Swarm implements AutoCloseable {
         return (System.nanoTime() - startNanos) / 1e6;
     }
 
-    /** All ask without a rest for a time: first unmeasured, then measured. */
+    /** Sends requests continuously, first to warm up and then to measure. */
     public LoadResult load(Question question, int window, Duration warmUp, Duration measured) throws IOException {
         for (SwarmClient client : clients) {
             client.ask(question, window, Long.MAX_VALUE);
@@ -76,12 +78,12 @@ public final class Swarm implements AutoCloseable {
         return new LoadResult(elapsed, cpu, result, 0);
     }
 
-    /** Waits until each of these clients had so many notifications of watches since it exists. */
+    /** Waits until each client has received {@code each} watch notifications in total. */
     public void awaitHeard(long each, Duration bound) throws IOException {
         await("all notifications", client -> client.heard() >= each, bound);
     }
 
-    /** All hang up and keep their sessions. */
+    /** Disconnects all clients without closing their sessions. */
     public void leave() {
         clients.forEach(SwarmClient::disconnect);
     }
@@ -101,7 +103,7 @@ public final class Swarm implements AutoCloseable {
 
     private void await(String what, Predicate<SwarmClient> condition, Duration bound) throws IOException {
         long deadlineNanos = System.nanoTime() + bound.toNanos();
-        // To look at all of them after each step would take this client longer than the servers take.
+        // Resume the scan at the first unfinished client. A full scan after each step would dominate the measurement.
         int met = 0;
         while (true) {
             while (met < clients.size() && condition.test(clients.get(met))) {

@@ -9,7 +9,7 @@ import java.util.List;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
-/** One client of a {@link Swarm}: it connects until it is served, asks what it is told to, and counts what it hears. */
+/** One client of a {@link Swarm}. It connects with retries, sends the given requests and counts watch notifications. */
 final class SwarmClient {
     private static final long RETRY_NANOS = Duration.ofMillis(100).toNanos();
     private static final int SESSION_TIMEOUT_MILLIS = 40_000;
@@ -43,7 +43,7 @@ final class SwarmClient {
         this.bufferBytes = bufferBytes;
     }
 
-    /** Asks from now on, so many requests at a time; whoever has no connection connects first. */
+    /** Starts sending requests, with {@code atATime} in flight. Connects first if necessary. */
     void ask(Question next, int atATime, long atMost) throws IOException {
         question = next;
         window = atATime;
@@ -58,7 +58,7 @@ final class SwarmClient {
         }
     }
 
-    /** Asks nothing more; what is under way is answered. */
+    /** Stops sending. Requests in flight still complete. */
     void stop() {
         limit = asked;
     }
@@ -67,7 +67,7 @@ final class SwarmClient {
         return isEstablished && answered == limit;
     }
 
-    /** Notifications of watches so far. */
+    /** Returns the number of watch notifications received. */
     long heard() {
         return heard;
     }
@@ -97,7 +97,7 @@ final class SwarmClient {
         }
     }
 
-    /** Hangs up; the session stays. */
+    /** Closes the connection but keeps the session. */
     void disconnect() {
         FrameConnection broken = link;
         link = null;
@@ -109,7 +109,7 @@ final class SwarmClient {
             try {
                 broken.close();
             } catch (IOException alreadyGone) {
-                // It is given up either way.
+                // The connection is discarded anyway.
             }
         }
     }

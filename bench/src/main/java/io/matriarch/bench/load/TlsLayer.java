@@ -8,7 +8,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 
-/** TLS between a non-blocking channel and whoever reads and writes on it. */
+/** Adds TLS to a non-blocking channel. */
 final class TlsLayer {
     private static final int BUFFER_BYTES = 512 * 1024;
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
@@ -27,7 +27,7 @@ final class TlsLayer {
         this.recordBytes = engine.getSession().getPacketBufferSize();
     }
 
-    /** Sends what the socket takes, once the handshake is over. */
+    /** Continues the handshake if necessary, and then sends as much as the socket accepts. */
     void write(ByteBuffer source) throws IOException {
         while (true) {
             runTasks();
@@ -47,7 +47,7 @@ final class TlsLayer {
         }
     }
 
-    /** As of a channel; {@link #hasMore} if the target was too small for all. */
+    /** Reads like a channel. If the target was too small, {@link #hasMore} returns true afterward. */
     int read(ByteBuffer target) throws IOException {
         int before = target.position();
         int received = channel.read(in);

@@ -1,7 +1,6 @@
 /**
- * A small client that speaks ZooKeeper's client protocol on raw sockets, one thread for all its connections, so that what is
- * measured is the server. Its encoding is its own: the yardstick shares no code with what it measures.
- *
+ * A small load generator that implements the ZooKeeper client protocol on raw sockets. It uses one thread for all connections, so that the
+ * server dominates the results. It has its own encoding and shares no code with the servers that it measures.
  * <p>Source: CLIENT-1-6. Uses the JDK and HdrHistogram.
  */
 @NullMarked

@@ -4,14 +4,14 @@ import static io.matriarch.bench.report.Markup.format;
 
 import java.util.Map;
 
-/** One bar for each contestant, as long as its median, with a line from its least to its greatest value. */
+/** Draws one bar per implementation for the median, with a line from the minimum to the maximum. */
 final class BarPlot {
     private static final int WIDTH = 240;
     private static final int ROW = 14;
 
     private BarPlot() {}
 
-    /** The picture as SVG. */
+    /** Returns the chart as SVG. */
     static String svg(Figure figure, Map<Contestant, Series> series) {
         double greatest =
                 series.values().stream().mapToDouble(Series::max).max().orElse(1);

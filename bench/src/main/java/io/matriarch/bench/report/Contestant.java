@@ -3,7 +3,7 @@ package io.matriarch.bench.report;
 import io.matriarch.bench.ensemble.Flavour;
 import java.util.Locale;
 
-/** Whose servers are measured. */
+/** A server implementation in the report. */
 enum Contestant {
     MATRIARCH("Matriarch"),
     APACHE("Apache ZooKeeper"),
@@ -20,12 +20,12 @@ enum Contestant {
         return label;
     }
 
-    /** The name in files. */
+    /** The name used in result files. */
     String key() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** The same of those that speak ZooKeeper's protocol. */
+    /** Returns the corresponding {@link Flavour}. Not available for etcd. */
     Flavour flavour() {
         return switch (this) {
             case MATRIARCH -> Flavour.MATRIARCH;

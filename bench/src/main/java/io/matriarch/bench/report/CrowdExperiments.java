@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Thousands of clients: how soon they are served, and what they cost. */
+/** Benchmarks with thousands of clients: connection time, notification time and memory use. */
 final class CrowdExperiments {
     private static final int CROWD = 5_000;
     private static final int CHANGES = 10;
@@ -46,17 +46,16 @@ final class CrowdExperiments {
             ensemble.servers().forEach(ServerProcess::signalKill);
             ensemble.servers().forEach(ServerProcess::kill);
             ensemble.startAll();
-            // Each finds its ephemeral znode there, or the session was lost and this breaks off.
+            // Every client must resume its session. A lost session fails the benchmark.
             double back = crowd.serve(join, 2, Site.BOUND);
             site.add(Figure.CROWD_BACK, 0, back, Site.cpuMicros(ensemble) / site.size(CROWD));
         }
     }
 
     /**
-     * Lets all watch a znode and changes it.
-     *
-     * @param change how many changes these clients have then heard of
-     * @return milliseconds from the write until the last one has heard of it
+     * Sets a watch from every client and then changes the znode.
+     * @param change the total number of notifications that each client must then have received
+     * @return the milliseconds from the write until the last notification
      */
     static double tell(Swarm crowd, Swarm writer, int change) throws IOException {
         crowd.serve(Question.watch("/crowd"), 1, Site.BOUND);
@@ -72,7 +71,7 @@ final class CrowdExperiments {
         try (EnsembleProcess ensemble = touched(site);
                 Swarm first = new Swarm(Site.addresses(ensemble.servers()), Math.max(1, count / 10));
                 Swarm swarm = new Swarm(Site.addresses(ensemble.servers()), count)) {
-            // What the first sessions bring about once is not the price of a session.
+            // Exclude the one-time allocations caused by the first sessions.
             first.serve(nothing, 0, Site.BOUND);
             becomeIdle();
             LiveMemory before = LiveMemory.of(ensemble.server(1));
@@ -86,7 +85,7 @@ final class CrowdExperiments {
         }
     }
 
-    /** Servers may keep buffers ready for a client that has just spoken. */
+    /** Waits until the servers release the buffers that they keep for recently active clients. */
     private static void becomeIdle() throws IOException {
         try {
             TimeUnit.MILLISECONDS.sleep(IDLE_MILLIS);
@@ -117,7 +116,7 @@ final class CrowdExperiments {
         return site.start(site.options(1, LoadExperiments.HEAP_MEGABYTES).withJvmFlag(LiveMemory.TOUCH));
     }
 
-    /** For a curve: one change told to so many. */
+    /** Measures one point of the curve: the time to notify this number of watchers. */
     static void watchersCurve(Site site, int watchers) throws IOException {
         try (EnsembleProcess ensemble = site.start(site.options(3, LoadExperiments.HEAP_MEGABYTES));
                 Swarm writer = new Swarm(Site.addresses(ensemble.servers()), 1);

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The points of all curves, each an experiment of its own, so that one can go on where it was interrupted. */
+/** The points of all scaling curves. Each point is a separate experiment, so that an interrupted report can resume. */
 final class CurveExperiments {
     private static final int[] CLIENTS = {1, 10, 100, 1_000, 10_000};
     private static final int[] WATCHERS = {1, 10, 100, 1_000, 10_000};
@@ -21,7 +21,7 @@ final class CurveExperiments {
 
     private CurveExperiments() {}
 
-    /** Trees that this machine's memory cannot hold are left out. */
+    /** Returns all points, except for trees that do not fit in this machine's memory. */
     static List<Experiment> all() {
         List<Experiment> points = new ArrayList<>();
         for (int clients : CLIENTS) {

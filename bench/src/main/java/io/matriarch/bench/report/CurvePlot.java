@@ -5,7 +5,7 @@ import static io.matriarch.bench.report.Markup.format;
 import java.util.Map;
 import java.util.NavigableMap;
 
-/** A line for each contestant; each step of both scales is ten times the one before, except that servers are counted. */
+/** Draws one line per implementation. Both axes are logarithmic, except that the number of servers is linear. */
 final class CurvePlot {
     static final int WIDTH = 640;
     static final int HEIGHT = 300;
@@ -50,7 +50,7 @@ final class CurvePlot {
         return all[isLeast ? 0 : all.length - 1];
     }
 
-    /** The picture as SVG, for a page that has its style. */
+    /** Returns the chart as SVG for a page that provides the style sheet. */
     String svg() {
         return format(
                         "<svg class=\"curve\" viewBox=\"0 0 %d %d\" role=\"img\" aria-label=\"%s\">",
@@ -59,7 +59,7 @@ final class CurvePlot {
                 + "</svg>";
     }
 
-    /** What is in it. */
+    /** Returns the chart's elements without the enclosing SVG element. */
     String drawing() {
         StringBuilder svg = new StringBuilder();
         for (double step = fromY; step <= toY; step++) {

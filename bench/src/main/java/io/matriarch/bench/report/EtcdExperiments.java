@@ -9,11 +9,14 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The rows of the table that etcd can be asked for too. */
+/** The benchmarks that etcd also supports. */
 final class EtcdExperiments {
     private EtcdExperiments() {}
 
-    /** @param programs directory with etcd; null: on the PATH */
+    /**
+     * Returns the etcd experiments.
+     * @param programs the directory of etcd, or null to use the PATH
+     */
     static List<Experiment> all(@Nullable Path programs) {
         return List.of(new Experiment(
                 "etcd", Experiment.Extent.HEADLINE, List.of(Contestant.ETCD), site -> warm(site, programs)));

@@ -4,28 +4,27 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Something that is measured at one go.
- *
- * @param name unique; begins the names of its files
- * @param extent when it is run
- * @param of whose servers it can measure
+ * A group of measurements that run together.
+ * @param name a unique name, which is the prefix of its result files
+ * @param extent the reports that include it
+ * @param of the implementations that it supports
  */
 record Experiment(String name, Extent extent, List<Contestant> of, Measuring measuring) {
     static final List<Contestant> ZOOKEEPERS = List.of(Contestant.MATRIARCH, Contestant.APACHE);
 
-    /** How much of a report it belongs to. */
+    /** The reports that include an experiment. */
     enum Extent {
-        /** Always. */
+        /** Every report. */
         HEADLINE,
         /** With {@code --full}. */
         FULL,
-        /** With {@code --full}, and once only: a point of a curve. */
+        /** A point of a curve. Runs only once, with {@code --full}. */
         CURVE
     }
 
-    /** The work itself. */
+    /** The code of an experiment. */
     interface Measuring {
-        /** Adds its figures to the site. */
+        /** Runs the measurements and adds their results to {@code site}. */
         void run(Site site) throws IOException;
     }
 

@@ -2,7 +2,7 @@ package io.matriarch.bench.report;
 
 import java.util.Locale;
 
-/** What the page shows: a row of the table or, where there is an axis, a curve. */
+/** A metric in the report. It is shown as a table row, or as a curve if it has an axis. */
 enum Figure {
     FIRST_WRITES_250(Section.YOUNG, "first 250 writes, one at a time", "ms"),
     FIRST_WRITES_500(Section.YOUNG, "writes 251 to 500", "ms"),
@@ -42,7 +42,7 @@ enum Figure {
     CURVE_VALUE_SIZE("writes, 8 clients × 1 in flight", "/s", "value size in bytes"),
     CURVE_SERVERS("1 KiB writes, 16 clients × 16 in flight", "/s", "servers");
 
-    /** The table's parts, in order. */
+    /** The sections of the report, in order. */
     enum Section {
         YOUNG("Freshly started servers"),
         WARM("Warmed-up servers"),
@@ -83,7 +83,7 @@ enum Figure {
         this.axis = axis;
     }
 
-    /** The name in files: {@code first-writes-250}. */
+    /** The name used in result files, such as {@code first-writes-250}. */
     String key() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
@@ -101,7 +101,7 @@ enum Figure {
         return unit;
     }
 
-    /** What grows along a curve; empty for a row of the table. */
+    /** The label of a curve's x-axis; empty for a table row. */
     String axis() {
         return axis;
     }

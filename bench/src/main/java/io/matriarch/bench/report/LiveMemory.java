@@ -10,17 +10,16 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Memory that a server's JVM cannot do without at this moment. The heap's pages must all have been touched at the start, so that what
- * else becomes resident lies outside of it.
- *
- * @param heapBytes of all objects that are left after a full collection
- * @param residentBytes of the whole process
+ * The memory that a server's JVM currently needs. The heap must be pre-touched at startup, so that any later growth of the resident set is
+ * off-heap memory.
+ * @param heapBytes the size of all live objects after a full GC
+ * @param residentBytes the resident set size of the process
  */
 record LiveMemory(long heapBytes, long residentBytes) {
     static final String TOUCH = "-XX:+AlwaysPreTouch";
 
     static LiveMemory of(ServerProcess server) throws IOException {
-        // The class histogram counts live objects only, and collects all others before; its last line is the sum.
+        // The class histogram triggers a GC and counts only live objects. Its last line is the total.
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
                         Long.toString(server.pid()),
@@ -48,7 +47,7 @@ record LiveMemory(long heapBytes, long residentBytes) {
         }
     }
 
-    /** Where the system does not tell it, 0. */
+    /** Returns the resident set size, or 0 if the system does not provide it. */
     private static long residentBytes(long pid) throws IOException {
         Path status = Path.of("/proc", Long.toString(pid), "status");
         if (!Files.exists(status)) {

@@ -15,7 +15,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 
-/** Young servers, warm ones, and their leaders' deaths. */
+/** Benchmarks of freshly started servers, warmed-up servers and leader failover. */
 final class LoadExperiments {
     static final int HEAP_MEGABYTES = 1024;
     static final int PAYLOAD_BYTES = 1024;
@@ -96,7 +96,7 @@ final class LoadExperiments {
         }
     }
 
-    /** Matriarch's promise holds at any server; Apache's sync and a read behind it come nearest. */
+    /** Matriarch has linearizable reads on every server. ZooKeeper's closest equivalent is a sync followed by a read. */
     private static void freshReads(Site site, EnsembleProcess ensemble, Swarm clients) throws IOException {
         site.addRate(Figure.ORDINARY_READS, 0, Site.rate(ensemble, clients, question(0), 1, site.time(2)));
         if (site.contestant() == Contestant.MATRIARCH) {
@@ -132,13 +132,13 @@ final class LoadExperiments {
             leader.start();
             ensemble.awaitServing(Site.BOUND);
             try (Swarm swarm = new Swarm(Site.addresses(ensemble.servers()), 16, BIG_BUFFER_BYTES)) {
-                // The server killed before has just started; in service servers run for longer than that.
+                // Warm up the server that was just restarted, because production servers have run for longer.
                 swarm.load(question(10), 16, site.time(1), Duration.ZERO);
             }
         }
     }
 
-    /** Makes the znodes that the load works on, and answers the load. */
+    /** Creates the znodes for the load and returns its request generator. */
     static Question prepare(Swarm swarm, int writesInTen) throws IOException {
         swarm.serve(Question.create("/load", 0), 1, Site.BOUND);
         swarm.serve(

@@ -2,11 +2,11 @@ package io.matriarch.bench.report;
 
 import java.util.Locale;
 
-/** Text and numbers as the page has them. */
+/** Formats text and numbers for the HTML report. */
 final class Markup {
     private Markup() {}
 
-    /** The text, whatever it holds, as text in HTML and SVG, also within quotes. */
+    /** Escapes text for HTML and SVG, including attribute values. */
     static String escape(String text) {
         return text.replace("&", "&amp;")
                 .replace("<", "&lt;")
@@ -15,7 +15,7 @@ final class Markup {
                 .replace("'", "&#39;");
     }
 
-    /** Three digits that count, or all before the point. */
+    /** Formats a number with three significant digits, or with all integer digits if there are more. */
     static String number(double value) {
         if (Double.isNaN(value)) {
             return "–";

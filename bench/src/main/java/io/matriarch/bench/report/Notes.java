@@ -7,13 +7,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Why curves bend, as {@code notes.txt} beside this class says: a figure's name, a colon, the reason. */
+/** Reads the explanations of the curves from the resource {@code notes.txt}. Each line has a name, a colon and the text. */
 final class Notes {
     private static final String FILE = "notes.txt";
 
     private Notes() {}
 
-    /** By the figure's name. */
+    /** Returns the explanations by curve name. */
     static Map<String, String> read() {
         try (InputStream in = Notes.class.getResourceAsStream(FILE)) {
             if (in == null) {

@@ -3,11 +3,10 @@ package io.matriarch.bench.report;
 import java.util.List;
 
 /**
- * What came of one run of one experiment with one contestant.
- *
- * @param isQuick whether sizes were small; such figures prove that the measurement works, and nothing else
- * @param loadAverage of the machine before
- * @param failure why it broke off; empty if it did not
+ * The result of one run of one experiment on one implementation.
+ * @param isQuick whether this was a smoke test with small sizes, whose results are not reliable
+ * @param loadAverage the machine's load average before the run
+ * @param failure the error message; empty if the run succeeded
  */
 record Outcome(
         String experiment,

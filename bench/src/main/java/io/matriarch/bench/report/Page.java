@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** Everything that is kept, as one HTML page that loads nothing and runs nothing. */
+/** Renders all stored results as one self-contained HTML page without scripts. */
 final class Page {
     private final String machine;
     private final Map<String, String> notes;
@@ -115,7 +115,7 @@ final class Page {
         return format("<span class=\"%s\">%s</span>", isBetter ? "better" : "worse", number(ratio));
     }
 
-    /** The curves as pictures that need no page, by their names. */
+    /** Returns the curves as standalone SVG files, by name. */
     Map<String, String> pictures() {
         Map<String, String> pictures = new TreeMap<>();
         for (Figure figure : Figure.values()) {

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.NavigableMap;
 
 /**
- * A curve as a picture of its own, with title and legend, for documents that show it beside their text. The page's style is not for it: what
- * shows a picture may know no variables.
+ * Renders a curve as a standalone SVG file with a title and a legend, for use in documents. It has its own styles, because image viewers
+ * may not support the CSS variables of the HTML page.
  */
 final class Picture {
     private static final int HEAD = 52;
@@ -22,7 +22,7 @@ final class Picture {
 
     private Picture() {}
 
-    /** The whole file. */
+    /** Returns the complete SVG document. */
     static String svg(Figure figure, Map<Contestant, NavigableMap<Double, Series>> curves) {
         StringBuilder svg = new StringBuilder(format(
                 "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %d %d\"><style>%s</style>%n",

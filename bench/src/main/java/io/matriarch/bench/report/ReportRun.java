@@ -18,24 +18,23 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Runs what is missing of a report, and writes its page anew after each experiment. */
+/** Runs the experiments that a report still lacks, and rewrites the HTML page after each one. */
 public final class ReportRun {
     private final Settings settings;
     private final Store store;
     private final Consumer<String> progress;
 
     /**
-     * What to measure.
-     *
-     * @param directory gets {@code index.html}, each curve as a picture, and {@code results} with a file for each outcome
-     * @param machine one line that tells what it is measured on
-     * @param isFull all rows and the curves too
-     * @param runs of each experiment; curves have one
-     * @param isQuick small sizes: shows that it works, proves nothing
-     * @param only beginnings of the names of experiments; empty for all
-     * @param flavours whose servers; etcd's too if it is installed and this names both
-     * @param dataDirectory where servers keep data meanwhile
-     * @param etcd directory with etcd's program; null: on the PATH
+     * The settings of a report.
+     * @param directory receives {@code index.html}, one SVG file per curve, and {@code results} with one file per run
+     * @param machine a one-line description of the machine
+     * @param isFull whether to run all benchmarks, including the curves
+     * @param runs the number of runs per experiment; curves run once
+     * @param isQuick whether to run a smoke test with small sizes
+     * @param only name prefixes of the experiments to run; empty for all
+     * @param flavours the implementations to measure; with both, etcd is measured too if it is installed
+     * @param dataDirectory the directory for temporary server data
+     * @param etcd the directory of etcd, or null to use the PATH
      */
     public record Settings(
             Path directory,
@@ -48,19 +47,22 @@ public final class ReportRun {
             Path dataDirectory,
             @Nullable Path etcd) {}
 
-    /** @param progress told one line per step */
+    /**
+     * Creates a report run.
+     * @param progress receives one line per step
+     */
     public ReportRun(Settings settings, Consumer<String> progress) throws IOException {
         this.settings = settings;
         this.store = new Store(settings.directory().resolve("results"));
         this.progress = progress;
     }
 
-    /** The names that {@link Settings#only} may begin. */
+    /** Returns the experiment names that {@link Settings#only} is matched against. */
     public static List<String> names() {
         return experiments(null).stream().map(Experiment::name).toList();
     }
 
-    /** Answers how many experiments broke off; those are tried again by the next run. */
+    /** Runs the missing experiments and returns how many failed. The next run retries those. */
     public int run() throws IOException {
         int broken = 0;
         for (int run = 1; run <= settings.runs(); run++) {
@@ -165,6 +167,6 @@ public final class ReportRun {
                 delete(one);
             }
         }
-        file.delete(); // what cannot be deleted stays
+        file.delete(); // best effort
     }
 }

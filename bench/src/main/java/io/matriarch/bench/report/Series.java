@@ -3,7 +3,7 @@ package io.matriarch.bench.report;
 import java.util.Arrays;
 import java.util.List;
 
-/** All values of one figure at one place, of one contestant: their median, least and greatest. */
+/** All values of one metric at one x position for one implementation, with their median, minimum and maximum. */
 record Series(List<Value> values) {
     static Series of(List<Outcome> outcomes, Figure figure, Contestant contestant, double at) {
         return new Series(outcomes.stream()

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Where one run of one experiment takes place: a directory, whose servers, and the figures so far. */
+/** The context of one run of an experiment: its directory, the implementation under test, and the results so far. */
 final class Site {
     static final Duration BOUND = Duration.ofMinutes(5);
     private static final int QUICK_DIVISOR = 50;
@@ -41,24 +41,24 @@ final class Site {
         return List.copyOf(values);
     }
 
-    /** So many, or a fiftieth of them when it is only to be shown that it works. */
+    /** Returns the given size, or a fiftieth of it in a smoke test. */
     int size(int full) {
         return isQuick ? Math.max(1, full / QUICK_DIVISOR) : full;
     }
 
-    /** So long, or a moment. */
+    /** Returns the given duration, or one second in a smoke test. */
     Duration time(double seconds) {
         return Duration.ofMillis((long) (isQuick ? 1_000 : seconds * 1000));
     }
 
-    /** As the servers of all experiments are set up; the heap is what must hold the tree. */
+    /** Returns the ensemble options that all experiments use. The heap must be large enough for the tree. */
     EnsembleOptions options(int servers, int heapMegabytes) {
         return EnsembleOptions.of(directory, contestant.flavour(), servers)
                 .withHeapMegabytes(heapMegabytes)
                 .withApacheLogLevel("WARN");
     }
 
-    /** Started, and serving; on a busy machine that may take its time. */
+    /** Starts an ensemble and waits until it is serving. The timeout is long, to allow for a busy machine. */
     EnsembleProcess start(EnsembleOptions options) {
         EnsembleProcess ensemble = EnsembleProcess.create(options);
         try {
@@ -79,12 +79,11 @@ final class Site {
         values.add(new Value(figure, at, value, cpuMicros));
     }
 
-    /** The rate and the price at which something was done. */
+    /** The throughput of a load, and the server CPU time per operation. */
     record Rate(LoadResult result, double cpuMicros) {
         /**
-         * Of a load during which the servers used so much processor time.
-         *
-         * @throws IOException if nothing was answered in it
+         * Computes the rate of a load during which the servers used {@code usedMicros} of CPU time.
+         * @throws IOException if no response was received
          */
         static Rate of(LoadResult result, double usedMicros) throws IOException {
             long count = result.latencies().getTotalCount();
@@ -95,7 +94,7 @@ final class Site {
         }
     }
 
-    /** Lets a swarm ask without a rest; first unmeasured. */
+    /** Warms up and then measures a continuous load. */
     static Rate rate(EnsembleProcess servers, Swarm swarm, Question question, int window, Duration time)
             throws IOException {
         swarm.load(question, window, time.dividedBy(3), Duration.ZERO);

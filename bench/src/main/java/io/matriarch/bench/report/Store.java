@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The outcomes in a directory, a JSON file for each, so that an interrupted report goes on where it was. */
+/** Stores results in a directory, one JSON file per run, so that an interrupted report can resume. */
 final class Store {
     private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
@@ -25,14 +25,14 @@ final class Store {
         this.directory = Files.createDirectories(directory);
     }
 
-    /** Whether this was measured soundly, and with sizes as these. */
+    /** Returns whether a successful result with the same sizes is stored. */
     boolean has(String experiment, Contestant contestant, int run, boolean isQuick) throws IOException {
         Path file = file(experiment, contestant, run);
         return Files.exists(file)
                 && read(file).filter(o -> o.isSound() && o.isQuick() == isQuick).isPresent();
     }
 
-    /** Whole or not at all. */
+    /** Stores a result atomically. */
     void keep(Outcome outcome) throws IOException {
         ObjectNode root = JSON.createObjectNode();
         root.put("experiment", outcome.experiment());
@@ -57,7 +57,7 @@ final class Store {
         Files.move(part, file, StandardCopyOption.REPLACE_EXISTING);
     }
 
-    /** All that are kept, in the order of their names; files of other programs or versions are left out. */
+    /** Returns all stored results in file name order. Files from other programs or versions are ignored. */
     List<Outcome> all() throws IOException {
         List<Outcome> outcomes = new ArrayList<>();
         try (Stream<Path> files = Files.list(directory)) {

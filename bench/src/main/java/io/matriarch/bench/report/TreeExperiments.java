@@ -16,17 +16,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** One server with a large tree: what a znode costs, what writers wait for while it is written down, and how soon it is read again. */
+/** Benchmarks of one server with a large tree: memory per znode, write latency during a snapshot, and restart time. */
 final class TreeExperiments {
     private static final int ZNODE_BYTES = 100;
     private static final int PARENTS = 8;
     private static final int MULTI = 250;
-    /** A server begins a snapshot after half as many writes at the soonest. */
+    /** A server starts a snapshot after at least half this number of writes. */
     private static final int SNAP_COUNT = 6000;
 
     private static final int WARM_UP_WRITES = 2000;
     private static final Duration STEP = Duration.ofMillis(250);
-    /** A snapshot file that no longer grows for so many steps is complete. */
+    /** A snapshot file is considered complete when it has not grown for this many steps. */
     private static final int STILL_STEPS = 4;
 
     private static final long BOUND_NANOS = Duration.ofMinutes(3).toNanos();
@@ -34,13 +34,12 @@ final class TreeExperiments {
     private TreeExperiments() {}
 
     /**
-     * Where the figures of one tree go.
-     *
-     * @param at 0 in the table, the number of znodes on a curve
+     * The metrics that receive the results for one tree.
+     * @param at 0 for a table row, or the number of znodes for a curve
      */
     record Shown(Figure restart, Figure memory, boolean isPauseShown, double at) {}
 
-    /** What each writer asks: {@code top} once, and then {@code znodes}, which creates {@code each} of them at a time. */
+    /** The requests of each writer: {@code top} once, and then {@code znodes}, which creates {@code each} znodes per request. */
     private record Filling(Question top, Question znodes, int each) {}
 
     static List<Experiment> all() {
@@ -54,7 +53,7 @@ final class TreeExperiments {
                 Experiment.full("tree-real", TreeExperiments::realShape));
     }
 
-    /** A few parents with znodes of 100 bytes. */
+    /** Measures a tree with a few parents and znodes of 100 bytes. */
     static void tree(Site site, int znodes, Shown shown) throws IOException {
         int each = Math.min(MULTI, Math.max(1, site.size(znodes) / PARENTS));
         Question children = Question.createChildren("/tree", each, ZNODE_BYTES);
@@ -66,7 +65,7 @@ final class TreeExperiments {
         measure(site, 1_000_000, filling, new Shown(Figure.RESTART_REAL, Figure.ZNODE_BYTES_REAL, false, 0));
     }
 
-    /** Fills a server, and starts it again twice: the first time it writes a snapshot, the second time it reads that one. */
+    /** Fills a server and restarts it twice. It writes a snapshot after the first restart and loads it in the second. */
     private static void measure(Site site, int znodes, Filling filling, Shown shown) throws IOException {
         int rounds = Math.max(1, site.size(znodes) / (PARENTS * filling.each()));
         int heapMegabytes = Math.max(LoadExperiments.HEAP_MEGABYTES, (int) (znodes / 1_000_000.0 * 1024));
@@ -100,7 +99,7 @@ final class TreeExperiments {
         }
     }
 
-    /** One client writes one at a time until a new snapshot is complete. Its first writes do not count: they find cold code. */
+    /** Writes sequentially until a new snapshot is complete. The first writes are excluded, because they run on cold code. */
     private static double longestWaitDuringSnapshot(ServerProcess server) throws IOException {
         try (Swarm writer = new Swarm(List.of(server.clientAddress()), 1)) {
             writer.serve(Question.create("/writer", 0), 1, Site.BOUND);
@@ -128,7 +127,7 @@ final class TreeExperiments {
     private static long newestBytes(ServerProcess server, Set<Path> old) throws IOException {
         long bytes = 0;
         for (Path file : snapshots(server)) {
-            // The first new one; others follow it, since the writer goes on.
+            // Use the first new snapshot. More follow, because the client keeps writing.
             if (!old.contains(file) && bytes == 0) {
                 bytes = Files.size(file);
             }

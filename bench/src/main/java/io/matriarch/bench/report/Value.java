@@ -1,9 +1,8 @@
 package io.matriarch.bench.report;
 
 /**
- * One figure as measured once.
- *
- * @param at where on the curve's axis; 0 in the table
- * @param cpuMicros processor time that all servers together used for each operation; 0 if that says nothing
+ * One measured value of a metric.
+ * @param at the x position on the curve; 0 for a table row
+ * @param cpuMicros the total server CPU time per operation; 0 if not applicable
  */
 record Value(Figure figure, double at, double value, double cpuMicros) {}

@@ -1,7 +1,6 @@
 /**
- * {@code matriarch bench --report DIR}: experiments whose results are kept as JSON, and one page that shows them.
- *
- * <p>Start with {@code ReportRun}. Uses {@code bench.ensemble} and {@code bench.load}.
+ * {@code matriarch bench --report DIR}: runs experiments, stores their results as JSON and renders them as an HTML page.
+ * <p>Start reading at {@code ReportRun}. Uses {@code bench.ensemble} and {@code bench.load}.
  */
 @NullMarked
 package io.matriarch.bench.report;

@@ -5,7 +5,7 @@ import java.io.UncheckedIOException;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 
-/** How many candidates stand in the line, as a client sees it. */
+/** Counts the candidates in the election through a separate client. */
 final class CandidateCount implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 30_000;
 
@@ -19,7 +19,7 @@ final class CandidateCount implements AutoCloseable {
         }
     }
 
-    /** -1 if no server says so now. */
+    /** Returns the number of candidates, or -1 if the request fails. */
     int size() throws InterruptedException {
         try {
             return client.getChildren(Soak.PATH, false).size();

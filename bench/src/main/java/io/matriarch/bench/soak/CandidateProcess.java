@@ -17,22 +17,20 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A process full of candidates. It says on standard output, one line each, and is told on standard input:
- *
+ * A process that hosts many candidates. It prints events to standard output and reads commands from standard input, one per line:
  * <table>
- * <caption>lines</caption>
- * <tr><td>{@code hello NANOS}</td><td>its clock, first of all</td></tr>
- * <tr><td>{@code leads NAME TOKEN GRANTED NANOS}</td><td>that candidate led at NANOS, and writes</td></tr>
- * <tr><td>{@code late TOKEN}</td><td>one that ceased to lead writes all the same</td></tr>
- * <tr><td>{@code ceased NAME GRANTED NANOS REASON}</td><td>it was told that its leadership is over</td></tr>
- * <tr><td>{@code size BYTES THREADS}</td><td>answer to {@code size}: heap after a collection</td></tr>
- * <tr><td>{@code resign}</td><td>told: whoever leads resigns</td></tr>
+ * <caption>Line protocol</caption>
+ * <tr><td>{@code hello NANOS}</td><td>first output: the process's clock</td></tr>
+ * <tr><td>{@code leads NAME TOKEN GRANTED NANOS}</td><td>the candidate was leader at NANOS, and writes</td></tr>
+ * <tr><td>{@code late TOKEN}</td><td>a former leader writes with its stale token</td></tr>
+ * <tr><td>{@code ceased NAME GRANTED NANOS REASON}</td><td>the candidate stepped down</td></tr>
+ * <tr><td>{@code size BYTES THREADS}</td><td>response to {@code size}: heap after a GC</td></tr>
+ * <tr><td>{@code resign}</td><td>command: the leader resigns</td></tr>
  * </table>
- *
- * It ends when standard input does.
+ * The process exits when standard input is closed.
  */
 final class CandidateProcess {
-    /** Ends every line that is said: one without it was cut off by a kill. */
+    /** Terminates every output line. A line without it was truncated by a kill. */
     static final String END = " .";
 
     private static final long WORK_MILLIS = 10;
@@ -61,7 +59,7 @@ final class CandidateProcess {
         }
         daemon(process::work).start();
         process.obey();
-        // Nobody is there any more who would want an orderly end.
+        // The parent process is gone, so a graceful shutdown is unnecessary.
         Runtime.getRuntime().halt(0);
     }
 
@@ -101,7 +99,7 @@ final class CandidateProcess {
         }
     }
 
-    /** A leadership, and when it was heard of. */
+    /** A leadership and the time at which the listener was notified of it. */
     private record Held(Leadership leadership, long grantedNanos) {}
 
     private final class Worker {
@@ -151,7 +149,8 @@ final class CandidateProcess {
             if (now == null) {
                 return;
             }
-            // The clock first: what is said is about a moment at which it certainly led.
+            // Read the clock before checking the lease, so that the candidate was certainly leader at the reported
+            // time.
             long at = System.nanoTime();
             if (ignoresLeases ? isIgnored(at) : now.leadership().isCurrent()) {
                 say("leads " + name + " " + now.leadership().fencingToken() + " " + now.grantedNanos() + " " + at);

@@ -16,14 +16,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Candidates that share a process, and the way from it to the servers. What it says goes to the witness. Used by one thread; the process
- * can be killed and another one started in its place.
+ * Controls one candidate process and its proxies to the servers, and passes its output to the {@link Witness}. The process can be killed
+ * and restarted. Not thread-safe.
  */
 final class Crew implements AutoCloseable {
     private static final int ANSWER_SECONDS = 30;
     private static final long CLOCK_DIFFERENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    /** Heap in bytes after a collection, and threads. */
+    /** The heap size after a GC, and the thread count. */
     record Size(long heapBytes, int threads) {}
 
     private final String name;
@@ -46,7 +46,7 @@ final class Crew implements AutoCloseable {
         return name;
     }
 
-    /** Whether that candidate is one of its. */
+    /** Returns whether this process hosts the candidate. */
     boolean has(String candidate) {
         return candidate.startsWith(prefix());
     }
@@ -86,7 +86,7 @@ final class Crew implements AutoCloseable {
         }
     }
 
-    /** SIGKILL. Its candidates' sessions live on at the servers. */
+    /** Sends SIGKILL. The candidates' sessions stay alive on the servers. */
     void kill() {
         Process killed = running();
         killed.destroyForcibly();
@@ -98,7 +98,7 @@ final class Crew implements AutoCloseable {
         }
         ChildProcesses.ended(killed);
         witness.killed(prefix(), at);
-        // What it had open goes with the process; the way must not keep its sessions' connections open.
+        // The sockets of a killed process close, so the proxies must close their server connections too.
         cables.forEach(Cable::breakConnections);
     }
 
@@ -110,27 +110,27 @@ final class Crew implements AutoCloseable {
         ProcessSignal.CONT.sendTo(running().pid());
     }
 
-    /** From now on bytes vanish, both ways. */
+    /** Starts dropping all traffic in both directions. */
     void silence() {
         cables.forEach(Cable::silence);
     }
 
-    /** Bytes arrive again. */
+    /** Stops dropping traffic. */
     void heal() {
         cables.forEach(Cable::heal);
     }
 
-    /** Ends all its connections. */
+    /** Closes all connections of the process. */
     void breakConnections() {
         cables.forEach(Cable::breakConnections);
     }
 
-    /** Whichever of its candidates leads resigns. */
+    /** Makes the leader resign, if this process hosts it. */
     void resign() {
         tell("resign");
     }
 
-    /** Its size now. */
+    /** Returns the current heap size and thread count of the process. */
     Size size() throws InterruptedException {
         tell("size");
         Size size = sizes.poll(ANSWER_SECONDS, TimeUnit.SECONDS);
@@ -144,7 +144,7 @@ final class Crew implements AutoCloseable {
         return process != null && process.isAlive();
     }
 
-    /** How a process ended that was not told to, for whoever looks for the reason: 137 is SIGKILL, 0 the end of its input. */
+    /** Returns the exit code after an unexpected exit. 137 means SIGKILL, and 0 means that standard input was closed. */
     int exitCode() {
         return running().exitValue();
     }
@@ -188,13 +188,13 @@ final class Crew implements AutoCloseable {
                 }
             }
         } catch (IOException e) {
-            // It was killed in the middle of a line.
+            // The process was killed in the middle of a line.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** See {@link CandidateProcess}. */
+    /** Handles one output line; see {@link CandidateProcess}. */
     private void heard(String[] words) throws InterruptedException {
         switch (words[0]) {
             case "hello" -> compareClock(Long.parseLong(words[1]));

@@ -1,22 +1,22 @@
 package io.matriarch.bench.soak;
 
-/** What is done to a soak's servers and candidates. */
+/** The faults that a soak test injects into servers and candidates. */
 public enum FaultKind {
-    /** SIGKILL, and started again later. */
+    /** SIGKILL of a server, followed by a restart. */
     SERVER_KILLED("server killed", 3),
-    /** SIGSTOP, and SIGCONT later. */
+    /** SIGSTOP of a server, followed by SIGCONT. */
     SERVER_PAUSED("server paused", 3),
-    /** All of them paused at once. */
+    /** All servers are paused at once. */
     QUORUM_PAUSED("all servers paused", 1),
-    /** SIGKILL of a process with all its candidates, and another one later. */
+    /** SIGKILL of a candidate process, followed by a restart. */
     CANDIDATES_KILLED("candidates killed", 4),
-    /** SIGSTOP of a process with all its candidates, and SIGCONT later. */
+    /** SIGSTOP of a candidate process, followed by SIGCONT. */
     CANDIDATES_PAUSED("candidates paused", 5),
-    /** What a process and the servers send each other vanishes for a while. */
+    /** All traffic between a candidate process and the servers is dropped for a while. */
     CANDIDATES_SILENCED("candidates partitioned", 4),
-    /** All connections of a process end; it can connect again at once. */
+    /** All connections of a candidate process are closed. It can reconnect immediately. */
     CONNECTIONS_BROKEN("candidates' connections broken", 2),
-    /** Whoever leads is told to resign. */
+    /** The leader resigns. */
     RESIGNED("leader resigned", 3);
 
     private final String label;
@@ -31,7 +31,7 @@ public enum FaultKind {
         return label;
     }
 
-    /** How often it is drawn, against the others. */
+    /** Returns the relative frequency of this fault. */
     int weight() {
         return weight;
     }

@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Strikes servers and candidates, with a seed, and heals them again. Several faults may last at once, but at most one of the
- * servers', so that a quorum is soon there again; sometimes nothing happens for so long that somebody must lead.
+ * Injects seeded random faults into servers and candidates, and later removes them. Several faults can overlap, but only one server fault
+ * is active at a time, so that a quorum returns soon. Some pauses between faults are so long that a leader must be elected.
  */
 final class Faults {
     private static final int QUIET_ONE_IN = 5;
@@ -39,7 +39,10 @@ final class Faults {
     private final List<Long> moments = new ArrayList<>();
     private final List<String> ended = new ArrayList<>();
 
-    /** @param crews of which the first is never killed */
+    /**
+     * Creates the injector.
+     * @param crews the candidate processes; the first is never killed
+     */
     Faults(SoakSettings settings, EnsembleProcess ensemble, List<Crew> crews, Witness witness, Consumer<String> story) {
         this.settings = settings;
         this.chance = new Random(settings.seed());
@@ -49,22 +52,22 @@ final class Faults {
         this.story = story;
     }
 
-    /** How many struck, by kind. */
+    /** Returns the number of injected faults by kind. */
     Map<FaultKind, Integer> counts() {
         return counts;
     }
 
-    /** When one struck or ended, ascending. */
+    /** Returns the times at which a fault started or ended, in ascending order. */
     List<Long> moments() {
         return moments;
     }
 
-    /** Servers that ended though nobody ended them, with the ends of their logs. */
+    /** Returns the processes that exited unexpectedly, with their log tails or log locations. */
     List<String> ended() {
         return ended;
     }
 
-    /** Strikes and heals until {@code endNanos}, then heals what is left. */
+    /** Injects and removes faults until {@code endNanos}, and then removes the remaining ones. */
     void strikeUntil(long endNanos) throws InterruptedException {
         long next = System.nanoTime();
         while (System.nanoTime() - endNanos < 0) {

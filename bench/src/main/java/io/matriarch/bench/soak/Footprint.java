@@ -9,14 +9,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What some processes hold together, as Linux tells.
- *
- * @param residentKilobytes memory
- * @param threads threads
- * @param files open files and sockets
+ * The total resource usage of some processes, as reported by Linux.
+ * @param residentKilobytes the resident memory
+ * @param threads the number of threads
+ * @param files the number of open files and sockets
  */
 public record Footprint(long residentKilobytes, long threads, long files) {
-    /** Of these processes together; empty where the system does not tell. */
+    /** Returns the total for these processes, or empty if the system does not provide it. */
     static Optional<Footprint> of(List<Long> pids) {
         long kilobytes = 0;
         long threads = 0;

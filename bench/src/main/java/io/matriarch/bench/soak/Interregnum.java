@@ -4,14 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A time without a leader.
- *
- * @param fromNanos the last known moment of the leadership before
- * @param untilNanos when the next one began
- * @param reason why the one before ended
- * @param isSameCandidate whether it leads again who led before
- * @param quietNanos the longest stretch of it in which no fault struck or ended
- * @param disturbances faults that struck or ended in it
+ * A period without a leader.
+ * @param fromNanos the last known time of the previous leadership
+ * @param untilNanos the start of the next leadership
+ * @param reason why the previous leadership ended
+ * @param isSameCandidate whether the previous leader became leader again
+ * @param quietNanos the longest part of the period in which no fault started or ended
+ * @param disturbances the number of faults that started or ended in the period
  */
 public record Interregnum(
         long fromNanos, long untilNanos, String reason, boolean isSameCandidate, long quietNanos, int disturbances) {
@@ -20,10 +19,9 @@ public record Interregnum(
     }
 
     /**
-     * All of them.
-     *
-     * @param reigns in order of their beginnings
-     * @param disturbances moments at which a fault struck or ended, ascending
+     * Returns the periods between consecutive leaderships.
+     * @param reigns the leaderships, ordered by start time
+     * @param disturbances the times at which a fault started or ended, in ascending order
      */
     static List<Interregnum> between(List<Reign> reigns, List<Long> disturbances) {
         List<Interregnum> found = new ArrayList<>();
@@ -37,7 +35,7 @@ public record Interregnum(
         return found;
     }
 
-    /** One that lasted from {@code from} to {@code until}. */
+    /** Creates the period from {@code from} to {@code until}. */
     static Interregnum of(long from, long until, String reason, boolean isSame, List<Long> disturbances) {
         long quiet = 0;
         long since = from;

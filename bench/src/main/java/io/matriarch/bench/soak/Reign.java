@@ -4,10 +4,10 @@ import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
 
-/** One leadership, as far as it was heard of. */
+/** One leadership, as reported by its candidate. */
 public final class Reign {
     static final String KILLED = "killed";
-    /** What the candidate library says. */
+    /** Must match the reason that the candidate library reports. */
     static final String RESIGNED = "it resigned";
 
     private final String candidate;
@@ -33,26 +33,26 @@ public final class Reign {
         return token;
     }
 
-    /** When it was told that it leads. */
+    /** Returns the time at which the candidate was notified that it leads. */
     long fromNanos() {
         return fromNanos;
     }
 
-    /** The last moment at which it is known to have led. */
+    /** Returns the last time at which the candidate is known to have been leader. */
     long untilNanos() {
         return untilNanos;
     }
 
     /**
-     * Until when somebody led. A process that slept hears of the end of its lease late; so only who resigned or was killed led
-     * until it was over, and all others until the last moment that they told of.
+     * Returns the end of this leadership. A paused process learns late that its lease expired, so the reported end is exact only after a
+     * resignation or a kill. Otherwise this is the last time at which the candidate reported being leader.
      */
     long ledUntilNanos() {
         boolean isExact = reason.equals(KILLED) || reason.equals(RESIGNED);
         return isExact ? Math.max(endedNanos, untilNanos) : untilNanos;
     }
 
-    /** Why it ended; empty while that is not known. */
+    /** Returns why the leadership ended, or an empty string if that is not known yet. */
     String reason() {
         return reason;
     }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** One soak: lays everything out, lets faults strike for the time wanted, heals, and tells what the witness saw. */
+/** Runs one soak test: starts servers and candidates, injects faults for the given time, removes them, and reports the result. */
 public final class Soak {
     static final String PATH = "/soak/candidates";
 
@@ -30,10 +30,9 @@ public final class Soak {
     }
 
     /**
-     * Runs one.
-     *
-     * @param story told what is done to whom, with times, one line each
-     * @throws IllegalStateException if not even its beginning works: no servers, or no leader
+     * Runs a soak test.
+     * @param story receives one timestamped line per fault event
+     * @throws IllegalStateException if the servers do not start or no initial leader is elected
      */
     public static SoakReport run(SoakSettings settings, Consumer<String> story) throws InterruptedException {
         return new Soak(settings, story).run();
@@ -94,7 +93,7 @@ public final class Soak {
         return Footprint.of(ensemble.servers().stream().map(ServerProcess::pid).toList());
     }
 
-    /** Waits until every candidate stands in the line and one leads, at most so long; says whether. */
+    /** Waits until all candidates have joined and one is the leader. Returns false on timeout. */
     private boolean isWhole(CandidateCount line, long patienceNanos) throws InterruptedException {
         long deadline = System.nanoTime() + patienceNanos;
         while (line.size() != settings.candidates() || witness.leader().isEmpty()) {

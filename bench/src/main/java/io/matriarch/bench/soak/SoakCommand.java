@@ -23,8 +23,8 @@ import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * {@code matriarch soak}: candidates in processes of their own on an ensemble of real servers, faults on both sides, and a witness.
- * Exits 0 when everything held, else 1; 2 for wrong options.
+ * {@code matriarch soak}: runs candidate processes against real servers, injects faults into both, and checks that there are never two
+ * leaders. Exits with 0 if all checks pass, 1 if one fails, and 2 for invalid options.
  */
 @Command(
         name = "soak",
@@ -105,12 +105,12 @@ public final class SoakCommand implements Callable<Integer> {
             description = "Let candidates keep leading after their lease expires. The check must detect this.")
     private boolean ignoresLeases;
 
-    /** For the command line, which fills in the options. */
+    /** Creates the command; picocli sets the options. */
     public SoakCommand() {}
 
-    /** Exits with the command's code. */
+    /** Runs the command and exits with its exit code. */
     public static void main(String[] arguments) {
-        System.setProperty("slf4j.internal.verbosity", "ERROR"); // nobody wants the client's log here
+        System.setProperty("slf4j.internal.verbosity", "ERROR"); // suppress the client logs
         System.exit(commandLine().execute(arguments));
     }
 
@@ -179,7 +179,7 @@ public final class SoakCommand implements Callable<Integer> {
         }
     }
 
-    /** A time such as {@code 90s}, {@code 10m} or {@code 2h}. */
+    /** Parses a duration such as {@code 90s}, {@code 10m} or {@code 2h}. */
     static final class Span implements ITypeConverter<Duration> {
         @Override
         public Duration convert(String text) {

@@ -9,15 +9,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What came of a soak.
- *
- * @param faults what was done
- * @param interregna all times without a leader, but the last one if it had no end
- * @param endNanos when it was over
- * @param isWhole whether in the end every candidate stood in the line again, and one led
- * @param lineSize how many stood there
- * @param process of the candidates that is never killed, at the beginning and in the end
- * @param servers together, at the beginning and in the end
+ * The result of a soak test.
+ * @param faults the injected faults
+ * @param interregna all periods without a leader, except a final one that did not end
+ * @param endNanos the end of the test
+ * @param isWhole whether all candidates had rejoined and one was leader at the end
+ * @param lineSize the number of candidates at the end
+ * @param process the resource usage of the candidate process that is never killed, at the start and at the end
+ * @param servers the total resource usage of the servers, at the start and at the end
  */
 public record SoakReport(
         SoakSettings settings,
@@ -29,21 +28,21 @@ public record SoakReport(
         int lineSize,
         Growth<Crew.Size> process,
         Growth<Optional<Footprint>> servers) {
-    /** Threads that a process may have more in the end: those of pools that grow to a bound when they are first needed. */
+    /** The allowed growth in threads per process, for bounded pools that create their threads on demand. */
     private static final int MORE_THREADS = 12;
 
     private static final int MORE_FILES = 30;
     private static final long MORE_HEAP_BYTES = 16L << 20;
 
-    /** The same thing twice. */
+    /** A measurement at the start and at the end of the test. */
     record Growth<T>(T before, T after) {}
 
-    /** Whether everything held that must hold. */
+    /** Returns whether all checks passed. */
     public boolean isSound() {
         return failures().isEmpty();
     }
 
-    /** What did not hold, one sentence each. */
+    /** Returns one message per failed check. */
     public List<String> failures() {
         List<String> failures = new ArrayList<>(witness.violations());
         failures.addAll(faults.ended());
@@ -90,7 +89,7 @@ public record SoakReport(
                 process.after().heapBytes() / 1e6);
     }
 
-    /** Some lines for people; the last says whether it is sound. */
+    /** Returns a human-readable summary, which ends with the verdict. */
     public String text() {
         StringBuilder text = new StringBuilder();
         List<Reign> reigns = witness.reigns();
@@ -162,7 +161,10 @@ public record SoakReport(
                 settings.bound().toMillis() / 1e3);
     }
 
-    /** Milliseconds without a leader, by why the one before ended, ascending; without those that anything else fell into. */
+    /**
+     * Returns the sorted milliseconds without a leader, grouped by why the previous leadership ended. Excludes periods in which another
+     * fault started or ended.
+     */
     private Map<String, List<Double>> gaps() {
         Map<String, List<Double>> gaps = new TreeMap<>();
         for (Interregnum each : interregna) {

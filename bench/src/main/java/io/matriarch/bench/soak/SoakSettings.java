@@ -6,19 +6,18 @@ import java.time.Duration;
 import java.util.Set;
 
 /**
- * What a soak is made of.
- *
- * @param duration how long faults strike
- * @param seed of all that is drawn
- * @param kinds faults that may strike; at least one
- * @param flavour whose servers
- * @param servers members of the ensemble
- * @param candidates sessions, spread evenly over the processes
- * @param processes how many processes the candidates live in
+ * The settings of a soak test.
+ * @param duration how long faults are injected
+ * @param seed the random seed
+ * @param kinds the faults to inject; at least one
+ * @param flavour the server implementation
+ * @param servers the ensemble size
+ * @param candidates the number of candidates, with one session each, spread evenly over the processes
+ * @param processes the number of candidate processes
  * @param tickMillis tickTime of the servers
  * @param timeoutMillis session timeout of all candidates, at least two ticks
- * @param ignoresLeases lets candidates lead on for a second after their lease ended, to see the witness bite
- * @param directory for the servers' files and all logs
+ * @param ignoresLeases makes candidates lead for one second after their lease expires, to verify that this is detected
+ * @param directory the directory for server data and all logs
  */
 public record SoakSettings(
         Duration duration,
@@ -34,20 +33,24 @@ public record SoakSettings(
         Path directory) {
     static final int SYNC_LIMIT = 5;
 
-    /** Until a majority that runs has elected a leader and serves; more than a busy machine was ever seen to need. */
+    /** Time for a running majority to elect a leader and start serving. Exceeds anything measured on a busy machine. */
     private static final int ELECTION_MILLIS = 2000;
 
-    /** The longest pause that the ZooKeeper client makes before it connects again. */
+    /** The longest pause of the ZooKeeper client before it reconnects. */
     private static final int CLIENT_PAUSE_MILLIS = 1000;
 
-    /** For the successor's list and confirmation, and for processes that wait for a processor. */
+    /** Time for the successor to list the candidates and confirm its lease, including CPU scheduling delays. */
     private static final int HAND_OVER_MILLIS = 1000;
 
     /**
-     * How long nobody may lead at most while nothing happens: no fault strikes and none ends. A silent leader of the ensemble is
-     * missed after syncLimit ticks and another one elected; it gives every session its whole timeout again, which is rounded
-     * up to a tick and may be heard of half a tick late; the successor's client, if its own connection broke, tries each server
-     * for a third of the timeout and pauses before; then it lists and is confirmed.
+     * Returns the longest allowed time without a leader while no fault starts or ends. It is the sum of these steps:
+     * <ol>
+     * <li>The servers detect a silent ensemble leader after syncLimit ticks and elect another.
+     * <li>The new leader gives every session its full timeout again. The timeout is rounded up to a tick, and session activity can be
+     * reported half a tick late.
+     * <li>If the successor's connection broke, its client pauses and then tries each server for a third of the timeout.
+     * <li>The successor lists the candidates and confirms its lease.
+     * </ol>
      */
     public Duration bound() {
         int missed = SYNC_LIMIT * tickMillis;

@@ -7,14 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Sees what leaders say and do, and believes nothing else: no lease, no server, no library.
- *
- * <p>A leader says for a moment that has passed that it led then. Moments are {@link System#nanoTime}, which all processes of one
- * machine read from the same clock. However late such a word arrives, it is about its moment; so two candidates that
- * both led at some moment are an overlap, and a word that was long on its way is none.
- *
- * <p>Each word also writes: it moves a counter on, unless a higher token was seen before, and is refused then. Safe for use by
- * several threads.
+ * Checks leader reports for safety violations, without trusting leases, servers or the library.
+ * <p>A leader reports a past time at which it was leader. Times are {@link System#nanoTime} values, which all processes on one machine read
+ * from the same clock. A violation means that two candidates were leader at the same time, so a delayed report cannot cause a false
+ * violation.
+ * <p>Each report is also a fenced write. It increments a counter, or is rejected if a higher token was seen before. This class is
+ * thread-safe.
  */
 public final class Witness {
     private record Grant(String candidate, long grantedNanos) {}
@@ -28,9 +26,8 @@ public final class Witness {
     private long refused;
 
     /**
-     * A candidate that was told at {@code grantedNanos} that it leads says that it still led at {@code atNanos}, and writes.
-     *
-     * @return whether the write was taken
+     * Records that a candidate, leader since {@code grantedNanos}, was still leader at {@code atNanos}, and applies its write.
+     * @return whether the write was accepted
      */
     public synchronized boolean leads(String candidate, long token, long grantedNanos, long atNanos) {
         Grant grant = new Grant(candidate, grantedNanos);
@@ -50,7 +47,7 @@ public final class Witness {
         return isTaken;
     }
 
-    /** A candidate that does not lead any more writes all the same, as a request does that was long on its way. */
+    /** Applies a write by a former leader, which simulates a delayed request. Returns whether it was accepted. */
     public synchronized boolean writesLate(long token) {
         boolean isTaken = write(token);
         if (isTaken) {
@@ -61,7 +58,7 @@ public final class Witness {
         return isTaken;
     }
 
-    /** It was told that its leadership is over, at {@code atNanos}, and why. */
+    /** Records that a candidate stepped down at {@code atNanos}. */
     public synchronized void ceased(String candidate, long grantedNanos, long atNanos, String reason) {
         Reign reign = reigns.get(new Grant(candidate, grantedNanos));
         if (reign != null) {
@@ -69,7 +66,7 @@ public final class Witness {
         }
     }
 
-    /** The process of all candidates whose names begin so is gone. */
+    /** Records that the process of all candidates with this name prefix was killed. */
     public synchronized void killed(String prefix, long atNanos) {
         for (Reign reign : reigns.values()) {
             if (reign.candidate().startsWith(prefix)) {
@@ -78,12 +75,12 @@ public final class Witness {
         }
     }
 
-    /** Something keeps it from seeing. */
+    /** Records a problem that makes the check unreliable. */
     synchronized void cannotJudge(String why) {
         violations.add("cannot check for violations: " + why);
     }
 
-    /** Who led last, if its leadership is not known to be over. */
+    /** Returns the latest leader, unless its leadership is known to have ended. */
     public synchronized Optional<String> leader() {
         return reigns.values().stream()
                 .max((a, b) -> Long.compare(a.fromNanos(), b.fromNanos()))
@@ -91,7 +88,7 @@ public final class Witness {
                 .map(Reign::candidate);
     }
 
-    /** All leaderships so far, in order of their beginnings. */
+    /** Returns all leaderships so far, ordered by start time. */
     public synchronized List<Reign> reigns() {
         return reigns.values().stream()
                 .sorted((a, b) -> Long.compare(a.fromNanos(), b.fromNanos()))
@@ -99,27 +96,27 @@ public final class Witness {
                 .toList();
     }
 
-    /** What must not be: two leaders at one moment, or a later leader with a lower token. */
+    /** Returns the violations: two leaders at the same time, or a later leader with a lower token. */
     public synchronized List<String> violations() {
         return List.copyOf(violations);
     }
 
-    /** Writes taken. */
+    /** Returns the number of accepted writes. */
     public synchronized long counter() {
         return counter;
     }
 
-    /** Late writes that were refused, because a later leader had written. */
+    /** Returns the number of stale writes that were rejected because a later leader had written. */
     public synchronized long lateRefused() {
         return lateRefused;
     }
 
-    /** Late writes that were taken, because no later leader had written. */
+    /** Returns the number of stale writes that were accepted because no later leader had written yet. */
     public synchronized long lateTaken() {
         return lateTaken;
     }
 
-    /** Writes of those who led when they sent them, that arrived after a later leader's. */
+    /** Returns the number of writes that a current leader sent but that arrived after a later leader's write. */
     public synchronized long overtaken() {
         return refused;
     }
@@ -146,7 +143,7 @@ public final class Witness {
     }
 
     private void report(String what, Reign one, Reign other) {
-        // Once for each pair: what follows is the same again.
+        // Report each pair only once.
         if (one.isFirstViolationWith(other)) {
             violations.add(what);
         }

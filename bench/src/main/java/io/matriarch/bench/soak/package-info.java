@@ -1,7 +1,7 @@
 /**
- * Many candidates on an ensemble of real server processes, with faults on both sides, for as long as one likes; and a witness
- * beside them that knows nothing of leases. Start at {@code SoakCommand}. May use: the candidate library and {@code bench.ensemble},
- * {@code bench.candidates}.
+ * A soak test of many candidates on real server processes, with faults injected into both. An independent checker that knows nothing about
+ * leases looks for two leaders. Start reading at {@code SoakCommand}. May use: the candidate library, {@code bench.ensemble} and {@code
+ * bench.candidates}.
  */
 @NullMarked
 package io.matriarch.bench.soak;
