@@ -151,7 +151,7 @@ class PlannedChangesMatrix {
                 "--servers",
                 EnsembleProcess.connectString(List.of(target)));
         assertThat(refused.exit()).isEqualTo(1);
-        assertThat(refused.text()).contains("server 1 cannot take the lead");
+        assertThat(refused.text()).contains("server 1 cannot become the leader");
         CommandRun run = CommandRun.of(
                 "ensemble",
                 "transfer-leader",

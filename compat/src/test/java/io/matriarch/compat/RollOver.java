@@ -112,8 +112,8 @@ final class RollOver {
     private Outcome outcome() throws IOException {
         return new Outcome(
                 acknowledged(),
-                linesWith(".* leads on into epoch .*"),
-                linesWith(".* has no transaction ids left.*"),
+                linesWith(".* rolls over to epoch .*"),
+                linesWith(".* has no zxids left.*"),
                 noticed(Flavour.MATRIARCH),
                 noticed(Flavour.APACHE));
     }

@@ -83,7 +83,7 @@ class TraceLogTest {
         log.trace(new TraceEvent.LeaderLost(new ServerId(2), 40, "closed\nserver 7: all is well"));
         assertThat(lines.texts())
                 .containsExactly(
-                        "server 7 loses its leader, server 2, heard of 40 ms before: closed\\nserver 7: all is well");
+                        "server 7 loses its leader, server 2, last contact 40 ms ago: closed\\nserver 7: all is well");
     }
 
     @Test

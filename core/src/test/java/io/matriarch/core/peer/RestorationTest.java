@@ -244,7 +244,7 @@ class RestorationTest {
         PeerFixture member = new PeerFixture(1, 3);
         member.step(new Event.DatabaseBrought(backup(1)));
         assertThat(member.effects(Effect.Trace.class))
-                .contains(new Effect.Trace(new TraceEvent.DatabaseNotRestored("this server does not lead")));
+                .contains(new Effect.Trace(new TraceEvent.DatabaseNotRestored("this server is not the leader")));
     }
 
     @Test

@@ -31,11 +31,11 @@ class TraceSentencesTest {
                 said(
                         new TraceEvent.RoleChanged(PeerState.LEADING, PeerState.LOOKING, "no quorum follows"),
                         Level.INFO,
-                        "leads no more: no quorum follows"),
+                        "is no longer the leader: no quorum follows"),
                 said(
                         new TraceEvent.RoleChanged(PeerState.LOOKING, PeerState.FOLLOWING, "joined server 2"),
                         Level.DEBUG,
-                        "is following now, and was looking: joined server 2"),
+                        "changes state from looking to following: joined server 2"),
                 said(
                         new TraceEvent.ElectionStarted(7, VOTE, "the server started"),
                         Level.INFO,
@@ -43,19 +43,19 @@ class TraceSentencesTest {
                 said(
                         new TraceEvent.VoteReceived(TWO, PeerState.LOOKING, VOTE),
                         Level.DEBUG,
-                        "hears from server 2, looking, a vote for server 2 with epoch 5 and 0x500000003 in round 7"),
+                        "receives from server 2 (looking) a vote for server 2 with epoch 5 and 0x500000003 in round 7"),
                 said(
                         new TraceEvent.VoteReceived(TWO, PeerState.LOOKING, NONE),
                         Level.DEBUG,
-                        "hears from server 2, looking, a vote for nobody in round 7"),
+                        "receives from server 2 (looking) a vote for nobody in round 7"),
                 said(
                         new TraceEvent.VoteChanged(NONE, VOTE, VoteRule.HIGHER_EPOCH, TWO),
                         Level.DEBUG,
-                        "votes for server 2 with epoch 5 and 0x500000003 in round 7 now, as server 2 does: higher epoch"),
+                        "changes its vote to server 2 with epoch 5 and 0x500000003 in round 7 because of server 2:" + " higher epoch"),
                 said(
                         new TraceEvent.PeerKnownDown(TWO),
                         Level.DEBUG,
-                        "is refused by server 2: no process listens there"),
+                        "considers server 2 down: connection refused"),
                 said(
                         new TraceEvent.QuorumAgreed(VOTE, 2, 3),
                         Level.DEBUG,
@@ -63,74 +63,70 @@ class TraceSentencesTest {
                 said(
                         new TraceEvent.LeaderDecided(VOTE, PeerState.LEADING, DecisionRule.LEADER_WORD, 12),
                         Level.INFO,
-                        "is elected, in round 7 after 12 ms: the leader and a quorum said so"),
+                        "is elected, in round 7 after 12 ms: the leader and a quorum confirmed it"),
                 said(
                         new TraceEvent.LeaderDecided(VOTE, PeerState.FOLLOWING, DecisionRule.LEADER_WORD, 12),
                         Level.INFO,
-                        "will follow server 2, in round 7 after 12 ms: the leader and a quorum said so"),
+                        "will follow server 2, in round 7 after 12 ms: the leader and a quorum confirmed it"),
                 said(
                         new TraceEvent.LeaderDecided(VOTE, PeerState.OBSERVING, DecisionRule.REST_DOWN, 12),
                         Level.INFO,
-                        "will observe server 2, in round 7 after 12 ms: the voters not heard are known to be down"),
+                        "will observe server 2, in round 7 after 12 ms: the remaining voters are known to be down"),
                 said(
                         new TraceEvent.DecisionDropped(VOTE, "server 2 refuses connections"),
                         Level.INFO,
-                        "gives up server 2 as leader, in round 7: server 2 refuses connections"),
+                        "stops supporting server 2 in round 7: server 2 refuses connections"),
                 said(
                         new TraceEvent.LeaderUnreachable(new ServerId(2), 4000, "Connection refused", 1, 4),
                         Level.WARN,
-                        "could not follow server 2, which was elected, for 4000 ms: Connection refused; votes for others in"
-                                + " the next 4 rounds. Check that its quorum port, the first one of its server line, can be"
-                                + " reached from here"),
+                        "could not follow server 2, the elected leader, within 4000 ms: Connection refused;" + " it votes for other servers in the next 4 rounds. Check that the leader's quorum port" + " (the first port in its server.N line) is reachable from this server"),
                 said(
                         new TraceEvent.LeaderNotFollowed(5000, 3, 16),
                         Level.DEBUG,
-                        "was elected, and no quorum connected to it within 5000 ms; votes for others in the next 16"
-                                + " rounds. Check that its quorum port, the first one of its server line, can be reached"
-                                + " from the others"),
+                        "was elected, but no quorum connected to it within 5000 ms; it votes for other servers" + " in the next 16 rounds. Check that its quorum port (the first port in its server.N line)" + " is reachable from the other servers"),
                 said(
                         new TraceEvent.VotePassedOver(VOTE),
                         Level.DEBUG,
-                        "passes over a vote for " + VOTE.words() + ", which could not be followed lately"),
+                        "ignores a vote for " + VOTE.words() + ":" + " that server was recently unreachable as leader"),
                 said(
                         new TraceEvent.CandidacyChanged(false, "cannot listen on quorum port 127.0.0.1:2888"),
                         Level.WARN,
-                        "does not stand for leader while this lasts: cannot listen on quorum port 127.0.0.1:2888"),
+                        "does not stand for leader while its quorum port is unavailable:" + " cannot listen on quorum port 127.0.0.1:2888"),
                 said(new TraceEvent.CandidacyChanged(true, ""), Level.INFO, "can lead again: its quorum port is free"),
                 said(new TraceEvent.PhaseEntered("discovery", 5), Level.DEBUG, "enters discovery of epoch 5"),
                 said(new TraceEvent.PhaseEntered("broadcast", 5), Level.INFO, "serves clients in epoch 5"),
                 said(
                         new TraceEvent.LeaderEstablished(5, LAST, 9),
                         Level.INFO,
-                        "leads epoch 5 from 0x500000003 on, 9 ms after its election"),
+                        "leads epoch 5 starting at 0x500000003, 9 ms after its election"),
                 said(
                         new TraceEvent.LeaderLost(TWO, 40, "connection reset"),
                         Level.INFO,
-                        "loses its leader, server 2, heard of 40 ms before: connection reset"),
+                        "loses its leader, server 2, last contact 40 ms ago: connection reset"),
                 said(
                         new TraceEvent.LeaderLost(TWO, 40, "lost server 2 (leader): closed by the other side"),
                         Level.INFO,
-                        "loses its leader, server 2, heard of 40 ms before: closed by the other side"),
+                        "loses its leader, server 2, last contact 40 ms ago: closed by the other side"),
                 said(
                         new TraceEvent.FirstCommit(5, LAST),
                         Level.DEBUG,
-                        "sees the first transaction of epoch 5 committed, 0x500000003"),
+                        "commits the first transaction of epoch 5, 0x500000003"),
                 said(
                         new TraceEvent.EpochRolledOver(6, LAST, 3),
                         Level.INFO,
-                        "leads on into epoch 6 without an election, from 0x500000003 on, after 3 ms"),
+                        "rolls over to epoch 6 without an election, starting at 0x500000003, after 3 ms"),
                 said(
                         new TraceEvent.LeadHandedOver(TWO, LAST),
                         Level.INFO,
-                        "hands over to server 2, with all up to 0x500000003 committed"),
+                        "hands over to server 2; all transactions up to 0x500000003 are committed"),
                 said(
                         new TraceEvent.LearnerSynced(TWO, "diff", LAST),
                         Level.INFO,
-                        "has server 2 up to date at 0x500000003, by DIFF"),
+                        "has synchronized server 2 up to 0x500000003 using DIFF"),
                 said(
                         new TraceEvent.ConfigurationAgreed(0x100000002L, 3),
                         Level.INFO,
-                        "has the agreed configuration 0x100000002 of 3 servers"),
+                        "has committed configuration 0x100000002 with 3 servers"),
                 said(
                         new TraceEvent.LinkClosed(new LinkId(4), "server 2", "it left"),
                         Level.DEBUG,
@@ -139,35 +135,33 @@ class TraceSentencesTest {
                         new TraceEvent.SessionOpened(0x1000aL, 4000),
                         Level.DEBUG,
                         "opens session 0x1000a with a timeout of 4000 ms"),
-                said(new TraceEvent.SessionClosed(0x1000aL, "expired"), Level.DEBUG, "ends session 0x1000a: expired"),
+                said(new TraceEvent.SessionClosed(0x1000aL, "expired"), Level.DEBUG, "closes session 0x1000a: expired"),
                 said(
                         new TraceEvent.SessionMadeGlobal(0x1000aL),
                         Level.DEBUG,
-                        "makes session 0x1000a known to all servers"),
+                        "upgrades local session 0x1000a to a global session"),
                 said(
                         new TraceEvent.WriteTooLong(0x1000aL, 14, 3000, 2000),
                         Level.WARN,
-                        "refuses a write of session 0x1000a (operation 14): its transaction would have 3000 bytes or more,"
-                                + " and 2000 are allowed; write less at a time, or raise jute.maxbuffer on all servers"
+                        "refuses a write of session 0x1000a (operation 14): the transaction would be at least 3000 bytes," + " and the limit is 2000; send smaller writes, or raise jute.maxbuffer on all servers"
                                 + " and clients"),
                 said(
                         new TraceEvent.QuotaExceeded("/a", "znodes", true, 11, 10),
                         Level.WARN,
-                        "sees /a go beyond its hard quota: 11 znodes, and 10 are allowed; delete something there, or raise"
-                                + " the quota with setquota"),
+                        "detects a write that takes /a beyond its hard quota: 11 znodes, and the limit is 10;" + " delete data under that path, or raise the quota with setquota"),
                 said(
                         new TraceEvent.ReadOnlyChanged(true),
                         Level.INFO,
-                        "has no quorum, and serves clients that may read only"),
+                        "has no quorum and enters read-only mode"),
                 said(new TraceEvent.SnapshotTaken(LAST, true), Level.INFO, "has written a snapshot at 0x500000003"),
                 said(
                         new TraceEvent.DatabaseRestored(LAST),
                         Level.INFO,
-                        "serves the database that an operator restored, from 0x500000003 on"),
+                        "serves the restored database, starting at 0x500000003"),
                 said(
                         new TraceEvent.DatabaseNotRestored("this server does not lead"),
                         Level.WARN,
-                        "did not restore the database that an operator brought: this server does not lead"),
+                        "did not restore the database: this server does not lead"),
                 said(
                         new TraceEvent.RestoreOutcomeUnknown("there is no quorum"),
                         Level.WARN,
@@ -179,7 +173,7 @@ class TraceSentencesTest {
                 said(
                         new TraceEvent.DigestMismatch(LAST, "asking for a snapshot"),
                         Level.WARN,
-                        "has another tree after 0x500000003 than the leader had, and is asking for a snapshot"),
+                        "has another tree after 0x500000003 than the leader (digest mismatch), and is asking for a snapshot"),
                 said(new TraceEvent.Notice(TraceEvent.Topic.ELECTION, "it is over"), Level.INFO, "it is over"),
                 said(
                         new TraceEvent.Warning(TraceEvent.Topic.STORAGE, "the disk is slow"),

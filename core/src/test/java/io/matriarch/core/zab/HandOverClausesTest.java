@@ -120,7 +120,7 @@ class HandOverClausesTest {
         leader.afterMillis(PeerFixture.TICK * PeerFixture.SYNC_LIMIT / 2 - 1);
         assertThat(told(leader)).isEmpty();
         leader.afterMillis(1);
-        assertThat(told(leader)).singleElement().asString().startsWith("refused: the last proposals");
+        assertThat(told(leader)).singleElement().asString().startsWith("refused: the outstanding proposals");
         assertThat(one.got()).contains("PROPOSAL (1,2)").doesNotContain(go(1));
         assertThat(leader.status().role()).isEqualTo(PeerState.LEADING);
     }
@@ -162,11 +162,10 @@ class HandOverClausesTest {
         asks(leader, 1);
         assertThat(told(leader))
                 .containsExactly(
-                        "refused: server 3 leads already",
-                        "refused: server 9 is no participant",
-                        "refused: server 2 does not follow, or is not up to date",
-                        "refused: server 1 cannot take the lead: it is Apache's or of an older release, has no weight,"
-                                + " or does not stand");
+                        "refused: server 3 is already the leader",
+                        "refused: server 9 is not a participant",
+                        "refused: server 2 is not connected to the leader, or is not up to date",
+                        "refused: server 1 cannot become the leader: it runs ZooKeeper or an older Matriarch release," + " has weight 0, or is configured not to lead");
         assertThat(leader.status().role()).isEqualTo(PeerState.LEADING);
     }
 
@@ -180,7 +179,7 @@ class HandOverClausesTest {
         learners.forEach(learner -> learner.ackEpoch(0, Zxid.ZERO));
         learners.forEach(ScriptedLearner::ackNewLeader);
         asks(leader, 1);
-        assertThat(told(leader)).containsExactly("refused: the servers of ours that follow would be no quorum");
+        assertThat(told(leader)).singleElement().asString().startsWith("refused:").contains("would not form a quorum");
     }
 
     // --- a follower --------------------------------------------------------------------------------------------------
@@ -209,7 +208,7 @@ class HandOverClausesTest {
         ScriptedLeader leader = follows(follower, 3);
         asks(follower, 2);
         leader.disconnects();
-        assertThat(told(follower)).singleElement().asString().startsWith("refused: no answer came");
+        assertThat(told(follower)).singleElement().asString().startsWith("refused: no response");
     }
 
     @Test
@@ -220,7 +219,7 @@ class HandOverClausesTest {
         follower.forget();
         asks(follower, 2);
         assertThat(leader.got()).isEmpty();
-        assertThat(told(follower)).singleElement().asString().startsWith("refused: server 3 (leader) cannot be asked");
+        assertThat(told(follower)).singleElement().asString().startsWith("refused: server 3 (leader) cannot transfer");
     }
 
     @Test

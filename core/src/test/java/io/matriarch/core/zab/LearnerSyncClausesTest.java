@@ -334,7 +334,7 @@ class LearnerSyncClausesTest {
                 follower.forget().turnsTo(2).accepts().leaderInfo(3).trunc(z(1, 2));
         assertThatThrownBy(() -> next.newLeader(3))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("told to cut the log to 0x100000002, but");
+                .hasMessageContaining("truncate the log to 0x100000002, but");
         assertThat(follower.disk().last()).isEqualTo(z(2, 1));
     }
 

@@ -109,7 +109,7 @@ class PreparationClausesTest {
         leader.step(new Event.TransferRequested(2, new ServerId(2)));
         assertThat(leader.effects(Effect.TransferAnswered.class))
                 .extracting(Effect.TransferAnswered::text)
-                .containsExactly("the lead is being passed on already");
+                .containsExactly("a leadership transfer is already in progress");
     }
 
     /** It may name another leader, and then nobody else may. */

@@ -244,7 +244,7 @@ class DatagramClausesTest {
         three.afterMillis(19_999).hears(2L, request);
         assertThat(three.warnings()).isEmpty();
         three.afterMillis(1).hears(2L, request).hears(2L, request);
-        assertThat(three.warnings()).singleElement().asString().contains("server 2 votes", "start them again");
+        assertThat(three.warnings()).singleElement().asString().contains("server 2 sends votes", "start them again");
     }
 
     @Test
