@@ -10,34 +10,34 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** What a server that looks for a leader tells the others: its vote, to whom, and when again (ELECTION-F4, ELECTION-F10). */
+/** Sends a looking server's vote to its peers, and decides to whom and when to resend it (ELECTION-F4, ELECTION-F10). */
 final class Announcements {
-    /** A server without a vote gets an answer at most so often: Apache's answers ours in turn (ELECTION-2.4). */
+    /** Minimum interval between replies to one non-voter. A ZooKeeper server replies to each reply (ELECTION-2.4). */
     static final int ANSWER_GAP_MILLIS = 50;
 
     private static final int MAX_ANSWERED = 100;
     private static final long MAX_SAFETY_REPEAT_MILLIS = 60_000;
     /**
-     * A silent voter is told, or asked, so often. An Apache server repeats its own vote only after a time without messages, which grows up to
-     * a minute, so that going on would keep it silent (ELECTION-3.6).
+     * Maximum number of resends to a voter that does not respond. A ZooKeeper server resends its own vote only after a quiet period, which
+     * grows to a minute, so resending indefinitely would keep it silent (ELECTION-3.6).
      */
     private static final int MAX_ASKED = 3;
 
     private final FastLeaderElection election;
     private final QuorumVerifier verifier;
-    /** To those that do not vote as this server does. */
+    /** Schedule for resending to the voters whose vote differs from this server's. */
     private final VoteRepeats repeats;
-    /** To everybody, since a message may be lost. */
+    /** Schedule for resending to all voters, in case a notification was lost. */
     private final VoteRepeats safetyRepeats;
 
-    /** What each server was told last in this round. */
+    /** The last vote sent to each server in this round. */
     private final Map<ServerId, Vote> told = new TreeMap<>();
-    /** Servers whose worse vote was answered with ours. */
+    /** Servers whose worse vote has been answered since this server's vote last changed. */
     private final Set<ServerId> answered = new TreeSet<>();
 
-    /** When servers were answered last that asked and have no vote that counts. */
+    /** The time of the last reply to each server whose vote does not count. */
     private final Map<ServerId, Long> answeredNanos = new TreeMap<>();
-    /** How often each voter was told our vote again, or asked, since it was heard last. */
+    /** The number of resends to each voter since its last notification. */
     private final Map<ServerId, Integer> asked = new TreeMap<>();
 
     private Vote vote;
@@ -51,12 +51,12 @@ final class Announcements {
         this.vote = vote;
     }
 
-    /** Nobody has been told anything in the round that begins. */
+    /** Starts a round, in which no vote has been sent yet. */
     void roundBegins() {
         told.clear();
     }
 
-    /** Tells everybody a new vote. */
+    /** Broadcasts a new vote and restarts the resend timers. */
     void announce(Now now, Vote newVote) {
         vote = newVote;
         repeats.restart(now);
@@ -69,12 +69,12 @@ final class Announcements {
         toldUnasked().forEach(this::tell);
     }
 
-    /** Observers ask (ZOOKEEPER-1807). */
+    /** The recipients of broadcasts. Observers are excluded because they poll the voters (ZOOKEEPER-1807). */
     private Set<ServerId> toldUnasked() {
         return verifier.voters();
     }
 
-    /** Tells it, unless this server has no vote to tell. */
+    /** Sends the current vote to {@code to} if this server is a voter. */
     void tellAsVoter(ServerId to) {
         if (verifier.isVoter(election.self())) {
             tell(to);
@@ -89,8 +89,8 @@ final class Announcements {
     }
 
     /**
-     * Answers a vote at once if the server cannot know ours yet, once for each change of ours. Should the answer be lost, a repeat or the
-     * next connection tells it (ELECTION-F4).
+     * Replies immediately if the sender may not know this server's vote, at most once for each change of that vote. If the reply is lost, a
+     * resend or the next connection delivers the vote (ELECTION-F4).
      */
     void answer(ServerId from, Vote received, boolean isFirstWord) {
         boolean isWorse = vote.isGreaterThan(received);
@@ -100,7 +100,7 @@ final class Announcements {
         }
     }
 
-    /** Answers a server that asks and has no vote that counts, unless it was answered a moment ago. */
+    /** Replies to a server whose vote does not count, at most once per {@link #ANSWER_GAP_MILLIS}. */
     void answerNonVoter(Now now, ServerId from) {
         Long before = answeredNanos.get(from);
         if (before != null && now.millisSince(before) < ANSWER_GAP_MILLIS) {
@@ -113,12 +113,12 @@ final class Announcements {
         tell(from);
     }
 
-    /** {@code voter} said something, or can be reached again. */
+    /** Resets the resend count of {@code voter}, which sent a notification or reconnected. */
     void heard(ServerId voter) {
         asked.remove(voter);
     }
 
-    /** Tells everybody the vote once more at times, since a message may be lost. */
+    /** Periodically broadcasts the vote again, in case a notification was lost. */
     void repeatToAllIfDue(Now now) {
         if (safetyRepeats.isDue(now, true)) {
             tellAll();
@@ -126,14 +126,14 @@ final class Announcements {
     }
 
     /**
-     * Whether those that do not vote as this server are to be told again. Voters repeat ever more rarely. Observers do not, since nobody
-     * tells them of a leader unless they ask.
+     * Whether a resend to the disagreeing voters is due. Voters back off exponentially. Observers do not, because polling is their only way
+     * to find a leader.
      */
     boolean isRepeatDue(Now now) {
         return repeats.isDue(now, verifier.isVoter(election.self()));
     }
 
-    /** Whether repeats have grown as rare as they get. */
+    /** Whether the resend interval has reached its maximum. */
     boolean areRarest() {
         return repeats.areRarest();
     }
@@ -149,8 +149,8 @@ final class Announcements {
     }
 
     /**
-     * Tells whom we promised our vote that we follow another server: it may lead by that vote, and would wait for us up to
-     * {@code initLimit} (ELECTION-F9). An Apache server that leads ignores it.
+     * Notifies each candidate that received this server's vote that this server follows another leader. The candidate may have been elected
+     * with that vote and would otherwise wait for up to {@code initLimit} (ELECTION-F9). A ZooKeeper leader ignores the notification.
      */
     void tellForsaken(Decision joined) {
         told.forEach((candidate, last) -> {

@@ -6,7 +6,10 @@ import io.matriarch.wire.ServerId;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** For whom a server votes while it looks: for nobody with an older history than its own, and for nobody that it could not follow. */
+/**
+ * Determines which servers a looking server may vote for. It never votes for a server with an older history than its own, or for one that
+ * it could not join.
+ */
 final class Candidates {
     private final FastLeaderElection election;
     private final ServerId self;
@@ -24,7 +27,7 @@ final class Candidates {
         this.heard = heard;
     }
 
-    /** What each round begins with: a vote for ourselves, or for nobody while others could not follow us. */
+    /** The initial vote of each round: for this server, or for nobody while followers could not connect to it. */
     Vote first() {
         if (!verifier.isVoter(self) || ownVote.isForNobody() || isSelf()) {
             return ownVote;
@@ -32,12 +35,12 @@ final class Candidates {
         return forNobody();
     }
 
-    /** With our own history, so that nobody with an older one is preferred to it (ELECTION-3.6). */
+    /** A vote for nobody. It carries this server's history, so that no candidate with an older history beats it (ELECTION-3.6). */
     private Vote forNobody() {
         return Vote.ofNonVoter(ownVote.zxid(), ownVote.peerEpoch());
     }
 
-    /** Whether this server is a candidate: others can follow it, as far as it knows, or it is a quorum by itself. */
+    /** Whether this server is a candidate: it believes that followers can connect to it, or it is a quorum on its own. */
     boolean isSelf() {
         boolean isReachable = election.canBeFollowed() && !election.passedOver().contains(self);
         return isReachable || verifier.isQuorum(self::equals);
@@ -51,20 +54,20 @@ final class Candidates {
     }
 
     /**
-     * Who has no vote gives up a candidate that is down, asks the voters, and is told of the same one at once by an Apache server that looks
-     * (ELECTION-2.4): it must not go round in that circle.
+     * Whether this non-voter must ignore a candidate that is known to be down. Otherwise it would loop: drop the candidate, poll the
+     * voters, and immediately receive the same candidate from a looking ZooKeeper server (ELECTION-2.4).
      */
     private boolean isLeftToVoters(ServerId candidate) {
         return !verifier.isVoter(self) && heard.isKnownDown(candidate);
     }
 
     /**
-     * Whether {@code vote} is to be preferred to {@code other} (ELECTION-3.3).
+     * Whether {@code vote} should replace {@code other} (ELECTION-3.3).
      *
-     * <p>Only participants of the agreed configuration are candidates. One that votes by a pending configuration alone is none, though
-     * it may stand for leader until it hears of the agreed one. Servers without a vote in the agreed configuration vote for the best
-     * candidate that they hear, whatever they have logged themselves: a pending configuration may need their votes, also if they have
-     * not heard of it (ADR 7).
+     * <p>Only participants of the committed configuration are candidates. A server that is a voter only in a pending configuration is not,
+     * although it may vote for itself until it learns the committed one. A server that is not a voter in the committed configuration votes
+     * for the best candidate it receives, regardless of its own log. A pending configuration may need its vote, even if it does not know
+     * that configuration (ADR 7).
      */
     boolean beats(Vote vote, Vote other) {
         return isCandidate(vote.leader())
@@ -76,26 +79,26 @@ final class Candidates {
         tracedAsPassedOver.clear();
     }
 
-    /** Tells people, once in a round, of a vote that would be better than {@code other} if its leader could be followed. */
+    /** Traces, once per round and candidate, a vote that would beat {@code other} if its candidate were not excluded. */
     void traceIfPassedOver(Vote vote, Vote other) {
         if (vote.isGreaterThan(other) && isPassedOver(vote.leader()) && tracedAsPassedOver.add(vote.leader())) {
             election.out().trace(new TraceEvent.VotePassedOver(vote.inRound(election.round())));
         }
     }
 
-    /** Who has no weight is never preferred (ZOOKEEPER-491, ZOOKEEPER-498). */
+    /** A server with weight 0 is never a candidate (ZOOKEEPER-491, ZOOKEEPER-498). */
     private boolean isCandidate(ServerId sid) {
         return verifier.weight(sid) > 0 && election.membership().committed().isParticipant(sid);
     }
 
-    /** Whether this server, which has no vote to its own knowledge, has not voted yet (ELECTION-3.12). */
+    /** Whether this server considers itself a non-voter and has not adopted a candidate yet (ELECTION-3.12). */
     private boolean isFree(Vote proposal) {
         return proposal.isForNobody() && !election.membership().isVoter();
     }
 
     /**
-     * Whether this server may be counted among those that support the leader of {@code vote}: not if its history is newer, nor if it
-     * could not join that leader.
+     * Whether this server may count itself as a supporter of the leader in {@code vote}. It may not if its own history is newer, or if it
+     * recently failed to join that leader.
      */
     boolean wouldFollow(Vote vote) {
         boolean isHistoryAbove = ownVote.peerEpoch() > vote.peerEpoch()

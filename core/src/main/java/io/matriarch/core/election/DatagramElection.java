@@ -5,7 +5,10 @@ import io.matriarch.core.port.Now;
 import io.matriarch.core.quorum.Membership;
 import org.jspecify.annotations.Nullable;
 
-/** What both kinds of elections with datagrams have in common (ELECTION-9): neither's votes tell an epoch, or that a server does not stand. */
+/**
+ * Base class of the two UDP election algorithms (ELECTION-9). Their votes carry no epoch and cannot express that the sender is not a
+ * candidate.
+ */
 public abstract class DatagramElection implements Election {
     private final Membership membership;
     private final EffectSink out;
@@ -20,7 +23,7 @@ public abstract class DatagramElection implements Election {
         this.reachability = new Reachability(membership.self(), out);
     }
 
-    /** A new attempt that has begun. */
+    /** Creates and starts an attempt. */
     protected abstract ElectionAttempt begin(Now now, Vote ownVote, String trigger);
 
     @Override
@@ -28,7 +31,7 @@ public abstract class DatagramElection implements Election {
         if (attempt == null) {
             sinceNanos = now.nanos();
         }
-        reachability.passedOver().heardOfNoCandidate(); // who does not stand cannot say so: everybody may be waiting
+        reachability.passedOver().heardOfNoCandidate(); // a non-candidate cannot announce that, so all servers may be waiting
         attempt = begin(now, ownVote, trigger);
         return attempt;
     }
@@ -51,7 +54,7 @@ public abstract class DatagramElection implements Election {
         }
     }
 
-    /** The votes do not tell epochs, so a long history of an old one may have won. */
+    /** Always steps down. Votes carry no epoch, so a long history from an old epoch may have won. */
     @Override
     public final boolean givesWay(Now now) {
         reachability.isOutdone(now);
@@ -68,30 +71,28 @@ public abstract class DatagramElection implements Election {
         return reachability;
     }
 
-    // --- for the attempt -----------------------------------------------------------------------------------------
+    // --- used by the attempt -------------------------------------------------------------------------------------
 
-    /** The next round, which begins with a vote for ourselves. */
+    /** Starts the next round. */
     public final void beginRound() {
         round++;
         reachability.passedOver().roundBegins();
     }
 
-    /** The round that others are in. */
+    /** Adopts the round of another server. */
     public final void setRound(long higher) {
         round = higher;
     }
 
-    /** Since when this server looks for a leader, through all attempts. */
+    /** The time at which this server started looking, across all attempts. */
     public final long sinceNanos() {
         return sinceNanos;
     }
 
-    /** Who votes. */
     public final Membership membership() {
         return membership;
     }
 
-    /** Takes what is to be done. */
     public final EffectSink out() {
         return out;
     }

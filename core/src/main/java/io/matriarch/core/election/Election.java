@@ -8,56 +8,55 @@ import io.matriarch.wire.election.PeerState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server's part in all its elections, by whichever algorithm ({@link ElectionAlgorithm}): the round it is in, and, while it looks
- * for a leader, one {@link ElectionAttempt}.
+ * The election state that a server keeps for its lifetime, for any {@link ElectionAlgorithm}: the current round and, while the server is
+ * looking, one {@link ElectionAttempt}.
  */
 public interface Election {
     /**
-     * Begins to look for a leader, or looks on among other members: a new round, and a vote for ourselves.
+     * Starts a new round with this server's own vote. Called on entering LOOKING, and again if the membership changes meanwhile.
      *
-     * @param ownVote our own durable history; its zxid is {@code Zxid.NONE} if it must not be counted
-     * @param trigger what made us look, for people
+     * @param ownVote this server's durable history; the zxid is {@code Zxid.NONE} if the history must not be counted
+     * @param trigger the reason for the election, for logs
      */
     ElectionAttempt start(Now now, Vote ownVote, String trigger);
 
-    /** Ends the attempt: we lead, or joined a leader. */
+    /** Ends the attempt because this server leads or has joined a leader. */
     void finish(Decision decision);
 
-    /** Ends the attempt without an outcome: the server stops. */
+    /** Ends the attempt without a decision because the server is stopping. */
     void stop();
 
-    /** Elections are counted by it; what else it says depends on the algorithm. */
+    /** The election round (electionEpoch). Its exact meaning depends on the algorithm. */
     long round();
 
-    /** Who can be followed, as far as this server knows. */
+    /** What this server knows about which candidates can be joined. */
     Reachability reachability();
 
     /**
-     * The host tried whether this server can listen for learners. While it cannot, it does not stand for leader, unless it is a
-     * quorum by itself.
+     * Records whether this server can listen on its quorum port. While it cannot, it is not a candidate, unless it is a quorum on its own.
      *
-     * @param problem why not, and what to do; null if it can
+     * @param problem the cause and the fix; null if the port is available
      */
     void quorumPortChecked(Now now, @Nullable String problem);
 
-    /** Whether voters may need long to decide for a server that they voted for, so that it has to wait for them. */
+    /** Whether voters may be slow to join the server that they voted for, so that the elected server must wait longer. */
     default boolean isJoinedLate() {
         return false;
     }
 
-    /** Sends {@code voter} a vote that counts nowhere, so that it responds with its own state. */
+    /** Sends {@code voter} a vote that is never counted, so that it responds with its own state. */
     default void query(ServerId voter) {}
 
-    /** Answers a notification that came while this server does not look, if it is to be answered. */
+    /** Replies, if required, to a notification that arrived while this server is not looking. */
     default void answer(ServerId from, Notification n, PeerState ourState, Decision decision) {}
 
-    /** Answers a datagram that came while this server does not look, if it is to be answered. */
+    /** Replies, if required, to a datagram that arrived while this server is not looking. */
     default void answer(Event.DatagramReceived datagram, Settled settled) {}
 
     /**
-     * A learner turned out to have a newer history than this server, which was elected.
+     * Called when this server was elected but a learner has a newer history.
      *
-     * @return whether this server has to give way: the votes did not tell, and would not the next time
+     * @return whether this server must step down, because votes do not reveal the difference and would elect it again
      */
     default boolean givesWay(Now now) {
         return false;

@@ -7,50 +7,50 @@ import io.matriarch.wire.election.Notification;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One attempt to find a leader, from entering LOOKING to leaving it, by whichever algorithm. */
+/** One attempt to find a leader, from entering LOOKING to leaving it, for any algorithm. */
 public interface ElectionAttempt {
-    /** The decision, while it stands: a better vote or a newer round may take it back until the leader is joined. */
+    /** The current decision, or null. Until the leader is joined, a better vote or a newer round can revoke it. */
     @Nullable
     Decision decision();
 
-    /** Whether we may have to lead at any moment, so that others should find our quorum port open. */
+    /** Whether this server may be elected at any moment, so that its quorum port should already be open. */
     boolean isLikelyToLead();
 
-    /** A server spoke over its election connection. */
+    /** Handles a notification from an election connection. */
     default void received(Now now, ServerId from, Notification n) {}
 
-    /** A datagram came, from a member or from anybody else. */
+    /** Handles a datagram. The sender need not be a member. */
     default void received(Now now, Event.DatagramReceived datagram) {}
 
-    /** Dialling the election port of {@code peer} was refused. */
+    /** Called when a connection to the election port of {@code peer} was refused. */
     default void refused(Now now, ServerId peer) {}
 
-    /** There is an election connection to {@code peer}. */
+    /** Called when an election connection to {@code peer} is established. */
     default void linkUp(ServerId peer) {}
 
-    /** Does what is due. */
+    /** Runs the timers that are due. */
     void timePassed(Now now);
 
-    /** When {@link #timePassed} has something to do; Long.MAX_VALUE for never. */
+    /** The next time at which {@link #timePassed} must be called; Long.MAX_VALUE if there is none. */
     long deadlineNanos();
 
-    /** Compat: these servers of 3.4 have connected to follow this one. */
+    /** Compat: reports the ZooKeeper 3.4 servers that have connected to follow this server. */
     default void awaitedBy(Now now, List<ServerId> learners) {}
 
-    /** What is a quorum may have changed, or who is a candidate. */
+    /** Reevaluates the votes because the quorum rule or the set of candidates may have changed. */
     void reconsider(Now now);
 
     /**
-     * The server that was decided for cannot lead: looks again in a new round.
+     * Drops the chosen candidate, which cannot lead, and starts a new round.
      *
-     * @param reason for people
+     * @param reason the reason, for logs
      */
     void abandon(Now now, String reason);
 
-    /** Ends the attempt: tells those that wait for this server that it joined another one. */
+    /** Notifies the candidates that are waiting for this server that it has joined another leader. */
     default void tellForsaken(Decision joined) {}
 
-    /** Voters that, as far as was heard, will not follow us: they follow another server, or lead. */
+    /** The voters that will not follow this server: their last notification says that they lead or follow another server. */
     default List<ServerId> settledElsewhere() {
         return List.of();
     }

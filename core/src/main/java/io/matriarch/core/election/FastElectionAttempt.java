@@ -14,10 +14,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt to find a leader, from entering LOOKING to leaving it (ELECTION-3.6 to ELECTION-3.8).
+ * One FastLeaderElection attempt, from entering LOOKING to leaving it (ELECTION-3.6 to ELECTION-3.8).
  *
- * <p>Within a round the proposal only rises, and every voter's vote is at least its own history; so once every voter was
- * heard and none beats the proposal, nothing better can come (ELECTION-F1).
+ * <p>Within a round, this server's vote only increases, and each voter's vote is at least its own history. Therefore, once every voter has
+ * responded and no vote beats this server's, no better vote can arrive (ELECTION-F1).
  */
 public final class FastElectionAttempt implements ElectionAttempt {
     private final FastLeaderElection election;
@@ -65,25 +65,26 @@ public final class FastElectionAttempt implements ElectionAttempt {
         return vote.inRound(election.round());
     }
 
-    /** The decision, while it stands; a better vote or a newer round takes it back (ELECTION-F6). */
+    /** The current decision, or null. A better vote or a newer round revokes it (ELECTION-F6). */
     @Override
     public @Nullable Decision decision() {
         return decision;
     }
 
-    /** Whether a quorum backs our own vote: we may have to lead at any moment (ELECTION-F5). */
+    /** Whether a quorum votes for this server, so that it may be elected at any moment (ELECTION-F5). */
     @Override
     public boolean isLikelyToLead() {
         return heard.hasQuorum() && preferred.leader().equals(self);
     }
 
-    // --- what happens --------------------------------------------------------------------------------------------
+    // --- events --------------------------------------------------------------------------------------------------
 
     @Override
     public void received(Now now, ServerId from, Notification n) {
         if (isStranger(from)) {
             if (n.state() == PeerState.LOOKING && !preferred.isForNobody()) {
-                // With our proposal and round, which unlike an old decision cannot lead it astray (ELECTION-3.12).
+                // Reply with the current vote and round. Unlike an old decision, they cannot mislead the sender
+                // (ELECTION-3.12).
                 announcements.answerNonVoter(now, from);
             }
             return;
@@ -105,17 +106,17 @@ public final class FastElectionAttempt implements ElectionAttempt {
         }
     }
 
-    /** Its vote counts nowhere (ZOOKEEPER-1789, ZOOKEEPER-2988; ELECTION-2.5). */
+    /** Votes from non-voters are not counted (ZOOKEEPER-1789, ZOOKEEPER-2988; ELECTION-2.5). */
     private boolean isStranger(ServerId from) {
         return !verifier.isVoter(from);
     }
 
-    /** A vote for any other server counts nowhere (ZOOKEEPER-764; ELECTION-2.5). */
+    /** Votes for non-voters are not counted (ZOOKEEPER-764; ELECTION-2.5). */
     private boolean mayLead(ServerId candidate) {
         return verifier.isVoter(candidate);
     }
 
-    /** Dialling {@code peer} was refused: it is known to be down until it is heard of again (ELECTION-F2). */
+    /** Marks {@code peer}, which refused a connection, as down until it connects or sends a notification (ELECTION-F2). */
     @Override
     public void refused(Now now, ServerId peer) {
         if (!verifier.isVoter(peer) || peer.equals(self)) {
@@ -156,7 +157,7 @@ public final class FastElectionAttempt implements ElectionAttempt {
         }
     }
 
-    /** An oracle answered, which may change what is a quorum, or other servers are candidates now. */
+    /** Reevaluates the votes after an oracle response or a change in the set of candidates. */
     @Override
     public void reconsider(Now now) {
         heard.ofThoseThatLook().forEach((voter, vote) -> adoptIfBetter(now, vote, voter));
@@ -175,7 +176,7 @@ public final class FastElectionAttempt implements ElectionAttempt {
         return decision != null ? repeatNanos : Math.min(repeatNanos, Math.min(heard.waitEndNanos(), passedOverNanos));
     }
 
-    /** This server can be followed from now on, or cannot any more. */
+    /** Called when this server becomes a candidate or stops being one. */
     void candidacyChanged(Now now) {
         if (preferred.leader().equals(self) && !candidates.isSelf()) {
             abandon(now, "other servers cannot connect to this server as leader");
@@ -199,7 +200,7 @@ public final class FastElectionAttempt implements ElectionAttempt {
         decision = null;
     }
 
-    // --- votes of servers that look ------------------------------------------------------------------------------
+    // --- votes from looking servers ------------------------------------------------------------------------------
 
     private void heardLooking(Now now, ServerId from, ReceivedVote received) {
         settledVotes.remove(from);
@@ -209,12 +210,12 @@ public final class FastElectionAttempt implements ElectionAttempt {
             drop(decision, "that server is looking for a leader again");
         }
         if (ownVote.zxid().equals(Zxid.NONE) || received.vote().zxid().equals(Zxid.NONE)) {
-            return; // a distrusted history neither counts votes nor is counted (ELECTION-3.10)
+            return; // a server with an untrusted history neither counts votes nor is counted (ELECTION-3.10)
         }
         long round = election.round();
         if (received.round() >= round && received.vote().leader().equals(self)) {
-            // Ours, cast in a round that joining made us leave, before our log was cut: it claims what we lost
-            // (ELECTION-8.2).
+            // A stale vote of this server, cast before it joined a leader and truncated its log, claims entries that it
+            // no longer has (ELECTION-8.2).
             boolean isAboveHistory = received.vote().isGreaterThan(ownVote);
             if (isAboveHistory || !candidates.isSelf()) {
                 election.setRound(received.round());
@@ -225,7 +226,7 @@ public final class FastElectionAttempt implements ElectionAttempt {
                 return;
             }
         }
-        // Who votes for nobody yet comes into the round of others like a server that has just started.
+        // A server that votes for nobody adopts the sender's round, even a lower one, like a freshly started server.
         boolean isJoining = preferred.isForNobody() && candidates.beats(received.vote(), candidates.first());
         if (received.round() < round && !isJoining) {
             heardOfOldRound(now, from, received);
@@ -234,7 +235,7 @@ public final class FastElectionAttempt implements ElectionAttempt {
         boolean isFirstWord = !heard.contains(from);
         if (received.round() != round) {
             enterRound(received.round());
-            // Our own vote is the yardstick, not the proposal of the old round (ELECTION-3.6).
+            // Compare with this server's own vote, not with the vote it adopted in the old round (ELECTION-3.6).
             Vote first = candidates.first();
             Vote best = candidates.beats(received.vote(), first) ? received.vote() : first;
             adopt(now, best, best.equals(first) ? VoteRule.NEW_ROUND : best.ruleOver(first), from);
@@ -255,14 +256,14 @@ public final class FastElectionAttempt implements ElectionAttempt {
             heard.put(from, received);
             evaluate(now);
         } else {
-            heard.remove(from); // its vote in this round is not its last
+            heard.remove(from); // its vote in this round has been superseded
             announcements.tellAsVoter(from);
         }
     }
 
     /**
-     * A voter that does not vote for itself any more and has heard of no other candidate: its quorum port cannot be opened, or
-     * nobody came to follow it. So it asks for one, and this server must not go on to vote for it.
+     * Handles a voter's vote for nobody. The voter has withdrawn its candidacy, because its quorum port is unavailable or no quorum joined
+     * it, and knows no other candidate. It needs a candidate, and this server must stop voting for it.
      */
     private void heardOfNoCandidate(Now now, ServerId from, Notification n) {
         if (n.state() != PeerState.LOOKING || !countsVotes()) {
@@ -305,24 +306,24 @@ public final class FastElectionAttempt implements ElectionAttempt {
     }
 
     /**
-     * Whether votes of this round make us decide. An observer joins only a server that says it leads (ELECTION-3.12): by
-     * their votes it could not tell a leader from one that fails to gather a quorum.
+     * Whether this server may decide from the votes of the round. An observer joins only a server that reports LEADING (ELECTION-3.12),
+     * because votes do not show whether the winner will gather a quorum.
      */
     private boolean countsVotes() {
         return verifier.isVoter(self) && !ownVote.zxid().equals(Zxid.NONE);
     }
 
-    // --- votes of servers that follow or lead --------------------------------------------------------------------
+    // --- votes from following or leading servers -----------------------------------------------------------------
 
     private void heardSettled(Now now, ServerId from, ReceivedVote received) {
         if (heard.isOfThisRound(received)) {
             heard.put(from, received);
         } else {
-            heard.remove(from); // it settled elsewhere since it voted in this round
+            heard.remove(from); // it has left this round since it voted
         }
         settledVotes.put(from, received);
         if (received.vote().leader().equals(self)) {
-            evaluate(now); // only an exact vote of this attempt and round makes us lead (ELECTION-4.5)
+            evaluate(now); // this server leads only on an exact match of its vote and round (ELECTION-4.5)
         } else if (decision == null || !decision.leader().equals(received.vote().leader())) {
             joinIfEstablished(now, received);
         }
@@ -331,15 +332,15 @@ public final class FastElectionAttempt implements ElectionAttempt {
     private void joinIfEstablished(Now now, ReceivedVote received) {
         Decision established = settledVotes.leaderNamedIn(received);
         if (established != null) {
-            // Others are still told our own vote and round: the leader's epoch in it would be nobody's vote
-            // (ELECTION-8.2).
+            // Keep announcing this server's own vote and round. With the leader's new epoch, the vote would be one that
+            // no candidate cast (ELECTION-8.2).
             decide(now, established);
         }
     }
 
     /**
-     * A server that says it leads may still wait for followers, up to {@code initLimit}. If those that followed it look again, and agree
-     * on another leader with this server, they do not come back to it.
+     * Revokes the decision for a leader that has lost its quorum. A server can report LEADING for up to {@code initLimit} while it waits
+     * for followers. If its former supporters are looking again and agree with this server on another candidate, they will not return.
      */
     private void dropWhatAQuorumForsook() {
         Decision decided = decision;
@@ -353,7 +354,7 @@ public final class FastElectionAttempt implements ElectionAttempt {
         }
     }
 
-    // --- deciding ------------------------------------------------------------------------------------------------
+    // --- decision ------------------------------------------------------------------------------------------------
 
     private void evaluate(Now now) {
         if (decision != null || !countsVotes()) {
@@ -369,8 +370,8 @@ public final class FastElectionAttempt implements ElectionAttempt {
     }
 
     /**
-     * Nobody came to follow this server lately. Yet it votes for itself if it is heard by a quorum, and no candidate there has all
-     * that is in its history: nobody else can lead then.
+     * Resumes this server's candidacy after it withdrew. Even if no quorum joined it recently, it votes for itself when a quorum is looking
+     * and no candidate has its whole history, because then no other server can lead.
      */
     private void standIfNeeded(Now now) {
         boolean isLast = election.canBeFollowed() && verifier.isQuorum(heard::looks);

@@ -13,10 +13,11 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server's part in all its elections: the round it is in, and, while it looks for a leader, one {@link FastElectionAttempt}.
+ * The FastLeaderElection state that a server keeps for its lifetime: the current round and, while the server is looking, one {@link
+ * FastElectionAttempt}.
  *
- * <p>The round rises by one at each {@link #start} and never falls but by joining an established ensemble (ELECTION-8.7).
- * All effects go to the sink given at construction.
+ * <p>Each {@link #start} increments the round. The round decreases only when the server joins an established ensemble (ELECTION-8.7). All
+ * effects go to the sink passed to the constructor.
  */
 public final class FastLeaderElection implements Election {
     private final ServerId self;
@@ -26,7 +27,7 @@ public final class FastLeaderElection implements Election {
     private final Random random;
 
     private long round;
-    /** Since when this server looks, through all rounds (ZOOKEEPER-3479). */
+    /** The time at which this server started looking, across all rounds (ZOOKEEPER-3479). */
     private long sinceNanos;
 
     private final Reachability reachability;
@@ -34,8 +35,10 @@ public final class FastLeaderElection implements Election {
     private @Nullable FastElectionAttempt attempt;
 
     /**
-     * @param membership whose committed configuration is sent with every notification
-     * @param random jitter of repeats
+     * Creates the election state in round 0.
+     *
+     * @param membership supplies the committed configuration that each notification carries
+     * @param random the source of resend jitter
      */
     public FastLeaderElection(
             ServerId self, Membership membership, ElectionTiming timing, EffectSink out, Random random) {
@@ -48,10 +51,10 @@ public final class FastLeaderElection implements Election {
     }
 
     /**
-     * Begins to look for a leader, or looks on among other members: a new round, a vote for ourselves, told to all voters.
+     * Starts a new round and broadcasts this server's own vote to all voters.
      *
-     * @param ownVote our own durable history; its zxid is {@code Zxid.NONE} if it must not be counted
-     * @param trigger what made us look, for people
+     * @param ownVote this server's durable history; the zxid is {@code Zxid.NONE} if the history must not be counted
+     * @param trigger the reason for the election, for logs
      */
     @Override
     public FastElectionAttempt start(Now now, Vote ownVote, String trigger) {
@@ -64,7 +67,7 @@ public final class FastLeaderElection implements Election {
         return next;
     }
 
-    /** Ends the attempt: we lead, or joined a leader, and take over its round, which may be lower than ours. */
+    /** Ends the attempt and adopts the round of the decision, which may be lower than the current round. */
     @Override
     public void finish(Decision decision) {
         round = decision.round();
@@ -72,7 +75,6 @@ public final class FastLeaderElection implements Election {
         attempt = null;
     }
 
-    /** Ends the attempt without an outcome: the server stops. */
     @Override
     public void stop() {
         attempt = null;
@@ -90,7 +92,7 @@ public final class FastLeaderElection implements Election {
         }
     }
 
-    /** Whether others could follow this server if they elected it, as far as it knows. */
+    /** Whether this server believes that followers could connect to it. */
     boolean canBeFollowed() {
         return reachability.canBeFollowed();
     }
@@ -105,13 +107,13 @@ public final class FastLeaderElection implements Election {
     }
 
     /**
-     * Answers a server that looks for a leader while we do not (ELECTION-2.4): one notification with our current
-     * vote. Servers that do not look get none, so that no two servers can answer each other for ever.
+     * Replies to a looking server with this server's leader (ELECTION-2.4). Servers in other states get no reply, so two servers cannot
+     * reply to each other forever.
      */
     @Override
     public void answer(ServerId from, Notification n, PeerState ourState, Decision decision) {
         if (isAsking(n)) {
-            // Compat: a stranger is told our logical clock, a voter the round of the decision (ELECTION-2.3).
+            // Compat: a non-voter receives the logical clock, a voter the round of the decision (ELECTION-2.3).
             tell(from, ourState, decision.vote(), verifier().isVoter(from) ? decision.round() : round);
         }
     }
@@ -130,7 +132,7 @@ public final class FastLeaderElection implements Election {
         out.emit(new Effect.SendNotification(to, notification(state, vote, inRound)));
     }
 
-    /** With its version, without which peers of other releases read it wrongly (ZOOKEEPER-1810; ELECTION-2.2). */
+    /** Builds a notification with its format version, without which other releases misread it (ZOOKEEPER-1810; ELECTION-2.2). */
     private Notification notification(PeerState state, Vote vote, long inRound) {
         String members = membership.committed().text();
         return new Notification(
@@ -158,7 +160,7 @@ public final class FastLeaderElection implements Election {
         return membership;
     }
 
-    /** The rule of every active configuration. */
+    /** The joint quorum rule of all active configurations. */
     QuorumVerifier verifier() {
         return membership.active();
     }
@@ -171,7 +173,7 @@ public final class FastLeaderElection implements Election {
         return out;
     }
 
-    /** {@code millis}, give or take a tenth. */
+    /** Returns {@code millis} with a jitter of 10% in either direction. */
     long withJitter(long millis) {
         return millis - millis / 10 + random.nextInt((int) Math.max(1, millis / 5));
     }

@@ -6,17 +6,18 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Candidates that this server passes over when it votes, as if they were down: they were elected, and it could not join them in
- * time. Such a server is alive and is heard on its election port, but its quorum port refuses or does not answer. A server passes
- * itself over when it was elected and no quorum joined it.
+ * The candidates that this server temporarily excludes when it votes, as if they were down.
  *
- * <p>Nothing acknowledged is lost by it. What is acknowledged is in the logs of a quorum, and two quorums share a server. A vote is
- * never for an older history than the voter's own, also when the voter passes itself over, so that a candidate with a quorum of
- * votes has all that is acknowledged (ELECTION-3.6). This is the election that takes place when the server passed over is
- * silent. Nor does safety rest on votes alone: a leader accepts no follower with a newer history than its own (ZAB-7).
+ * <p>A candidate is excluded (passed over) if it was elected and this server could not join it in time: it is active on its election port,
+ * but its quorum port refuses connections or does not respond. A server excludes itself if it was elected and no quorum joined it.
  *
- * <p>A leader is still found. Each failure counts for twice as many rounds as the one before, but a candidate counts again earlier
- * if no leader is found without it for some seconds: it may be the only one with all that is acknowledged.
+ * <p>Safety: no acknowledged write is lost. An acknowledged write is in the logs of a quorum, and any two quorums intersect. A voter never
+ * votes for a history older than its own, even while it excludes itself, so a candidate with a quorum of votes has every acknowledged write
+ * (ELECTION-3.6). The same election would take place if the excluded server were down. In addition, a leader accepts no follower whose
+ * history is newer than its own (ZAB-7).
+ *
+ * <p>Liveness: each failure doubles the number of rounds of the exclusion. The exclusion ends early if no leader is elected for a few
+ * seconds, because the excluded server may be the only one with every acknowledged write.
  */
 public final class PassedOver {
     private static final int FIRST_ROUNDS = 4;
@@ -25,33 +26,33 @@ public final class PassedOver {
     private static final int MAX_WAIT_MILLIS = 4_000;
 
     private static final class Failure {
-        /** Since it was joined last. */
+        /** The number of failures since the candidate was last joined. */
         private int count;
-        /** In how many rounds it is still passed over. */
+        /** The remaining rounds of the exclusion; 0 if the candidate is not excluded. */
         private int rounds;
 
         private long sinceNanos;
-        /** Time spent on failed tries to join it since the last failure was counted. */
+        /** The time spent on failed connection attempts since the last failure was counted. */
         private long triedMillis;
     }
 
     private final ServerId self;
     private final Map<ServerId, Failure> failures = new TreeMap<>();
-    /** Whether another server votes for nobody, too: then all may wait for each other. */
+    /** Whether another server also votes for nobody, in which case all servers may be waiting for each other. */
     private boolean isAnotherForNobody;
 
     PassedOver(ServerId self) {
         this.self = self;
     }
 
-    /** It could not be joined for {@code millis}; returns whether all such times together reach {@code limitMillis}. */
+    /** Adds {@code millis} of failed connection attempts. Returns whether the total has reached {@code limitMillis}. */
     boolean tried(ServerId candidate, long millis, long limitMillis) {
         Failure failure = failures.computeIfAbsent(candidate, sid -> new Failure());
         failure.triedMillis += millis;
         return failure.triedMillis >= limitMillis;
     }
 
-    /** Passes it over; returns in how many rounds. */
+    /** Excludes the candidate. Returns the length of the exclusion in rounds. */
     int add(Now now, ServerId candidate) {
         Failure failure = failures.computeIfAbsent(candidate, sid -> new Failure());
         failure.rounds = Math.min(MAX_ROUNDS, FIRST_ROUNDS << Math.min(failure.count, 10));
@@ -61,36 +62,36 @@ public final class PassedOver {
         return failure.rounds;
     }
 
-    /** How often it failed since it was joined last. */
+    /** The number of failures since the candidate was last joined. */
     int failures(ServerId candidate) {
         Failure failure = failures.get(candidate);
         return failure == null ? 0 : failure.count;
     }
 
-    /** It was joined, or led. */
+    /** Clears the failures of a candidate that was joined successfully. */
     void forget(ServerId candidate) {
         failures.remove(candidate);
     }
 
-    /** A leader was found: times of trying before do not count for the next election. */
+    /** Resets the accumulated connection times, which do not carry over to the next election. */
     void leaderFound() {
         isAnotherForNobody = false;
         failures.values().forEach(failure -> failure.triedMillis = 0);
         failures.values().removeIf(failure -> failure.count == 0);
     }
 
-    /** Each round brings those that are passed over nearer to being counted again. */
+    /** Shortens every exclusion by one round. */
     public void roundBegins() {
         failures.values().forEach(failure -> failure.rounds = Math.max(0, failure.rounds - 1));
     }
 
-    /** Whether {@code candidate} is passed over now. */
+    /** Whether {@code candidate} is currently excluded. */
     public boolean contains(ServerId candidate) {
         Failure failure = failures.get(candidate);
         return failure != null && failure.rounds > 0;
     }
 
-    /** It counts again from now on; how often it failed is remembered. */
+    /** Ends the exclusion but keeps the failure count. */
     void takeBack(ServerId candidate) {
         Failure failure = failures.get(candidate);
         if (failure != null) {
@@ -98,7 +99,7 @@ public final class PassedOver {
         }
     }
 
-    /** Lets candidates count again that nobody could replace for long enough; returns whether there was any. */
+    /** Ends the exclusions that have timed out without a leader being elected. Returns whether there were any. */
     public boolean takeBackOverdue(Now now, long lookingSinceNanos) {
         boolean isAny = false;
         for (Map.Entry<ServerId, Failure> entry : failures.entrySet()) {
@@ -112,7 +113,7 @@ public final class PassedOver {
         return isAny;
     }
 
-    /** When {@link #takeBackOverdue} has something to do; Long.MAX_VALUE for never. */
+    /** The next time at which {@link #takeBackOverdue} must be called; Long.MAX_VALUE if there is none. */
     public long deadlineNanos(long lookingSinceNanos) {
         return failures.entrySet().stream()
                 .filter(this::mayEnd)
@@ -121,21 +122,21 @@ public final class PassedOver {
                 .orElse(Long.MAX_VALUE);
     }
 
-    /** Another server votes for nobody, since it could not be followed either. */
+    /** Records that another server votes for nobody because it has also withdrawn its candidacy. */
     public void heardOfNoCandidate() {
         isAnotherForNobody = true;
     }
 
     /**
-     * Whether time alone makes a candidate count again. This server itself waits for others as long as they stand: Apache's servers
-     * may try for all of initLimit to join it, and would elect it again.
+     * Whether the exclusion can time out. This server's own does not while the others are still candidates: ZooKeeper servers may spend all
+     * of initLimit trying to join it, and would then elect it again.
      */
     private boolean mayEnd(Map.Entry<ServerId, Failure> entry) {
         return entry.getValue().rounds > 0
                 && (isAnotherForNobody || !entry.getKey().equals(self));
     }
 
-    /** This server lets others count again first. */
+    /** The time at which the exclusion times out. This server waits longest for its own, so that the others end first. */
     private long endNanos(ServerId candidate, Failure failure, long lookingSinceNanos) {
         int waitMillis = candidate.equals(self)
                 ? MAX_WAIT_MILLIS

@@ -7,12 +7,12 @@ import io.matriarch.wire.ServerId;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Which servers can be followed if they are elected, as far as this one knows, and whether it can be followed itself. */
+/** Tracks which candidates, including this server, can be joined if they are elected. */
 public final class Reachability {
     private final ServerId self;
     private final EffectSink out;
     private final PassedOver passedOver;
-    /** Why this server cannot listen for learners; null if it can. */
+    /** The reason why this server cannot listen on its quorum port; null if it can. */
     private @Nullable String portProblem;
 
     private boolean isOutdone;
@@ -24,8 +24,8 @@ public final class Reachability {
     }
 
     /**
-     * An elected server could not be joined for {@code triedMillis}. With the times before that makes it one to pass over, if they come
-     * to {@code limitMillis}.
+     * Records that an elected server could not be joined for {@code triedMillis}. The server is excluded once the total reaches {@code
+     * limitMillis}.
      */
     public void triedToJoin(Now now, ServerId leader, long triedMillis, long limitMillis, String why) {
         if (passedOver.tried(leader, triedMillis, limitMillis)) {
@@ -33,17 +33,20 @@ public final class Reachability {
         }
     }
 
-    /** This server was elected, and no quorum came to follow it in time: it lets others go first for some rounds. */
+    /** Excludes this server for some rounds, because it was elected and no quorum joined it in time. */
     public void wasNotJoined(Now now, long waitedMillis) {
         passOver(now, self, waitedMillis, "");
     }
 
-    /** {@code leader} can be followed: it was joined, or is this server and has a quorum. */
+    /** Records that {@code leader} is reachable: this server joined it, or is that leader and has a quorum. */
     public void joined(ServerId leader) {
         passedOver.forget(leader);
     }
 
-    /** This server was elected, though another has a newer history: it lets others go first, also those that seem to have an older one. */
+    /**
+     * Excludes this server, because it was elected although another server has a newer history. It then also accepts candidates whose votes
+     * look older than its own.
+     */
     public void isOutdone(Now now) {
         passedOver.add(now, self);
         isOutdone = true;
@@ -58,7 +61,7 @@ public final class Reachability {
                         : new TraceEvent.LeaderUnreachable(leader, triedMillis, problem, failures, rounds));
     }
 
-    /** The host tried whether this server can listen for learners; returns whether the answer is another one than before. */
+    /** Records the result of a quorum port check. Returns whether the port's availability changed. */
     public boolean portChecked(@Nullable String problem) {
         if (Objects.equals(problem, portProblem)) {
             return false;
@@ -71,23 +74,23 @@ public final class Reachability {
         return isNews;
     }
 
-    /** Whether others could follow this server if they elected it, as far as it knows. */
+    /** Whether this server believes that followers could connect to it. */
     boolean canBeFollowed() {
         return portProblem == null;
     }
 
-    /** Whether a server was found to have a newer history, in a way that votes do not show, since a leader was last found. */
+    /** Whether, since the last leader was found, a server turned out to have a newer history than its vote showed. */
     boolean wasOutdone() {
         return isOutdone;
     }
 
-    /** A leader was found, perhaps this server. */
+    /** Called when a leader was found, which may be this server. */
     public void leaderFound() {
         isOutdone = false;
         passedOver.leaderFound();
     }
 
-    /** Those that were elected and could not be joined. */
+    /** The candidates that were elected but could not be joined. */
     public PassedOver passedOver() {
         return passedOver;
     }

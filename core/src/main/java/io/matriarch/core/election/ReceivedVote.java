@@ -3,7 +3,7 @@ package io.matriarch.core.election;
 import io.matriarch.wire.election.Notification;
 import io.matriarch.wire.election.PeerState;
 
-/** What a server said last: its state, its vote, and the round in which it cast it. */
+/** The content of a server's latest notification: its state, its vote, and the round of that vote. */
 record ReceivedVote(PeerState state, Vote vote, long round, int version) {
     static ReceivedVote of(Notification n) {
         return new ReceivedVote(n.state(), Vote.of(n), n.round(), n.version());
@@ -13,7 +13,7 @@ record ReceivedVote(PeerState state, Vote vote, long round, int version) {
         return state == PeerState.LOOKING;
     }
 
-    /** Whether this vote supports {@code leaderVote}, a vote of a server that is not looking (ELECTION-3.4). */
+    /** Whether this vote supports {@code leaderVote}, the vote of a server that is not looking (ELECTION-3.4). */
     boolean agreesWith(ReceivedVote leaderVote) {
         if (isLooking()) {
             return vote.equals(leaderVote.vote) && round == leaderVote.round;

@@ -11,14 +11,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** What each voter said last in the present round, in whatever state, and whether that elects the one we vote for. */
+/** The latest vote of each voter in the current round, whatever its state. Determines whether this server's candidate is elected. */
 final class RoundVotes {
     private final FastLeaderElection election;
     private final ServerId self;
     private final QuorumVerifier verifier;
     private final Map<ServerId, ReceivedVote> heard = new TreeMap<>();
     private final Set<ServerId> knownDown = new TreeSet<>();
-    /** When a quorum has waited long enough for a better vote (ELECTION-F3); Long.MAX_VALUE without a quorum. */
+    /** The end of the final wait for a better vote (ELECTION-F3). It is Long.MAX_VALUE exactly when no quorum agrees. */
     private long waitEndNanos = Long.MAX_VALUE;
 
     RoundVotes(FastLeaderElection election) {
@@ -27,7 +27,7 @@ final class RoundVotes {
         this.verifier = election.verifier();
     }
 
-    /** Votes of one round say nothing about another (ELECTION-3.6). */
+    /** Discards all votes, which are valid only in their own round (ELECTION-3.6). */
     void clear() {
         heard.clear();
     }
@@ -36,7 +36,7 @@ final class RoundVotes {
         heard.put(from, received);
     }
 
-    /** Its newest message does not belong to this round. */
+    /** Discards the vote of a server whose latest notification does not belong to this round. */
     void remove(ServerId from) {
         heard.remove(from);
     }
@@ -45,7 +45,7 @@ final class RoundVotes {
         return heard.containsKey(from);
     }
 
-    /** Whom each server votes for that looks for a leader in this round. */
+    /** The votes of the servers that are looking in this round. */
     Map<ServerId, Vote> ofThoseThatLook() {
         Map<ServerId, Vote> votes = new TreeMap<>();
         heard.forEach((voter, received) -> {
@@ -56,7 +56,7 @@ final class RoundVotes {
         return votes;
     }
 
-    /** This server votes for another one from now on. */
+    /** Cancels the final wait because this server's vote has changed. */
     void proposalChanges() {
         waitEndNanos = Long.MAX_VALUE;
     }
@@ -69,7 +69,7 @@ final class RoundVotes {
         return waitEndNanos;
     }
 
-    /** What makes {@code proposal} elected, for which this server votes; null while it is not. */
+    /** Returns the rule by which {@code proposal}, this server's vote, is elected; null if it is not elected yet. */
     @Nullable
     DecisionRule outcome(Now now, Vote proposal) {
         if (!isElected(proposal)) {
@@ -91,12 +91,12 @@ final class RoundVotes {
         return now.isAtOrAfter(waitEndNanos) ? DecisionRule.WAIT_OVER : null;
     }
 
-    /** Nobody listens at its election port (ELECTION-F2); returns whether that is new. */
+    /** Records that {@code peer} refused an election connection (ELECTION-F2). Returns true if it was not known to be down. */
     boolean noteDown(ServerId peer) {
         return knownDown.add(peer);
     }
 
-    /** It was heard of, or can be reached. */
+    /** Records that {@code peer} sent a notification or is connected. */
     void noteUp(ServerId peer) {
         knownDown.remove(peer);
     }
@@ -105,35 +105,38 @@ final class RoundVotes {
         return knownDown.contains(peer);
     }
 
-    /** Whether {@code voter} looks for a leader, as this server does itself. */
+    /** Whether {@code voter} is this server or is known to be looking. */
     boolean looks(ServerId voter) {
         ReceivedVote received = heard.get(voter);
         return voter.equals(self) || (received != null && received.isLooking());
     }
 
-    /** Whether {@code voter} votes for the same as this server, which votes for {@code proposal}. */
+    /** Whether {@code voter} has cast {@code proposal}, this server's vote, in this round. */
     boolean backs(ServerId voter, Vote proposal) {
         ReceivedVote received = heard.get(voter);
         return voter.equals(self) || (received != null && received.vote().equals(proposal) && isOfThisRound(received));
     }
 
-    /** By a quorum: that every voter answered decides nothing (ZOOKEEPER-975; ELECTION-6.5, item 9). */
+    /** Requires a quorum of matching votes. A response from every voter is not enough (ZOOKEEPER-975; ELECTION-6.5, item 9). */
     private boolean isElected(Vote proposal) {
         return !proposal.isForNobody() && verifier.isQuorum(voter -> backs(voter, proposal));
     }
 
-    /** A vote of another round never makes us lead (ZOOKEEPER-1514; ELECTION-4.5). */
+    /** A vote from another round never elects this server (ZOOKEEPER-1514; ELECTION-4.5). */
     boolean isOfThisRound(ReceivedVote received) {
         return received.round() == election.round();
     }
 
-    /** ELECTION-F1, and with {@code orDown} ELECTION-F2: no voter is left that could still bring a better vote into this round. */
+    /**
+     * Whether no voter can still bring a better vote into this round (ELECTION-F1). With {@code orDown}, voters that are known to be down
+     * are ignored (ELECTION-F2).
+     */
     private boolean isEveryVoterHeard(boolean orDown) {
         return verifier.voters().stream()
                 .allMatch(voter -> looks(voter) || verifier.weight(voter) == 0 || (orDown && isKnownDown(voter)));
     }
 
-    /** Whether {@code voter} supports in this round what a leader says of itself. */
+    /** Whether the vote of {@code voter} in this round supports the vote that a leader reports for itself. */
     boolean agrees(ServerId voter, ReceivedVote leaderVote) {
         ReceivedVote received = heard.get(voter);
         return received != null && received.agreesWith(leaderVote);

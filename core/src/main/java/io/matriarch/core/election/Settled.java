@@ -4,9 +4,9 @@ import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.PeerState;
 
 /**
- * What a server tells that does not look.
+ * The state that a following, observing or leading server reports to a looking one.
  *
- * @param decision whom it leads or follows by
- * @param lastProposed the end of a leader's history; 0 of others
+ * @param decision the decision that names its leader
+ * @param lastProposed the last zxid of a leader's history; 0 for other servers
  */
 public record Settled(PeerState state, Decision decision, Zxid lastProposed) {}

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What servers said last that follow or lead, in whatever round, and which leader is established by it (ELECTION-3.8). */
+/** The latest votes of following and leading servers, from any round. Detects an established leader (ELECTION-3.8). */
 final class SettledVotes {
     private final FastLeaderElection election;
     private final Candidates candidates;
@@ -30,7 +30,7 @@ final class SettledVotes {
         votes.put(from, received);
     }
 
-    /** It looks for a leader again. */
+    /** Discards the vote of a server that is looking again. */
     void remove(ServerId from) {
         votes.remove(from);
     }
@@ -45,8 +45,9 @@ final class SettledVotes {
     }
 
     /**
-     * The decision for the leader that {@code received} names, if it says itself that it leads (ZOOKEEPER-131, ZOOKEEPER-480,
-     * ZOOKEEPER-569), and a quorum says the same, counting ourselves if we may (ELECTION-3.8, ELECTION-F8); otherwise null.
+     * Returns a decision for the leader named in {@code received}, or null if that leader is not established. The leader itself must report
+     * LEADING (ZOOKEEPER-131, ZOOKEEPER-480, ZOOKEEPER-569), and a quorum must support it. That quorum may include this server
+     * (ELECTION-3.8, ELECTION-F8).
      */
     @Nullable
     Decision leaderNamedIn(ReceivedVote received) {
@@ -59,15 +60,15 @@ final class SettledVotes {
         return isEstablished ? new Decision(leaderVote.vote(), leaderVote.round(), DecisionRule.LEADER_WORD) : null;
     }
 
-    /** Whether {@code leader} said that it leads, and no quorum says so any more. */
+    /** Whether {@code leader} reported LEADING but no longer has the support of a quorum. */
     boolean isForsaken(ServerId leader) {
         ReceivedVote leaderVote = votes.get(leader);
         return leaderVote != null && !isBacked(leaderVote);
     }
 
     /**
-     * Whether a quorum says that it follows the one that leads, or looks and would: a quorum of the agreed configuration. If nobody
-     * agreed to the one that is pending here, its members may not even run; if somebody did, the leader finds out in discovery.
+     * Whether a quorum of the committed configuration follows the leader, or is looking and votes for it. A pending configuration is
+     * ignored: if it was never committed, its members may not be running, and if it was, the leader finds out during discovery.
      */
     boolean isBacked(ReceivedVote leaderVote) {
         ServerId self = election.self();
@@ -84,7 +85,7 @@ final class SettledVotes {
         return settled != null && settled.agreesWith(leaderVote);
     }
 
-    /** Servers that lead, or follow somebody else than this one. */
+    /** The servers that report a leader other than this server. */
     List<ServerId> elsewhere() {
         return votes.entrySet().stream()
                 .filter(received -> !received.getValue().vote().leader().equals(election.self()))

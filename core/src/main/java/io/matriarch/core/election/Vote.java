@@ -6,40 +6,41 @@ import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.Notification;
 
 /**
- * A vote: whom, and how new that server's history is.
+ * A candidate, and how recent its history is.
  *
- * @param leader the server voted for
- * @param zxid the last zxid of that server's log
- * @param peerEpoch that server's current epoch
+ * @param leader the candidate
+ * @param zxid the last zxid in the candidate's log
+ * @param peerEpoch the candidate's currentEpoch
  */
 public record Vote(ServerId leader, Zxid zxid, long peerEpoch) {
-    /** What an observer says while it looks: less than any vote, for nobody (ELECTION-3.2). */
+    /** The vote of a looking observer. It names no candidate and is lower than every other vote (ELECTION-3.2). */
     public static final Vote OF_OBSERVER =
             new Vote(new ServerId(Long.MIN_VALUE), new Zxid(Long.MIN_VALUE), Long.MIN_VALUE);
 
     /**
-     * What a server says while it looks that is to follow but has no vote yet, or none any more: for nobody, with its own
-     * history (ELECTION-3.2).
+     * The vote of a looking server that will follow but is not a voter or not a candidate. It names no candidate and carries the server's
+     * own history (ELECTION-3.2).
      */
     public static Vote ofNonVoter(Zxid zxid, long peerEpoch) {
         return new Vote(OF_OBSERVER.leader(), zxid, peerEpoch);
     }
 
-    /** A vote as servers cast it that know no epochs of votes: the zxid is all that counts, then the id. */
+    /** A vote for the algorithms that have no peerEpoch. Such votes are ordered by zxid, then by server id. */
     public static Vote ofZxid(ServerId leader, Zxid zxid) {
         return new Vote(leader, zxid, zxid.epoch());
     }
 
     /**
-     * This vote for those servers: it claims the beginning of its epoch at least. A server that took over a short history in a new
-     * epoch would lose to one with a long history of an old epoch otherwise, which the others must refuse.
+     * Converts this vote for the algorithms that have no peerEpoch, by raising the zxid to at least (peerEpoch, 0). Otherwise a server that
+     * adopted a short history in a new epoch would lose to one with a long history from an old epoch, which the others must reject as
+     * leader.
      */
     public Vote withEpochInZxid() {
         Zxid beginning = Zxid.of(peerEpoch, 0);
         return ofZxid(leader, zxid.isAfter(beginning) ? zxid : beginning);
     }
 
-    /** Whether nobody is voted for: the server has no vote, or cannot lead and has not heard of another candidate yet. */
+    /** Whether this vote names no candidate: the sender is not a voter, or cannot lead and knows no other candidate yet. */
     public boolean isForNobody() {
         return leader.equals(OF_OBSERVER.leader());
     }
@@ -48,7 +49,7 @@ public record Vote(ServerId leader, Zxid zxid, long peerEpoch) {
         return new Vote(n.leader(), n.zxid(), n.peerEpoch());
     }
 
-    /** Whether this vote is greater in the order of ELECTION-3.3: epoch, then zxid, then server id. */
+    /** Compares by peerEpoch, then zxid, then server id (ELECTION-3.3). */
     public boolean isGreaterThan(Vote other) {
         if (peerEpoch != other.peerEpoch) {
             return peerEpoch > other.peerEpoch;
@@ -59,7 +60,7 @@ public record Vote(ServerId leader, Zxid zxid, long peerEpoch) {
         return leader.compareTo(other.leader) > 0;
     }
 
-    /** Which clause of the order makes this vote greater than {@code other}. */
+    /** The comparison step that makes this vote greater than {@code other}. */
     public TraceEvent.VoteRule ruleOver(Vote other) {
         if (peerEpoch != other.peerEpoch) {
             return TraceEvent.VoteRule.HIGHER_EPOCH;
@@ -80,7 +81,7 @@ public record Vote(ServerId leader, Zxid zxid, long peerEpoch) {
         return 31 * (31 * leader.hashCode() + zxid.hashCode()) + Long.hashCode(peerEpoch);
     }
 
-    /** The same as a trace tells it. */
+    /** Converts this vote to its trace form. */
     public TraceEvent.Vote inRound(long round) {
         return new TraceEvent.Vote(peerEpoch, zxid, leader, round);
     }

@@ -2,7 +2,7 @@ package io.matriarch.core.election;
 
 import io.matriarch.core.port.Now;
 
-/** When a server that looks for a leader tells its vote again, each time after a longer wait (ELECTION-F10). */
+/** A timer for resending a vote, with exponential backoff and jitter (ELECTION-F10). */
 final class VoteRepeats {
     private final FastLeaderElection election;
     private final long firstMillis;
@@ -16,12 +16,12 @@ final class VoteRepeats {
         this.maxMillis = maxMillis;
     }
 
-    /** The vote is a new one. */
+    /** Resets the interval after the vote has changed. */
     void restart(Now now) {
         waitFor(firstMillis, now);
     }
 
-    /** Whether the time has come; then the next wait begins, a longer one if {@code isSlowing}. */
+    /** Returns whether a resend is due. If so, starts the next interval, which is doubled if {@code isSlowing}. */
     boolean isDue(Now now, boolean isSlowing) {
         boolean isDue = now.isAtOrAfter(nextNanos);
         if (isDue) {
@@ -35,7 +35,7 @@ final class VoteRepeats {
         nextNanos = now.plusMillis(election.withJitter(millis));
     }
 
-    /** Whether the waits have grown as long as they get, which takes about twice the longest. */
+    /** Whether the interval has reached its maximum. Getting there takes about twice that maximum. */
     boolean areRarest() {
         return waitMillis >= maxMillis;
     }

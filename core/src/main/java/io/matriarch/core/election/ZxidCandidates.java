@@ -7,8 +7,9 @@ import io.matriarch.wire.Zxid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * For whom a server votes whose votes have no epoch, and cannot be for nobody (ELECTION-9.3): for the highest zxid, then the highest
- * id, among those that can be followed. Weights do not matter: servers of 3.4 ignore them here, and all have to agree.
+ * Selects candidates for the algorithms whose votes have no epoch and must name a candidate (ELECTION-9.3). Among the candidates that can
+ * be joined, the highest zxid wins, then the highest server id. Weights are ignored, because ZooKeeper 3.4 ignores them here and all
+ * servers must use the same order.
  */
 public final class ZxidCandidates {
     private final ServerId self;
@@ -18,7 +19,7 @@ public final class ZxidCandidates {
     private final Vote ownVote;
     private final Zxid lastZxid;
 
-    /** @param ownVote with the epoch of our history */
+    /** Creates the selector. {@code ownVote} must carry this server's currentEpoch. */
     public ZxidCandidates(Membership membership, Reachability reachability, Vote ownVote) {
         this.self = membership.self();
         this.membership = membership;
@@ -28,17 +29,17 @@ public final class ZxidCandidates {
         this.ownVote = hasVote ? ownVote.withEpochInZxid() : Vote.ofZxid(self, Zxid.ZERO);
     }
 
-    /** Whether this server has a vote, and a history that may be counted. */
+    /** Whether this server is a voter and its history is trusted. */
     public boolean hasVote() {
         return hasVote;
     }
 
-    /** Our own claim, whether or not we stand. */
+    /** This server's vote for itself, whether or not it is a candidate. */
     public Vote ownVote() {
         return ownVote;
     }
 
-    /** What each round begins with: a vote for ourselves; null while this server does not stand, and has nobody to vote for. */
+    /** The initial vote of each round: for this server, or null while it is not a candidate. */
     public @Nullable Vote first() {
         return isStanding() ? ownVote : null;
     }
@@ -49,17 +50,17 @@ public final class ZxidCandidates {
         return hasVote && (canLead || verifier.isQuorum(self::equals));
     }
 
-    /** Whether it was elected lately, and could not be joined. */
+    /** Whether the candidate was elected recently and could not be joined. */
     public boolean isPassedOver(ServerId candidate) {
         return reachability.passedOver().contains(candidate);
     }
 
-    /** Whether the log behind {@code vote} ends before ours does. */
+    /** Whether this server's last zxid is higher than the zxid in {@code vote}. */
     public boolean hasLongerLogThan(Vote vote) {
         return lastZxid.isAfter(vote.zxid());
     }
 
-    /** Whether {@code vote} is to be preferred to {@code other}, or is good enough where there is none. */
+    /** Whether {@code vote} should replace {@code other}. If {@code other} is null, whether {@code vote} is acceptable. */
     public boolean beats(Vote vote, @Nullable Vote other) {
         boolean isCandidate = membership.committed().isParticipant(vote.leader())
                 && (vote.leader().equals(self) ? isStanding() : !isPassedOver(vote.leader()));
@@ -69,8 +70,7 @@ public final class ZxidCandidates {
         if (other != null) {
             return vote.isGreaterThan(other);
         }
-        // Who does not stand votes for nobody with an older history, unless that history has turned out to be the newer
-        // one.
+        // A non-candidate does not vote for an older history, unless its own has turned out to be older than it looks.
         return reachability.wasOutdone() || !ownVote.zxid().isAfter(vote.zxid());
     }
 }

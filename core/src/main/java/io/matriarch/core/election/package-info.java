@@ -1,7 +1,7 @@
 /**
- * FastLeaderElection: how servers that look for a leader agree on one.
+ * FastLeaderElection, by which looking servers agree on a leader.
  *
- * <p>Source: ELECTION-2 and ELECTION-3, with our rules ELECTION-F1 to ELECTION-F10 of 6.4. May use: wire, {@code core.port}, {@code
- * core.quorum}.
+ * <p>Specification: ELECTION-2 and ELECTION-3, plus Matriarch's rules ELECTION-F1 to ELECTION-F10 in ELECTION-6.4. May depend on: wire,
+ * {@code core.port}, {@code core.quorum}.
  */
 package io.matriarch.core.election;

@@ -16,10 +16,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns to the leader that the one before it named with a new configuration, without an election: leads at once if it is
- * ourselves, else connects (ZAB-14, ELECTION-4.4). If that fails, a leader has to be elected.
+ * The transitional role after the previous leader has designated a successor, with no election (ZAB-14, ELECTION-4.4). This server leads
+ * immediately if it is the successor, and otherwise connects to the successor. If that fails, an election starts.
  *
- * <p>Being named is no promise: that leader needs a quorum of promises and acknowledgements like any other.
+ * <p>Designation grants no authority. The successor must complete discovery and synchronization with a quorum like any other leader.
  */
 final class DesignatedLeader implements Role {
     private final ZabContext zab;
@@ -69,7 +69,7 @@ final class DesignatedLeader implements Role {
         return following == null ? next : new Next.Become(following, reason);
     }
 
-    /** A server that looks asks again: there is nothing to answer before the named leader does lead. */
+    /** Ignores the notification. There is no leader to report yet, and a looking server resends its vote. */
     @Override
     public void notified(Now now, ServerId from, Notification n) {}
 

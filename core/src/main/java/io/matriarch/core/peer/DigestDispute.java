@@ -27,16 +27,16 @@ final class DigestDispute {
     private final Election election;
     private final Snapshots snapshots;
 
-    /** The last notification from each voter since the dispute began. */
+    /** The latest notification from each voter since the dispute started. */
     private final Map<ServerId, Notification> heard = new TreeMap<>();
 
     private long pollNanos = Long.MAX_VALUE;
     private long warnNanos;
 
-    /** The leader that was followed last. */
+    /** The leader that this server last served under. */
     private @Nullable ServerId leader;
 
-    /** The leader whose tree lost. It is no candidate until this server serves again. */
+    /** The leader whose tree a quorum rejected. Votes for it are ignored until this server serves again. */
     private @Nullable ServerId outvoted;
 
     DigestDispute(ZabContext zab, Election election, Snapshots snapshots) {
@@ -49,7 +49,7 @@ final class DigestDispute {
         return zab.history().digestAlarm().isOpen();
     }
 
-    /** This server serves under {@code current}. */
+    /** Records that this server is serving with {@code current} as its leader. */
     void serves(@Nullable ServerId current) {
         leader = current;
         outvoted = null;
@@ -73,7 +73,7 @@ final class DigestDispute {
         }
     }
 
-    /** Takes a notification while this server is looking. Returns whether that has changed what it may vote with. */
+    /** Handles a notification while this server is looking. Returns whether this server's own vote has changed as a result. */
     boolean heard(ServerId from, Notification n) {
         if (!zab.verifier().isVoter(from)) {
             return false;

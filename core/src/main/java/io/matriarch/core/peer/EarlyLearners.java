@@ -16,11 +16,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Links that came to our quorum port before this server leads. A server that decided before us sends its FOLLOWERINFO at
- * once, and only once: it is kept until we lead (ELECTION-F5).
+ * Holds the connections that arrive on the quorum port before this server leads. A learner that decides first sends FOLLOWERINFO
+ * immediately and only once, so the packet is buffered until this server leads (ELECTION-F5).
  */
 final class EarlyLearners implements LinkOwner {
-    /** Bounds of what is held; a FOLLOWERINFO has 28 bytes. */
+    /** Limits on buffered connections and on the size of their first packet. A FOLLOWERINFO has 28 bytes. */
     private static final int MAX_LEARNERS = 1_000;
 
     private static final int MAX_BYTES = 1_000;
@@ -29,14 +29,14 @@ final class EarlyLearners implements LinkOwner {
     private final Map<LinkId, Early> links = new LinkedHashMap<>();
     private boolean isListening;
 
-    /** @param info the packet that came, if one did: nothing more is due before our answer */
+    /** A waiting connection. {@code info} is its first packet, or null. No further packet is valid before LEADERINFO. */
     private record Early(String address, @Nullable QuorumPacket info) {}
 
     EarlyLearners(EffectSink out) {
         this.out = out;
     }
 
-    /** Opens the quorum port, if it is closed. */
+    /** Opens the quorum port if it is closed. */
     EarlyLearners listen() {
         if (!isListening) {
             isListening = true;
@@ -45,7 +45,7 @@ final class EarlyLearners implements LinkOwner {
         return this;
     }
 
-    /** Servers of 3.4 that have said that they follow this one. */
+    /** The ZooKeeper 3.4 servers that have sent FOLLOWERINFO. */
     List<ServerId> serversOf34() {
         return links.values().stream()
                 .flatMap(early -> Stream.ofNullable(early.info()))
@@ -88,7 +88,7 @@ final class EarlyLearners implements LinkOwner {
         links.remove(link);
     }
 
-    /** This server leads: the leader hears of the links, starts, and then hears what they sent. */
+    /** Passes the connections to the leader, runs {@code start}, and then delivers the buffered packets. */
     void handTo(Leader leader, Runnable start) {
         links.forEach((link, early) -> leader.linkUp(link, early.address()));
         start.run();
@@ -100,7 +100,7 @@ final class EarlyLearners implements LinkOwner {
         links.clear();
     }
 
-    /** We do not lead after all: closes the port, if it is open. */
+    /** Closes the quorum port and all waiting connections, because this server will not lead. */
     void close(String reason) {
         if (isListening) {
             isListening = false;

@@ -17,7 +17,7 @@ import io.matriarch.wire.election.Notification;
 import io.matriarch.wire.election.PeerState;
 import io.matriarch.wire.quorum.QuorumPacket;
 
-/** Follows or observes a leader, from its LEADERINFO on: what that means for elections. All else is the {@link Learner}'s. */
+/** The FOLLOWING or OBSERVING role, from LEADERINFO on. Handles election traffic and delegates replication to {@link Learner}. */
 final class Following implements Role {
     private final ZabContext zab;
     private final Election election;
@@ -46,7 +46,7 @@ final class Following implements Role {
         return learner;
     }
 
-    /** Who leads; at an observer not always the server that it is connected to. */
+    /** The leader. An observer may be connected to an observer master instead. */
     @Override
     public ServerId leader() {
         return decision.leader();
@@ -80,8 +80,8 @@ final class Following implements Role {
     }
 
     /**
-     * Deviation: an observer answers only servers with an older configuration, which may know no other. Its vote counts nowhere, and
-     * Apache's voters answer it in turn, at line rate while they look (ELECTION-2.4).
+     * Deviation: an observer replies only to servers with an older configuration, which may know no other current member. An observer's
+     * vote is never counted, and looking ZooKeeper voters reply to each reply at line rate (ELECTION-2.4).
      */
     @Override
     public void notified(Now now, ServerId from, Notification n) {
@@ -100,7 +100,7 @@ final class Following implements Role {
         zab.out().emit(new Effect.CloseLink(link, "this server is not the leader"));
     }
 
-    /** An observer came to the port for observers. */
+    /** Handles a new connection on the observer master port. */
     void observerLinkUp(LinkId link, String address) {
         ObserverMaster observers = learner.observers();
         if (observers != null) {

@@ -23,7 +23,7 @@ final class ForeignPeers {
         this.zab = zab;
     }
 
-    /** Notes the sender's ensemble, in every role. */
+    /** Records the sender's ensemble ID. Called in every role. */
     void heard(ServerId from, Notification n) {
         HistoryClaim claim = n.claim();
         if (claim == null
@@ -42,17 +42,17 @@ final class ForeignPeers {
         }
     }
 
-    /** The connection to {@code peer} is gone. It may return with other data. */
+    /** Forgets a disconnected peer, which may return with different data. */
     void forget(ServerId peer) {
         claims.remove(peer);
     }
 
-    /** Whether a notification must not count: it comes from another ensemble, or votes for a server of one. */
+    /** Whether a notification must be ignored because its sender or its candidate belongs to another ensemble. */
     boolean excludes(ServerId from, Notification n) {
         return !zab.history().isBlank() && (isConflict(from, n) || isForeign(n.leader()));
     }
 
-    /** The members that belong to another ensemble, with its ID. */
+    /** The members that belong to another ensemble, each with its ensemble ID. */
     SortedMap<ServerId, EnsembleId> all() {
         SortedMap<ServerId, EnsembleId> foreign = new TreeMap<>();
         claims.forEach((sid, claim) -> {

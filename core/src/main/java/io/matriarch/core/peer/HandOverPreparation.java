@@ -10,19 +10,19 @@ import io.matriarch.wire.ServerId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a server does, beside its role, for the one that is announced to lead next: that one opens its quorum port, the others
- * connect to it and say nothing. So nobody waits for connections when the leader changes ({@link DesignatedLeader}).
+ * Prepares for an announced leadership transfer while the current role continues. The next leader opens its quorum port, and the other
+ * voters connect to it without sending anything. The transfer ({@link DesignatedLeader}) then does not wait for connections.
  *
- * <p>Nothing rests on it: what fails here is done when the leader changes.
+ * <p>This is only an optimization. Any step that fails here is repeated during the transfer.
  */
 final class HandOverPreparation {
     private final ZabContext zab;
     private final LearnerMasters masters;
 
     private @Nullable NextLeader next;
-    /** If this server leads next. */
+    /** Non-null if this server is the next leader. */
     private @Nullable EarlyLearners learners;
-    /** If another one does. */
+    /** Non-null if another server is the next leader. */
     private @Nullable LeaderConnector connector;
 
     private boolean isTold;
@@ -32,7 +32,7 @@ final class HandOverPreparation {
         this.masters = masters;
     }
 
-    /** Does what is asked of this server for whom {@code role} announces, and tells it once that all is done. */
+    /** Prepares for the leader that {@code role} announces, and notifies the role once when the preparation is complete. */
     void toward(ZabRole role) {
         NextLeader announced = role.announced();
         NextLeader present = next;
@@ -61,7 +61,7 @@ final class HandOverPreparation {
         }
     }
 
-    /** Another server leads next, or none is known. */
+    /** Discards the preparation because the announcement has changed or expired. */
     void abandon(String reason) {
         if (learners != null) {
             learners.close(reason);
@@ -79,9 +79,9 @@ final class HandOverPreparation {
         isTold = false;
     }
 
-    // --- for the succession ------------------------------------------------------------------------------------------
+    // --- used during the transfer ------------------------------------------------------------------------------------
 
-    /** This server leads now: those that connected already. The port listens in any case. */
+    /** Returns the learners that have already connected to this server, the new leader. The quorum port is open afterward. */
     EarlyLearners learners() {
         EarlyLearners ready = learners;
         if (ready == null) {
@@ -92,7 +92,7 @@ final class HandOverPreparation {
         return ready;
     }
 
-    /** Another server leads now: connects to it, if that was not done before. */
+    /** Returns the prepared connector to the new leader, or creates one. */
     LeaderConnector connector(ServerId leader) {
         LeaderConnector ready = connector;
         if (ready == null || !ready.leader().equals(leader)) {
@@ -106,7 +106,7 @@ final class HandOverPreparation {
 
     // --- events --------------------------------------------------------------------------------------------------
 
-    /** Who takes what comes over this connection; null if it is none of these. */
+    /** The handler of a prepared connection; null for any other connection. */
     @Nullable
     LinkOwner ownerOf(LinkId link) {
         if (connector != null && connector.owns(link)) {
@@ -115,7 +115,7 @@ final class HandOverPreparation {
         return learners != null && learners.contains(link) ? learners : null;
     }
 
-    /** Whether the learner came early, and waits for this server to lead. */
+    /** Accepts a learner's connection if this server is the next leader. Returns whether it did. */
     boolean learnerLinkUp(LinkId link, String address) {
         if (learners != null) {
             learners.add(link, address);

@@ -10,7 +10,7 @@ import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.HistoryClaim;
 import io.matriarch.wire.election.Notification;
 
-/** The checks that stand between this server's history and an election: repair, digest disputes and ensemble IDs. */
+/** The checks that a server's history must pass before it counts in an election: repair, digest disputes and ensemble IDs. */
 record Integrity(ZabContext zab, PeerRepair repair, DigestDispute dispute, ForeignPeers foreign) {
     Integrity(ZabContext zab, Election election, Snapshots snapshots) {
         this(zab, new PeerRepair(zab), new DigestDispute(zab, election, snapshots), new ForeignPeers(zab));
@@ -26,7 +26,7 @@ record Integrity(ZabContext zab, PeerRepair repair, DigestDispute dispute, Forei
                 history.digestAlarm().dispute());
     }
 
-    /** Takes a notification, in every role. */
+    /** Handles a notification. Called in every role. */
     void heard(ServerId from, Notification n) {
         repair.heard(from, n);
         foreign.heard(from, n);

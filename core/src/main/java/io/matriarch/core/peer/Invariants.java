@@ -3,11 +3,11 @@ package io.matriarch.core.peer;
 import io.matriarch.core.zab.log.Epochs;
 import io.matriarch.core.zab.log.History;
 
-/** What holds for the epochs and the log after every step, and is cheap enough to be checked there (ZAB-18.12, ELECTION-8.9). */
+/** Checks the invariants on epochs and the log that are cheap enough to check after every step (ZAB-18.12, ELECTION-8.9). */
 final class Invariants {
     private Invariants() {}
 
-    /** Throws IllegalStateException, which stops the server. */
+    /** Throws IllegalStateException, which stops the server, if an invariant is violated. */
     static void check(Epochs epochs, History history) {
         if (epochs.current() > epochs.accepted()) {
             throw new IllegalStateException(

@@ -16,13 +16,13 @@ import io.matriarch.wire.quorum.QuorumPacket;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
-/** Connects to a leader that was elected or named: to whom, when again, and for how long, until it answers. */
+/** Connects to an elected or designated leader, and retries until LEADERINFO arrives or the timeout expires. */
 final class LeaderConnector implements LinkOwner {
-    /** Between the first two tries: the leader's port may open a moment after our decision. Each pause doubles. */
+    /** The initial retry delay, which then doubles. The leader's port may open just after this server decides. */
     private static final int FIRST_RETRY_MILLIS = 1;
 
     private static final int MAX_RETRY_MILLIS = 16;
-    /** A leader that cannot be reached for so long, or two ticks if that is longer, is given up. */
+    /** The timeout for joining a leader is this value or two ticks, whichever is longer. */
     private static final int CONNECT_BUDGET_MILLIS = 2_000;
 
     private final ZabContext zab;
@@ -37,21 +37,21 @@ final class LeaderConnector implements LinkOwner {
     private LearnerMasters.Target target;
     private @Nullable LinkId link;
     private boolean isConnected;
-    /** The leader's first packet: from then on it is followed. */
+    /** The leader's first packet; null until it arrives. Its arrival makes this server a learner. */
     private @Nullable QuorumPacket leaderInfo;
-    /** Nothing is said on the link yet. */
+    /** Whether FOLLOWERINFO is withheld until {@link #speak} is called. */
     private boolean isSilent;
 
     private boolean hasDialed;
     private long retryNanos = Long.MAX_VALUE;
     private int retryMillis = FIRST_RETRY_MILLIS;
 
-    /** Dials at once, or after the delay of an observer. */
+    /** Connects immediately, or after the reconnect delay if this server is an observer. */
     LeaderConnector(ZabContext zab, LearnerMasters masters, ServerId leader) {
         this(zab, masters, leader, false);
     }
 
-    /** A way to a server that does not lead yet: nothing is said on the link before {@link #speak}. */
+    /** Connects to a server that does not lead yet. Nothing is sent until {@link #speak} is called. */
     static LeaderConnector silent(ZabContext zab, LearnerMasters masters, ServerId leader) {
         return new LeaderConnector(zab, masters, leader, true);
     }
@@ -72,7 +72,7 @@ final class LeaderConnector implements LinkOwner {
         }
     }
 
-    /** The time to reach the leader begins in {@code delayMillis}. */
+    /** Restarts the timeout, beginning {@code delayMillis} from now. */
     private void giveTime(long delayMillis) {
         long budgetMillis = budgetMillis(zab.limits());
         sinceNanos = zab.now().plusMillis(delayMillis);
@@ -84,12 +84,12 @@ final class LeaderConnector implements LinkOwner {
         return Math.max(CONNECT_BUDGET_MILLIS, 2L * limits.tickMillis());
     }
 
-    /** For how long it has been tried. */
+    /** The time spent on connection attempts so far. */
     long triedMillis() {
         return Math.max(0, zab.now().millisSince(sinceNanos));
     }
 
-    /** Why the last try failed, for people. */
+    /** The reason why the last attempt failed, for logs. */
     String trouble() {
         return isConnected ? "its quorum port accepts connections but does not respond" : trouble;
     }
@@ -106,7 +106,7 @@ final class LeaderConnector implements LinkOwner {
         return isConnected;
     }
 
-    /** The connection is there: this server says who it is. */
+    /** Handles an established connection by sending FOLLOWERINFO or OBSERVERINFO, unless that is withheld. */
     void linkUp(LinkId up) {
         isConnected = true;
         if (!isSilent) {
@@ -114,7 +114,7 @@ final class LeaderConnector implements LinkOwner {
         }
     }
 
-    /** The server leads now, and may be told who this one is. */
+    /** Sends the withheld FOLLOWERINFO, now that the target is the leader. */
     void speak() {
         isSilent = false;
         giveTime(0);
@@ -136,7 +136,7 @@ final class LeaderConnector implements LinkOwner {
     @Override
     public void received(LinkId from, QuorumPacket packet) {
         if (isSilent) {
-            return; // it was asked nothing
+            return; // nothing has been sent, so no packet is expected
         }
         if (packet.type() == PacketType.LEADERINFO) {
             leaderInfo = packet;
@@ -146,7 +146,7 @@ final class LeaderConnector implements LinkOwner {
         }
     }
 
-    /** The role in which the leader is followed over the link, which goes with it; null until the leader has answered. */
+    /** Returns the role that follows the leader and takes over the connection; null until LEADERINFO has arrived. */
     @Nullable
     Following following(Election election, Decision decision) {
         LinkId answered = link;
@@ -172,7 +172,7 @@ final class LeaderConnector implements LinkOwner {
                                 : new Effect.ConnectToLeader(dialed, target.sid()));
     }
 
-    /** Tries the next server, at once if there is one that was not tried in this round. */
+    /** Tries the next target immediately, or schedules a retry if all targets have been tried. */
     private void failed() {
         link = null;
         isConnected = false;
@@ -196,12 +196,12 @@ final class LeaderConnector implements LinkOwner {
         dial();
     }
 
-    /** Whether the leader could not be joined in time. */
+    /** Whether the timeout for joining the leader has expired. */
     boolean isOverdue(Now now) {
         return now.isAtOrAfter(giveUpNanos);
     }
 
-    /** When it is tried again; Long.MAX_VALUE while a link is there or dialled. */
+    /** The time of the next attempt; Long.MAX_VALUE while a connection is open or being opened. */
     long retryNanos() {
         return retryNanos;
     }

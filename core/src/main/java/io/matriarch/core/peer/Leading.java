@@ -17,9 +17,12 @@ import io.matriarch.wire.election.PeerState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Leads: elected, and once a quorum is synchronized, established. */
+/** The LEADING role. It starts at the election, and the leader is established once a quorum has synchronized. */
 final class Leading implements Role {
-    /** A leader left without followers for so long counts as unreachable. Followers connect at once, Apache's give up after 400 ms. */
+    /**
+     * A leader that had no quorum for this long is considered unreachable. Followers connect immediately, and ZooKeeper followers give up
+     * after 400 ms.
+     */
     private static final int UNREACHED_MILLIS = 300;
 
     private final ZabContext zab;
@@ -29,10 +32,10 @@ final class Leading implements Role {
     private final EarlyLearners earlyLearners;
     private final Leader leader;
     private final long sinceNanos;
-    /** Why it does not wait for followers any longer; null while it does. */
+    /** The reason why this leader has stopped waiting for followers; null while it waits. */
     private @Nullable String notJoined;
 
-    /** @param settledElsewhere voters that were heard, before the decision, to lead or to follow another server */
+    /** Creates the role. {@code settledElsewhere} lists the voters that reported another leader before the decision. */
     Leading(
             ZabContext zab,
             Election election,
@@ -96,8 +99,8 @@ final class Leading implements Role {
     }
 
     /**
-     * How long a leader waits for a quorum to connect. Its followers do so at once, or give up after a little less; and its own vote
-     * may be needed for another leader.
+     * The timeout for a quorum to connect. Followers connect immediately or give up slightly earlier, and this server's vote may be needed
+     * to elect another leader.
      */
     private long patienceMillis() {
         long initMillis = zab.limits().initMillis();
@@ -106,12 +109,12 @@ final class Leading implements Role {
                 : Math.min(LeaderConnector.budgetMillis(zab.limits()) * 5 / 4, initMillis);
     }
 
-    /** Of two servers neither can elect another without this one, so it may wait for ever. */
+    /** Whether that timeout applies. With two voters it does not, because no other leader can be elected without this server. */
     private boolean isWaiting() {
         return !leader.isJoined() && zab.verifier().voters().size() > 2;
     }
 
-    /** Nobody can follow a leader whose port does not open, unless it is a quorum by itself. */
+    /** Steps down if the quorum port cannot be opened, unless a quorum has already joined, as with a single voter. */
     @Override
     public void quorumPortChecked(boolean isFree) {
         if (!isFree && !leader.isJoined()) {
@@ -130,7 +133,8 @@ final class Leading implements Role {
             case LOOKING -> {
                 if (isForUs) {
                     leader.votedForUs(from);
-                    // A vote for nobody, by a server that has heard of no candidate yet, is none against us.
+                    // A non-participant's vote for nobody means that it knows no candidate yet. It is not a vote
+                    // against this server.
                 } else if (zab.membership().committed().isParticipant(from)
                         || zab.verifier().isVoter(n.leader())) {
                     leader.votedElsewhere(from);

@@ -12,12 +12,13 @@ import java.util.Random;
 import java.util.function.ToIntFunction;
 
 /**
- * Whom a server connects to once a leader is known, and how long an observer waits before it does (ZAB-11, ZAB-15). A
- * participant joins the leader at once. An observer, where followers serve observers, goes from one follower to the next, in
- * an order of its own so that observers spread.
+ * Chooses the servers that a learner connects to once the leader is known, and an observer's delays (ZAB-11, ZAB-15).
  *
- * <p>Deviation: Apache's observer never turns to the leader then, and so stays out while no follower takes it; ours does,
- * when no follower has taken it for a while.
+ * <p>A participant connects to the leader immediately. If observer masters are enabled, an observer tries the followers in its own random
+ * order, which spreads the observers across them.
+ *
+ * <p>Deviation: with observer masters, a ZooKeeper observer never connects to the leader, so it stays disconnected while no follower
+ * accepts it. Matriarch falls back to the leader after a timeout.
  */
 final class LearnerMasters {
     private final Membership membership;
@@ -29,7 +30,7 @@ final class LearnerMasters {
     /**
      * A server to connect to.
      *
-     * @param isMaster at its port for observers, and not at its quorum port
+     * @param isMaster whether to use its observer master port instead of its quorum port
      */
     record Target(ServerId sid, boolean isMaster) {}
 
@@ -41,9 +42,9 @@ final class LearnerMasters {
     }
 
     /**
-     * Whom to try under this leader, one after the other.
+     * Returns the servers to try, in order.
      *
-     * @param withLeader whether followers have been tried for long enough
+     * @param withLeader whether to fall back to the leader after the observer masters
      */
     Deque<Target> round(ServerId leader, boolean withLeader) {
         Deque<Target> round = new ArrayDeque<>();
@@ -68,12 +69,12 @@ final class LearnerMasters {
         return masters;
     }
 
-    /** Milliseconds to wait before the first try of a round. */
+    /** The delay before the first attempt of a round of connection attempts. */
     long connectDelayMillis() {
         return drawn(ObserverConfig::reconnectDelayMillis);
     }
 
-    /** Milliseconds to wait before looking for a leader again. */
+    /** The delay before looking for a leader again. */
     long electionDelayMillis() {
         return drawn(ObserverConfig::electionDelayMillis);
     }

@@ -17,12 +17,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for a leader. A decision for ourselves makes us lead at once. A decision for another server is tentative (ELECTION-F6):
- * we stay LOOKING for everybody, go on hearing votes, and meanwhile connect; only the leader's first packet makes us
- * follow.
+ * The LOOKING role. If this server is elected, it leads immediately. A decision for another server is tentative (ELECTION-F6): this server
+ * stays LOOKING and keeps processing votes while it connects. It starts following only when LEADERINFO arrives.
  */
 final class Looking implements Role {
-    /** A server without a quorum waits this long, or a tick if that is longer, before it serves readers: a leader may come soon. */
+    /** The delay before a server without a quorum enters read-only mode is this value or one tick, whichever is longer. */
     private static final int READ_ONLY_AFTER_MILLIS = 2_000;
 
     private final ZabContext zab;
@@ -36,10 +35,10 @@ final class Looking implements Role {
     private final EarlyLearners earlyLearners;
 
     private boolean isDue;
-    /** Null until our history is durable, which our vote claims. */
+    /** The running attempt. It is null until the history that this server's vote claims is durable. */
     private @Nullable ElectionAttempt attempt;
 
-    /** When clients are served without a quorum; Long.MAX_VALUE if never, or already. */
+    /** The time to enter read-only mode; Long.MAX_VALUE if that mode is disabled or already entered. */
     private long readOnlyNanos = Long.MAX_VALUE;
 
     private Next next = Next.STAY;
@@ -67,7 +66,7 @@ final class Looking implements Role {
         return PeerState.LOOKING;
     }
 
-    /** An observer may have to wait a moment, so that not all of them ask at once (ZAB-11). */
+    /** Starts the election. An observer may first wait for a random delay, so that observers do not all poll at once (ZAB-11). */
     @Override
     public void enter(Now now) {
         startNanos = now.plusMillis(delayMillis);
@@ -76,11 +75,11 @@ final class Looking implements Role {
         }
     }
 
-    /** Our vote claims what is in our log, so it waits until that is durable (ELECTION-6.5, item 12). */
+    /** Votes once all writes are durable, because the vote claims the content of the log (ELECTION-6.5, item 12). */
     private void begin() {
         isDue = true;
         if (zab.history().isReloading()) {
-            return; // reloaded() comes
+            return; // reloaded() calls this method again
         }
         zab.gate().whenStored(this::vote);
     }
@@ -167,7 +166,7 @@ final class Looking implements Role {
         }
     }
 
-    /** The log is complete again: the history is loaded, and the election starts over with it. */
+    /** Reloads the history after the log was repaired. The election then restarts with that history. */
     void repaired() {
         withdraw("the log is repaired");
         zab.history().reload(zab.out());
@@ -183,7 +182,7 @@ final class Looking implements Role {
         attempt = null;
     }
 
-    /** Votes were counted by the members as they were: with others the election begins anew. */
+    /** Adopts a newer configuration from a notification. If the membership changes, the votes are invalid and the election restarts. */
     private void adoptConfiguration(Notification n) {
         zab.configurations().hear(n.config());
         if (ToldConfiguration.adopt(zab, n)) {
@@ -235,7 +234,7 @@ final class Looking implements Role {
         }
         attempt.timePassed(now);
         if (now.isAtOrAfter(readOnlyNanos)) {
-            // Only clients are concerned: the election goes on, and neither log nor tree changes (ZAB-D20).
+            // This affects only clients. The election continues, and neither the log nor the tree changes (ZAB-D20).
             readOnlyNanos = Long.MAX_VALUE;
             zab.clientService().serveReadOnly(now);
         }
@@ -278,12 +277,12 @@ final class Looking implements Role {
 
     // --- joining -------------------------------------------------------------------------------------------------
 
-    /** Leads, connects or waits, as the votes have it now. */
+    /** Acts on the current decision: leads, connects to the leader, or keeps waiting. */
     private void pursue(ElectionAttempt attempt) {
         if (!(next instanceof Next.Stay)) {
             return;
         }
-        // The quorum port opens as soon as we may have to lead, and closes the moment we vote for somebody else
+        // Open the quorum port as soon as this server may be elected, and close it when it votes for another
         // (ELECTION-F5).
         if (attempt.isLikelyToLead()) {
             earlyLearners.listen();

@@ -6,9 +6,9 @@ import io.matriarch.core.port.Now;
 import io.matriarch.core.quorum.Oracle;
 import io.matriarch.core.quorum.QuorumVerifier;
 
-/** Has the host ask the oracle, if there is one, again and again while this server may be alone. */
+/** Polls the oracle, if one is configured, while this server may be the only one running. */
 final class OracleWatch {
-    /** Between an answer and the next question: so soon a leader that is alone stops when the oracle says no. */
+    /** The polling interval. It bounds how long a lone leader continues after the oracle's answer changes to no. */
     private static final int ASK_MILLIS = 100;
 
     private final boolean hasOracle;
@@ -25,12 +25,12 @@ final class OracleWatch {
         this.out = out;
     }
 
-    /** Another role begins. */
+    /** Called when a role starts. */
     void entered(boolean isAlone) {
         oracle.setNeeded(isAlone);
     }
 
-    /** At the end of each step. */
+    /** Called at the end of each step. */
     void stepped(Now now, Role role) {
         if (!hasOracle) {
             return;
@@ -52,7 +52,7 @@ final class OracleWatch {
         return isWanted() && !isAsked ? nextNanos : Long.MAX_VALUE;
     }
 
-    /** With one server, or three and more, the oracle changes nothing. */
+    /** Whether the oracle must be polled. It matters only with exactly two voters. */
     private boolean isWanted() {
         return hasOracle && oracle.isNeeded() && verifier.voters().size() == 2;
     }

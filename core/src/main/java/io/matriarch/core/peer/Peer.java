@@ -31,13 +31,13 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * One server of an ensemble (or a standalone one) without its host.
+ * The deterministic state machine of one server, whether standalone or in an ensemble. A host provides all I/O.
  *
- * <p>{@link #step} is the only way in: one event at a time, from one thread. It answers with the effects that the host
- * must begin in that order. Given the same recovered state, seed, instants and events, the effects are the same to the
- * byte. Nothing here touches a socket, a file, a clock, a thread or chance of its own.
+ * <p>{@link #step} is the only entry point. It processes one event at a time, from one thread, and returns the effects that the host must
+ * start in order. The same recovered state, seed, times and events produce byte-identical effects. The core has no sockets, files, clocks,
+ * threads or unseeded randomness.
  *
- * <p>The role says what to do with an event; {@link RoleChanges} is the only door from one role to another.
+ * <p>The current role handles each event. All role transitions go through {@link RoleChanges}.
  */
 public final class Peer {
     private final boolean isStandalone;
@@ -60,13 +60,15 @@ public final class Peer {
 
     private boolean isStarted;
     private boolean isHalted;
-    /** Asked to stop, and handing over first. */
+    /** Whether a stop was requested and the server is transferring leadership first. */
     private boolean isStopping;
 
     /**
-     * @param recovered what storage found on disk
-     * @param seed of all chance in this server: jitter, snapshot intervals
-     * @param now the instant of the start
+     * Creates a peer, which starts looking for a leader in its first step.
+     *
+     * @param recovered the state that storage recovered from disk
+     * @param seed the seed of all randomness in this server, such as jitter and snapshot intervals
+     * @param now the start time
      */
     public Peer(PeerConfig config, Recovered recovered, long seed, Now now) {
         this.isStandalone = config.reconfig.isStandalone();
@@ -106,10 +108,10 @@ public final class Peer {
     }
 
     /**
-     * Takes one event.
+     * Processes one event.
      *
-     * @return the effects, in the order in which they must be begun; valid until the next step
-     * @throws IllegalStateException if an invariant is broken: the host stops the server with its message
+     * @return the effects, in the order in which the host must start them; valid until the next step
+     * @throws IllegalStateException if an invariant is violated; the host must then stop the server
      */
     public List<Effect> step(Now instant, Event event) {
         effects.clear();
@@ -120,7 +122,7 @@ public final class Peer {
         if (!isStarted) {
             isStarted = true;
             if (event instanceof Event.QuorumPortChecked checked) {
-                election.quorumPortChecked(zab.now(), checked.problem()); // known before it votes for the first time
+                election.quorumPortChecked(zab.now(), checked.problem()); // must be known before the first vote
             }
             roles.start();
         }
@@ -152,7 +154,7 @@ public final class Peer {
         return effectsView;
     }
 
-    /** The next instant, in nanoseconds of {@link Now#nanos}, at which TimePassed must be stepped. */
+    /** The time, on the {@link Now#nanos} clock, at which the host must next deliver TimePassed. */
     public long deadlineNanos() {
         Role role = roles.role();
         long roleDeadline = Math.min(role.deadlineNanos(), role.zabRole().deadlineNanos());
@@ -164,7 +166,7 @@ public final class Peer {
         return Math.min(Math.min(roleDeadline, clientService.deadlineNanos()), ownDeadline);
     }
 
-    /** The tree as it is now; to be read only, between steps. */
+    /** The live tree. It may only be read, and only between steps. */
     public DataTree tree() {
         return history.tree();
     }
@@ -207,7 +209,7 @@ public final class Peer {
                 integrity.status());
     }
 
-    /** What operators look at in detail. */
+    /** Returns a detailed view for operator commands. */
     public PeerInspection inspection() {
         return new PeerInspection(
                 clientService.figures(),
@@ -237,13 +239,13 @@ public final class Peer {
         out.emit(new Effect.Halt(reason, isClean));
     }
 
-    /** Sends each kind of event to who takes it. */
+    /** Routes each kind of event to its handler. */
     private final class Dispatch implements Event.Handler {
         private Role role() {
             return roles.role();
         }
 
-        /** Who takes what comes over a connection on a quorum port. */
+        /** The handler of a quorum connection. */
         private LinkOwner ownerOf(LinkId link) {
             LinkOwner prepared = preparation.ownerOf(link);
             return prepared == null ? role().ownerOf(link) : prepared;
@@ -273,7 +275,7 @@ public final class Peer {
 
         @Override
         public void on(Event.ElectionLinkDown event) {
-            // For the election, a lost link says nothing by itself: a refused redial does.
+            // A lost connection does not show that the peer is down. Only a refused reconnect does.
             integrity.foreign().forget(event.peer());
         }
 

@@ -27,8 +27,8 @@ import java.util.Random;
 import java.util.function.Function;
 
 /**
- * What a server is told at start. Its maker sets what differs from the defaults; the server reads it once, when it is made. Numbers
- * are in their ranges: who reads them from a file or from a user checks them.
+ * The startup configuration of a {@link Peer}. The host overrides the defaults as needed, and the peer reads the values once, in its
+ * constructor. The host is responsible for validating ranges.
  */
 public final class PeerConfig {
     final ServerId self;
@@ -49,11 +49,11 @@ public final class PeerConfig {
     private ElectionAlgorithm electionAlgorithm = ElectionAlgorithm.FAST;
 
     /**
-     * A server whose clients get sessions of two to twenty ticks.
+     * Creates a configuration with session timeouts of 2 to 20 ticks.
      *
-     * @param committed the members as they were agreed last
-     * @param lastSeen the members as they were proposed last, newer than {@code committed} while a reconfiguration is pending
-     * @param limits the waits of servers for each other; with an oracle, or alone, it does without short heartbeats
+     * @param committed the last committed configuration
+     * @param lastSeen the last proposed configuration; newer than {@code committed} while a reconfiguration is pending
+     * @param limits the timeouts between servers; fast heartbeats are disabled with an oracle and in standalone mode
      */
     public PeerConfig(ServerId self, Configuration committed, Configuration lastSeen, Limits limits) {
         this.self = self;
@@ -64,25 +64,25 @@ public final class PeerConfig {
         this.clients = ClientServiceConfig.of(self, tickMillis, 2 * tickMillis, 20 * tickMillis);
     }
 
-    /** Whether and how the members may change while the server runs (ZAB-14), and whether it is one without an ensemble. */
+    /** Sets the rules for dynamic reconfiguration (ZAB-14), and whether the server is standalone. */
     public PeerConfig reconfig(ReconfigRules value) {
         reconfig = value;
         return this;
     }
 
-    /** Whether of two participants an oracle tells which may go on alone (ELECTION-3.9). */
+    /** Sets whether an oracle decides which of two participants may continue alone (ELECTION-3.9). */
     public PeerConfig hasOracle(boolean value) {
         hasOracle = value;
         return this;
     }
 
-    /** What clients may have. */
+    /** Sets the limits and features for clients. */
     public PeerConfig clients(ClientServiceConfig value) {
         clients = value;
         return this;
     }
 
-    /** How observers are served, and what this server does as one. */
+    /** Sets how this server serves observers and how it behaves as one. */
     public PeerConfig observers(ObserverConfig value) {
         observers = value;
         return this;
@@ -99,17 +99,17 @@ public final class PeerConfig {
         return this;
     }
 
-    /** How gladly this server leads. */
+    /** Sets this server's leadership preference. */
     public PeerConfig standing(Standing value) {
         standing = value;
         return this;
     }
 
     /**
-     * When a snapshot is due.
+     * Sets the snapshot thresholds. Each actual threshold is chosen at random between half the value and the full value.
      *
-     * @param count transactions between snapshots, at least 2; the actual number is drawn between half of it and all of it
-     * @param sizeBytes log between snapshots, drawn likewise; 0 or less: any
+     * @param count transactions between snapshots, at least 2
+     * @param sizeBytes bytes logged between snapshots; 0 or less for no limit
      */
     public PeerConfig snapshots(int count, long sizeBytes) {
         snapCount = count;
@@ -117,27 +117,27 @@ public final class PeerConfig {
         return this;
     }
 
-    /** How all servers of the ensemble agree on a leader. */
+    /** Sets the election algorithm, which must be the same on all servers. */
     public PeerConfig electionAlgorithm(ElectionAlgorithm value) {
         electionAlgorithm = value;
         return this;
     }
 
-    /** Only tests have others. */
+    /** Overrides the election timeouts, for tests. */
     public PeerConfig electionTiming(ElectionTiming value) {
         electionTiming = value;
         return this;
     }
 
-    /** The quorum rule over the participants where there are no groups; only tests have another. */
+    /** Overrides the quorum rule for configurations without groups, for tests. */
     public PeerConfig majority(Function<List<ServerId>, QuorumVerifier> value) {
         majority = value;
         return this;
     }
 
-    // --- what the parts of a server need --------------------------------------------------------------------------
+    // --- factories for the peer's components ----------------------------------------------------------------------
 
-    /** @param oracle what it says, if it is asked at all, where there are two participants */
+    /** Creates the membership. {@code oracle} is used only if an oracle is configured and there are two participants. */
     Membership membership(Oracle oracle) {
         if (!reconfig.isEnabled() && committed.member(self) == null) {
             throw new IllegalArgumentException("server " + self + " is not one of the members "
@@ -147,7 +147,7 @@ public final class PeerConfig {
                 self, committed, lastSeen, hasOracle ? voters -> new OracleVerifier(voters, self, oracle) : majority);
     }
 
-    /** @param random all chance in elections */
+    /** Creates the election. {@code random} is its only source of randomness. */
     Election election(Membership membership, EffectSink out, Random random) {
         return switch (electionAlgorithm) {
             case POLLS -> new LeaderElection(membership, out, random);
@@ -161,7 +161,7 @@ public final class PeerConfig {
         return hasOracle || reconfig.isStandalone() ? limits.withHeartbeat(HeartbeatConfig.OFF) : limits;
     }
 
-    /** For tests: what clients may have. */
+    /** The client settings, for tests. */
     public ClientServiceConfig clients() {
         return clients;
     }

@@ -9,7 +9,7 @@ import io.matriarch.core.zab.role.ObserverLink;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What operators look at beyond a {@link PeerStatus}. To be used between two steps, and not kept. */
+/** A live view of a peer with more detail than {@link PeerStatus}. It is valid only until the next step. */
 public final class PeerInspection {
     private final ClientFigures clients;
     private final DataTree tree;
@@ -31,27 +31,27 @@ public final class PeerInspection {
         this.observers = observers;
     }
 
-    /** The server's own clients, their watches, and the sessions that only this server knows. */
+    /** Metrics on this server's clients, their watches, and its local sessions. */
     public ClientFigures clients() {
         return clients;
     }
 
-    /** The observers that get everything from this server as it is committed. */
+    /** The up-to-date observers that are connected to this server. */
     public List<ObserverLink> observers() {
         return observers;
     }
 
-    /** The memory limits in effect; to be read only. */
+    /** The memory limits in effect. The caller must not modify them. */
     public MemoryLimits memory() {
         return memory;
     }
 
-    /** The database; to be read only. */
+    /** The live tree. The caller must not modify it. */
     public DataTree tree() {
         return tree;
     }
 
-    /** The sessions that all servers know, by when they expire; null unless this server leads, and so keeps their time. */
+    /** The global sessions by expiration time; null unless this server is the leader, which alone tracks expiration. */
     public @Nullable List<Expiry> expiries() {
         return tracker == null ? null : tracker.expiries();
     }

@@ -38,7 +38,7 @@ final class PeerRepair {
     /** Members that could not help with the current request. */
     private final Set<ServerId> unable = new TreeSet<>();
 
-    /** Members for which storage is reading. */
+    /** Members whose requested records storage is currently reading. */
     private final Set<ServerId> served = new TreeSet<>();
 
     /** Members that have not sent a notification since they reconnected. */
@@ -56,7 +56,7 @@ final class PeerRepair {
         this.warnNanos = zab.now().nanos();
     }
 
-    /** Notes who can be asked, in every role. */
+    /** Records which members can be asked for records. Called in every role. */
     void heard(ServerId from, Notification n) {
         if (zab.membership().lastSeen().member(from) != null) {
             boolean isNew = unconfirmed.remove(from) || !heard.containsKey(from);
@@ -74,7 +74,7 @@ final class PeerRepair {
         }
     }
 
-    /** Takes an event. Returns whether the log is complete now, so that the history must be loaded. */
+    /** Handles a repair event. Returns whether the log is now complete, in which case the history must be reloaded. */
     boolean take(Event.OfRepair event, boolean isLooking) {
         if (event instanceof Event.RepairRead read) {
             served.remove(read.peer());
@@ -155,7 +155,7 @@ final class PeerRepair {
         return isActive() ? retryNanos : Long.MAX_VALUE;
     }
 
-    /** Whether every voter has been heard, no member can help, and the undamaged voters cannot elect a leader. */
+    /** Whether every voter has responded, no member can help, and the undamaged voters cannot elect a leader. */
     private boolean isHopeless(Damage damage) {
         for (ServerId voter : zab.verifier().voters()) {
             if (!voter.equals(zab.self()) && !heard.containsKey(voter)) {

@@ -8,29 +8,28 @@ import io.matriarch.wire.election.PeerState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server at one instant, for operators and tests.
+ * A point-in-time summary of a server, for operators and tests.
  *
- * @param role what it is
+ * @param role the election state
  * @param phase election, discovery, synchronization or broadcast
- * @param isServing whether clients are served
- * @param isReadOnly whether clients are served without a quorum, for reading
- * @param leader whom it follows, itself if it leads, null while it looks
- * @param learnerMaster the server that it gets the history from: the leader, or at an observer perhaps a follower; null
- *     while it looks or leads
- * @param round of its last election
- * @param lastLogged newest zxid in its log
- * @param lastCommitted newest zxid it knows to be committed
- * @param lastApplied what clients see as the last zxid
- * @param sessionCount sessions that all servers know
- * @param localSessionCount sessions that only this server knows
- * @param learners connections on its quorum port
- * @param syncedFollowers participants that follow it in full
- * @param syncedObservers observers that follow it in full, at a leader or at a follower that serves observers
- * @param outstandingProposals logged and not committed
- * @param pendingSyncs syncs that a leader has not answered yet
- * @param configuration the members as agreed
- * @param digestMismatches transactions after which the tree's digest was not the leader's
- * @param clients what the client side counts
+ * @param isServing whether the server is serving clients
+ * @param isReadOnly whether the server is in read-only mode, without a quorum
+ * @param leader the leader, which may be this server; null while looking
+ * @param learnerMaster the server that this one replicates from: the leader or an observer master; null while looking or leading
+ * @param round the round of the last election
+ * @param lastLogged the highest zxid in the log
+ * @param lastCommitted the highest zxid known to be committed
+ * @param lastApplied the last zxid visible to clients
+ * @param sessionCount the number of global sessions
+ * @param localSessionCount the number of local sessions on this server
+ * @param learners the number of connections on the quorum port
+ * @param syncedFollowers the number of up-to-date followers
+ * @param syncedObservers the number of up-to-date observers of this leader or observer master
+ * @param outstandingProposals the number of transactions that are logged but not committed
+ * @param pendingSyncs the number of sync requests that this leader has not answered yet
+ * @param configuration the committed configuration
+ * @param digestMismatches the number of transactions after which the tree's digest differed from the leader's
+ * @param clients the client counters
  * @param integrity damage, digest disputes and the ensemble ID
  */
 public record PeerStatus(

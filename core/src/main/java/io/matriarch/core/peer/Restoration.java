@@ -17,37 +17,38 @@ import io.matriarch.wire.disk.SnapshotPiece;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts a database that an operator brings in the place of the ensemble's (docs/operations.md). Only the leader does it:
+ * Replaces the ensemble's database with a snapshot that an operator uploads (docs/operations.md). The leader performs these steps:
  *
  * <pre>
- * writes the database to disk                 clients are served
- * puts it in the place of its history there   clients read, and wait with writes
- * does so in memory, and resigns              all clients wait
- * wins the election, sends it to the others   they install it, in the next epoch
+ * step                                         clients
+ * writes the snapshot to disk                  are served
+ * installs it as its history on disk           can read; writes wait
+ * installs it in memory and steps down         wait
+ * wins the election, sends it to the learners  are served in the next epoch
  * </pre>
  *
- * <p>It is safe because the database takes the place of a transaction that only this leader can have proposed, behind all others
- * of its epoch ({@link Zxid#ofRestored}), and of which nobody was told. If a quorum comes together without this server, it
- * goes the way of every such transaction: the next leader has not seen it, and replaces it.
+ * <p>Safety: the restore acts as a transaction that only this leader can have proposed, that is ordered after all others of its epoch
+ * ({@link Zxid#ofRestored}), and that no client has seen. If a quorum forms without this server, the restore is discarded like any other
+ * uncommitted transaction.
  *
- * <p>The next epoch comes after all that the database has seen, for clients that saw that too (CLIENT-3).
+ * <p>The next epoch is higher than every zxid in the restored tree, so clients that saw those zxids can reconnect (CLIENT-3).
  *
- * <p>The restored tree has no sessions and no ephemeral znodes, so every global session has expired on any server that has the
- * tree. Servers expire their local sessions when they see its restore marker ({@link RestoredTree}).
+ * <p>The restored tree has no sessions and no ephemeral znodes, so every global session has expired on any server that has the tree.
+ * Servers expire their local sessions when they see its restore marker ({@link RestoredTree}).
  *
- * <p>Once the installation has started, the outcome is known only when this server serves again: the marker in the tree that it
- * serves then decides, whichever server leads.
+ * <p>Once the installation has started, the outcome is known only when this server serves again. The marker in the tree that it then serves
+ * decides, whichever server leads.
  */
 final class Restoration {
     /** The outcome is reported as unknown after this long without a leader, or after {@code initLimit} if that is longer. */
     private static final int MIN_LEADERLESS_MILLIS = 10_000;
-    /** The same from the start of the installation, however often the role changes. */
+    /** The outcome is also reported as unknown this long after the installation started, however often the role changes. */
     private static final int OUTCOME_TIMEOUT_MILLIS = 300_000;
 
     private final ZabContext zab;
     private final Snapshots snapshots;
     private @Nullable Incoming incoming;
-    /** What the disk has, or soon will have, instead of the history that is in memory. */
+    /** The restore that is being installed on disk while memory still holds the old history; otherwise null. */
     private @Nullable Incoming installing;
     /** The restore that became this server's history, until it is known whether the ensemble has adopted it. */
     private @Nullable Zxid undecided;
@@ -75,7 +76,7 @@ final class Restoration {
         this.snapshots = snapshots;
     }
 
-    /** {@code tree} is taken over; one that was brought before and is not in place yet is forgotten. */
+    /** Starts restoring {@code tree} and takes ownership of it. Cancels an earlier restore that is not being installed yet. */
     void begin(ZabRole role, DataTree tree) {
         abandon("a newer restore request replaced this one");
         if (installing != null) {
@@ -114,7 +115,7 @@ final class Restoration {
     void pieceWritten(long snapshotId) {
         Incoming current = incoming;
         if (current == null || current.snapshotId != snapshotId) {
-            return; // a snapshot of our own tree
+            return; // the piece belongs to a regular snapshot
         }
         if (current.isEndGiven) {
             current.isWritten = true;
@@ -132,7 +133,7 @@ final class Restoration {
         zab.out().emit(new Effect.WriteSnapshot(current.snapshotId, current.view.zxid(), piece));
     }
 
-    /** Goes on as far as it can; called in each step, before the role may change. */
+    /** Advances the restore as far as possible. Called in each step, before any role change. */
     void advance(ZabRole role) {
         reportIfOverdue(role);
         if (installing != null) {
@@ -148,7 +149,7 @@ final class Restoration {
         } else if (current.isWritten && current.view.zxid().epoch() != leader.epoch()) {
             current.view.close();
             zab.out().emit(new Effect.AbandonSnapshot(current.snapshotId));
-            write(leader.epoch(), current.tree); // the epoch was used up meanwhile
+            write(leader.epoch(), current.tree); // the epoch rolled over during the write
         } else if (current.isWritten && leader.hold()) {
             incoming = null;
             current.view.close();
@@ -187,7 +188,7 @@ final class Restoration {
         zab.out().trace(new TraceEvent.RestoreOutcomeUnknown(reason));
     }
 
-    /** Whether no snapshot of the history in memory may be begun, since the disk has another. */
+    /** Whether the disk is switching to the restored history. No snapshot of the in-memory tree may start meanwhile. */
     boolean isInstalling() {
         return installing != null;
     }
@@ -204,7 +205,10 @@ final class Restoration {
         outcomeDeadlineNanos = zab.now().plusMillis(OUTCOME_TIMEOUT_MILLIS);
     }
 
-    /** Once it is durable: an election that began before could end while this server still waits for its disk. */
+    /**
+     * Installs the tree in memory and steps down once the snapshot is durable. An earlier election could finish while this server is still
+     * waiting for its disk.
+     */
     private void replaceIfDue(Incoming current, ZabRole role) {
         if (!(role instanceof Leader leader)) {
             throw new IllegalStateException("a restored database was installed on disk but not in memory");
@@ -218,7 +222,7 @@ final class Restoration {
         }
     }
 
-    /** This server serves: what it serves is the ensemble's database. */
+    /** Reports the outcome of a restore. Called while this server is serving, when its tree is the ensemble's. */
     void served() {
         Zxid restore = undecided;
         if (restore == null) {

@@ -11,37 +11,37 @@ import io.matriarch.wire.election.PeerState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a server is at the moment: looking, following, observing or leading. A role holds everything that is only true in it, and
- * goes with it. It does not change the role itself; it says through {@link #endStep} what should follow.
+ * The current role of a server: looking, following, observing or leading. A role owns all state that is valid only in that role. It never
+ * performs a transition itself, but requests one through {@link #endStep}.
  */
 sealed interface Role permits Looking, DesignatedLeader, Following, Leading {
     PeerState state();
 
-    /** The leader or learner that takes the events of Zab. */
+    /** The leader or learner that handles Zab events. */
     default ZabRole zabRole() {
         return ZabRole.NONE;
     }
 
-    /** Who leads, as far as this role knows. */
+    /** The leader, or null if this role knows none. */
     default @Nullable ServerId leader() {
         return null;
     }
 
-    /** Called once, when the role begins. */
+    /** Called once when the role starts. */
     void enter(Now now);
 
-    /** Called once, when it ends. */
+    /** Called once when the role ends. */
     void leave(String reason);
 
-    /** Ends a step: does what is due at its end, and says what should follow this role; {@link Next#STAY} most of the time. */
+    /** Performs end-of-step work and returns the next transition, usually {@link Next#STAY}. */
     Next endStep();
 
     void notified(Now now, ServerId from, Notification n);
 
-    /** A datagram came, where elections are held with them. */
+    /** Handles a datagram of the UDP election algorithms. */
     default void datagramReceived(Now now, Event.DatagramReceived datagram) {}
 
-    /** For what the role waits for itself; the {@link #zabRole} is told before. */
+    /** Runs the role's own timers. Called after those of the {@link #zabRole}. */
     default void timePassed(Now now) {}
 
     default long deadlineNanos() {
@@ -54,26 +54,26 @@ sealed interface Role permits Looking, DesignatedLeader, Following, Leading {
 
     void learnerLinkUp(LinkId link, String address);
 
-    /** Who takes what comes over this connection on a quorum port. */
+    /** The handler of a quorum connection. */
     LinkOwner ownerOf(LinkId link);
 
-    /** Whether the host can listen for learners; it told so, or found out when it was to listen. */
+    /** Reports whether the host can listen on the quorum port, after a check or a failed bind. */
     default void quorumPortChecked(boolean isFree) {}
 
-    /** Whether this server may be on its own, so that of two an oracle is to be asked (ELECTION-3.9). */
+    /** Whether this server may be the only one running, so that a two-voter ensemble must poll the oracle (ELECTION-3.9). */
     boolean isAlone();
 
-    /** An oracle answered: what is a quorum may have changed. */
+    /** Called after an oracle response, which may have changed the quorum rule. */
     default void oracleAnswered(Now now) {}
 
-    /** The tree was rebuilt from disk; the {@link #zabRole} is told before. */
+    /** Called after the tree was rebuilt from disk and the {@link #zabRole} was notified. */
     default void reloaded() {}
 
-    /** What should follow a role. */
+    /** A requested role transition. */
     sealed interface Next {
         Next STAY = new Stay();
 
-        /** What an end for {@code reason}, if there is one, leads to. */
+        /** Returns STAY if {@code reason} is null, otherwise a transition to the successor or, without one, to an election. */
         static Next after(@Nullable String reason, @Nullable ServerId successor) {
             if (reason == null) {
                 return STAY;
@@ -85,10 +85,10 @@ sealed interface Role permits Looking, DesignatedLeader, Following, Leading {
 
         record Look(String reason) implements Next {}
 
-        /** Turn to {@code leader}, ourselves perhaps, without an election. */
+        /** Switches to {@code leader}, which may be this server, without an election. */
         record Succeed(ServerId leader, String reason) implements Next {}
 
-        /** Begin to follow or to lead. */
+        /** Starts following or leading. */
         record Become(Role role, String reason) implements Next {}
     }
 }

@@ -6,7 +6,7 @@ import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.wire.election.PeerState;
 
 /**
- * A server's role, and the one door from it to the next.
+ * Holds the current role and performs all role transitions.
  *
  * <pre>
  * start ──► Looking ──────────► Following, Leading
@@ -15,7 +15,7 @@ import io.matriarch.wire.election.PeerState;
  *              └───────────── DesignatedLeader ──► Following, Leading
  * </pre>
  *
- * Who follows or leads no more looks for a leader, or turns to the one that the last leader named.
+ * <p>When Following or Leading ends, the server enters DesignatedLeader if the last leader named a successor, and Looking otherwise.
  */
 final class RoleChanges {
     private static final int MOST_IN_A_STEP = 100;
@@ -28,7 +28,7 @@ final class RoleChanges {
     private final OracleWatch oracle;
     private Role role;
 
-    /** Begins with looking for a leader, once {@link #start} is called. */
+    /** The initial role is Looking, which is entered when {@link #start} is called. */
     RoleChanges(
             ZabContext zab,
             Election election,
@@ -54,10 +54,10 @@ final class RoleChanges {
     }
 
     /**
-     * Lets the role go as often as it says that another must follow.
+     * Performs transitions until the current role requests none.
      *
-     * @param isStopping whether no other may follow
-     * @return false if the role must end, and the server with it
+     * @param isStopping whether the server is stopping, so that no new role may start
+     * @return false if the role has ended and the server must stop
      */
     boolean settle(boolean isStopping) {
         for (int changes = 0; changes <= MOST_IN_A_STEP; changes++) {
@@ -112,7 +112,7 @@ final class RoleChanges {
         return from == Looking.class ? isJoined : !isJoined;
     }
 
-    /** Looking is for everybody, leading and following for participants, observing for observers. */
+    /** Any server may look. Only observers may observe, and only non-observers may lead or follow. */
     private boolean isOpen(PeerState state) {
         return switch (state) {
             case LOOKING -> true;

@@ -5,14 +5,11 @@ import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.election.Notification;
 
-/**
- * The configuration that came with a notification. One newer than ours is taken over by a server that looks for a leader, and
- * by no other (ELECTION-2.4, step 3; ELECTION-8.12).
- */
+/** Handles the configuration in a notification. Only a looking server adopts a newer one (ELECTION-2.4, step 3; ELECTION-8.12). */
 final class ToldConfiguration {
     private ToldConfiguration() {}
 
-    /** Whether the sender knows members that are not those of today. */
+    /** Whether the sender's configuration is older than this server's committed one. */
     static boolean isOutdated(ZabContext zab, Notification n) {
         String text = n.config();
         try {
@@ -25,7 +22,7 @@ final class ToldConfiguration {
         }
     }
 
-    /** Says whether the members are others now, or those of a pending configuration that this one puts an end to. */
+    /** Adopts the sender's configuration if it is newer. Returns whether the committed or the pending membership changed. */
     static boolean adopt(ZabContext zab, Notification n) {
         String text = n.config();
         if (text == null || !zab.configurations().mayChange()) {
@@ -39,7 +36,7 @@ final class ToldConfiguration {
             }
             zab.configurations().commit(Configuration.parse(text));
         } catch (MalformedException e) {
-            return false; // Compat: the rest of the message counts all the same
+            return false; // Compat: the rest of the notification is still processed
         }
         zab.history().showConfig(zab.now());
         return !zab.membership().committed().isSameBut(before)

@@ -1,7 +1,7 @@
 /**
- * A whole server without its host: {@link io.matriarch.core.peer.Peer#step} takes one event and answers with effects.
- * One object per role; one door from role to role.
+ * The state machine of a whole server. {@link io.matriarch.core.peer.Peer#step} takes one event and returns effects. Each role is one
+ * object, and one class performs all transitions.
  *
- * <p>Source: docs/architecture.md, ELECTION-4, docs/protocol/zab.md. May use: everything else in the core.
+ * <p>Specification: docs/architecture.md, ELECTION-4, docs/protocol/zab.md. May depend on all other core packages.
  */
 package io.matriarch.core.peer;

@@ -6,14 +6,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who changed what, or tried to, for the audit log (SURFACE-7).
+ * An attempted or completed change, for the audit log (SURFACE-7).
  *
- * @param sessionId whose request it was, or whose end
- * @param client null for what no client asked for: the removal of an ephemeral znode with its session
- * @param opcode the operation, inside a multi that of the part; closeSession for such a removal
- * @param path of the znode; null where several or none are meant
- * @param createMode flags of a creation; {@link #NO_MODE} for everything else
- * @param acl the access list that was to be set; null for everything else
+ * @param sessionId the session that sent the request, or that ended
+ * @param client null if no client requested the change, as when an ephemeral znode is deleted with its session
+ * @param opcode the operation, or the sub-operation of a multi; closeSession for such a deletion
+ * @param path the znode; null if the operation has no single path
+ * @param createMode the flags of a create; {@link #NO_MODE} for other operations
+ * @param acl the requested ACL; null for other operations
  */
 public record AuditedChange(
         long sessionId,
@@ -23,13 +23,13 @@ public record AuditedChange(
         int createMode,
         @Nullable List<Acl> acl,
         boolean isDone) {
-    /** Creates nothing. */
+    /** The create mode of operations that create no znode. */
     public static final int NO_MODE = -1;
 
     /**
-     * A connection when its request arrived.
+     * The client connection at the time of the request.
      *
-     * @param address IP without port
+     * @param address the IP address, without the port
      */
     public record Client(String address, List<Id> identities) {}
 }

@@ -13,17 +13,17 @@ import io.matriarch.wire.election.RepairMessage;
 import io.matriarch.wire.quorum.QuorumPacket;
 import org.jspecify.annotations.Nullable;
 
-/** Everything the core asks of its host, as values, in the order in which it must be begun. */
+/** An action that the core requests from its host. The host must start effects in the order in which they are emitted. */
 public sealed interface Effect {
 
-    /** Gives itself to the handler's method for its kind. */
+    /** Calls the handler method for this type of effect. */
     void performOn(Handler handler);
 
     // --- election port -------------------------------------------------------------------------------------------
 
     /**
-     * Give {@code notification} to {@code to}, dialling if there is no connection. Only the newest undelivered one per
-     * peer counts; it may get lost.
+     * Sends {@code notification} to {@code to}, connecting first if necessary. Delivery is not guaranteed, and a newer notification
+     * replaces an undelivered one for the same peer.
      */
     record SendNotification(ServerId to, Notification notification) implements Effect {
         @Override
@@ -32,7 +32,7 @@ public sealed interface Effect {
         }
     }
 
-    /** Send a datagram to {@code to}, at the address that is listed for it and from our own; it may get lost, or come twice. */
+    /** Sends a datagram from this server's configured address to that of {@code to}. It may be lost or duplicated. */
     record SendDatagram(ServerId to, Bytes body) implements Effect {
         @Override
         public void performOn(Handler handler) {
@@ -40,7 +40,7 @@ public sealed interface Effect {
         }
     }
 
-    /** Send a datagram to where one came from ({@link Event.DatagramReceived}). */
+    /** Sends a datagram to the source address of an {@link Event.DatagramReceived}. */
     record AnswerDatagram(String address, Bytes body) implements Effect {
         @Override
         public void performOn(Handler handler) {
@@ -48,7 +48,7 @@ public sealed interface Effect {
         }
     }
 
-    /** Send a repair message over the election connection to {@code to}; it is dropped if there is none. */
+    /** Sends a repair message over the election connection to {@code to}. It is dropped if there is no connection. */
     record SendRepair(ServerId to, RepairMessage message) implements Effect {
         @Override
         public void performOn(Handler handler) {
@@ -58,7 +58,7 @@ public sealed interface Effect {
 
     // --- quorum port ---------------------------------------------------------------------------------------------
 
-    /** Accept learners on the quorum port from now on ({@link Event.LearnerLinkUp}). */
+    /** Starts accepting learners on the quorum port ({@link Event.LearnerLinkUp}). */
     record ListenForLearners() implements Effect {
         @Override
         public void performOn(Handler handler) {
@@ -66,7 +66,7 @@ public sealed interface Effect {
         }
     }
 
-    /** Close the quorum port; links accepted so far are closed by effects of their own. */
+    /** Stops listening on the quorum port. Accepted connections are closed by separate effects. */
     record StopListening() implements Effect {
         @Override
         public void performOn(Handler handler) {
@@ -74,7 +74,7 @@ public sealed interface Effect {
         }
     }
 
-    /** Dial the quorum port of {@code leader}; answered by LeaderLinkUp or LinkDown for {@code link}. */
+    /** Connects to the quorum port of {@code leader}. The host reports LeaderLinkUp or LinkDown for {@code link}. */
     record ConnectToLeader(LinkId link, ServerId leader) implements Effect {
         @Override
         public void performOn(Handler handler) {
@@ -82,7 +82,7 @@ public sealed interface Effect {
         }
     }
 
-    /** Accept observers on the port for them from now on ({@link Event.ObserverLinkUp}), beside no other. */
+    /** Starts accepting observers on the observer master port ({@link Event.ObserverLinkUp}). */
     record ListenForObservers() implements Effect {
         @Override
         public void performOn(Handler handler) {
@@ -90,7 +90,7 @@ public sealed interface Effect {
         }
     }
 
-    /** Close the port for observers; links accepted so far are closed by effects of their own. */
+    /** Stops listening on the observer master port. Accepted connections are closed by separate effects. */
     record StopListeningForObservers() implements Effect {
         @Override
         public void performOn(Handler handler) {
@@ -98,7 +98,7 @@ public sealed interface Effect {
         }
     }
 
-    /** Dial the port for observers of {@code master}, a follower; answered by LeaderLinkUp or LinkDown for {@code link}. */
+    /** Connects to the observer master port of the follower {@code master}. The host reports LeaderLinkUp or LinkDown. */
     record ConnectToObserverMaster(LinkId link, ServerId master) implements Effect {
         @Override
         public void performOn(Handler handler) {
@@ -107,8 +107,8 @@ public sealed interface Effect {
     }
 
     /**
-     * Find out whether the machine at the other end of {@code link}, which we dialled, answers: connect to the same port once more
-     * and close that connection at once. An answer is a MachineAnswered; without one, nothing follows (ZAB-R29).
+     * Probes the machine at the other end of the outgoing connection {@code link}, by opening a second connection to the same port and
+     * closing it immediately. The host reports MachineAnswered if the machine responds, and nothing otherwise (ZAB-R29).
      */
     record AskMachine(LinkId link) implements Effect {
         @Override
@@ -124,7 +124,7 @@ public sealed interface Effect {
         }
     }
 
-    /** Send a piece of the stream that follows a SNAP packet; answered by LinkWritable once the link took it. */
+    /** Sends a chunk of the snapshot that follows a SNAP packet. The host reports LinkWritable once the chunk is written. */
     record SendSnapshotPiece(LinkId link, SnapshotPiece piece) implements Effect {
         @Override
         public void performOn(Handler handler) {
@@ -132,7 +132,7 @@ public sealed interface Effect {
         }
     }
 
-    /** Report LinkWritable once the link, a peer's or a client's, took everything that was sent to it so far. */
+    /** Requests a LinkWritable event once all data sent so far on this peer or client connection is written. */
     record AwaitWritable(LinkId link) implements Effect {
         @Override
         public void performOn(Handler handler) {
@@ -140,7 +140,7 @@ public sealed interface Effect {
         }
     }
 
-    /** Close a link of any kind, after what was sent before. No LinkDown follows. */
+    /** Closes a connection of any kind after the data already sent. No LinkDown follows. */
     record CloseLink(LinkId link, String reason) implements Effect {
         @Override
         public void performOn(Handler handler) {
@@ -157,7 +157,7 @@ public sealed interface Effect {
         }
     }
 
-    /** An answer or a watch notification (a Reply with xid -1). */
+    /** Sends a response, or a watch notification (a Reply with xid -1). */
     record SendReply(LinkId link, Reply reply) implements Effect {
         @Override
         public void performOn(Handler handler) {
@@ -165,7 +165,7 @@ public sealed interface Effect {
         }
     }
 
-    /** Deliver no further frames of this client until {@link ResumeReads}; frames already read may still come. */
+    /** Stops reading from this client until {@link ResumeReads}. Frames that were already read may still be delivered. */
     record PauseReads(LinkId link) implements Effect {
         @Override
         public void performOn(Handler handler) {
@@ -180,7 +180,7 @@ public sealed interface Effect {
         }
     }
 
-    /** Record it in the audit log; only where that is configured. */
+    /** Writes a record to the audit log. Emitted only if auditing is enabled. */
     record Audit(AuditedChange change) implements Effect {
         @Override
         public void performOn(Handler handler) {
@@ -189,11 +189,11 @@ public sealed interface Effect {
     }
 
     /**
-     * Judge what a client says to prove who it is; answered by {@link Event.ProofJudged}. Further proofs follow only then, as many as
-     * the scheme needs.
+     * Verifies a client's credentials. The host reports {@link Event.ProofJudged}. If the scheme needs several exchanges, the next one
+     * starts only after that event.
      *
-     * @param scheme one that the host said it can judge
-     * @param proof null if the client said nothing
+     * @param scheme an authentication scheme that the host supports
+     * @param proof the credentials or token; null if the client sent none
      */
     record JudgeProof(LinkId link, String scheme, @Nullable Bytes proof) implements Effect {
         @Override
@@ -205,10 +205,10 @@ public sealed interface Effect {
     // --- operator ------------------------------------------------------------------------------------------------
 
     /**
-     * Tell the operator what became of TransferRequested.
+     * Reports the result of a TransferRequested event.
      *
-     * @param isDone whether that server leads now, as far as this one can tell
-     * @param text what happened, for people
+     * @param isDone whether, as far as this server can tell, leadership has passed to the target
+     * @param text a human-readable description of the result
      */
     record TransferAnswered(long ticket, boolean isDone, String text) implements Effect {
         @Override
@@ -217,7 +217,7 @@ public sealed interface Effect {
         }
     }
 
-    /** Ask the oracle of two servers whether this one may go on alone; answered by OracleAnswered, whatever happens. */
+    /** Asks the oracle whether this server, one of two, may continue alone. The host always reports OracleAnswered. */
     record AskOracle() implements Effect {
         @Override
         public void performOn(Handler handler) {
@@ -225,9 +225,9 @@ public sealed interface Effect {
         }
     }
 
-    // --- storage: one ordered lane -------------------------------------------------------------------------------
+    // --- storage: the ordered write queue ------------------------------------------------------------------------
 
-    /** Whatever the host leaves to its storage. */
+    /** An effect that the host passes to its storage. */
     sealed interface ToStorage extends Effect {
         @Override
         default void performOn(Handler handler) {
@@ -236,17 +236,17 @@ public sealed interface Effect {
     }
 
     /**
-     * A write that a promise can rest on. The host performs these in order, forces them in groups as it likes, and
-     * reports {@link Event.Stored}.
+     * A write that acknowledgments depend on. The host performs these writes in order, may batch their fsyncs, and reports {@link
+     * Event.Stored}.
      */
     sealed interface StorageEffect extends ToStorage {
-        /** Ascends by one from effect to effect, from 1 at process start. */
+        /** The sequence number of the write. Tickets are consecutive and start at 1 in each process. */
         long ticket();
     }
 
     record Append(long ticket, LogEntry entry) implements StorageEffect {}
 
-    /** Cut every log record above {@code to}, and make snapshots that may contain more unusable (DISK-R9). */
+    /** Removes all log records after {@code to}, and invalidates snapshots that may contain later transactions (DISK-R9). */
     record Truncate(long ticket, Zxid to) implements StorageEffect {}
 
     record StoreAcceptedEpoch(long ticket, long epoch) implements StorageEffect {}
@@ -254,66 +254,66 @@ public sealed interface Effect {
     record StoreCurrentEpoch(long ticket, long epoch) implements StorageEffect {}
 
     /**
-     * Make snapshot {@code snapshotId}, all of whose pieces were written, the base of the database at {@code zxid}:
-     * force, rename, and let no older log record be replayed above it (DISK-R16).
+     * Makes the completely written snapshot {@code snapshotId} the base of the database at {@code zxid}. Storage fsyncs and renames it, and
+     * ensures that no older log record is replayed on top of it (DISK-R16).
      */
     record InstallSnapshot(long ticket, long snapshotId, Zxid zxid, boolean keepsCopy) implements StorageEffect {
-        /** Keeps a copy of the replaced history only if storage sees a reason to. */
+        /** Leaves it to storage to decide whether to keep a copy of the replaced history. */
         public InstallSnapshot(long ticket, long snapshotId, Zxid zxid) {
             this(ticket, snapshotId, zxid, false);
         }
     }
 
-    /** The next append starts a new log file. */
+    /** Makes the next append start a new log file. */
     record RollLog(long ticket) implements StorageEffect {}
 
-    /** Store the identity of the ensemble that the history belongs to (ZAB-20). */
+    /** Stores the ID of the ensemble that the history belongs to (ZAB-20). */
     record StoreEnsembleId(long ticket, EnsembleId ensemble) implements StorageEffect {}
 
     /**
-     * Keep the members as they are agreed and as they were proposed last (ZAB-14). To be performed at once as well: from
-     * now on the members of both are reached at their addresses there, at those of {@code lastSeen} first.
+     * Stores the committed and the last proposed configuration (ZAB-14). The host also applies them immediately: it connects to the members
+     * of both, and prefers the addresses in {@code lastSeen}.
      *
-     * @param lastSeen newer than {@code committed}, or the same
+     * @param lastSeen equal to or newer than {@code committed}
      */
     record StoreConfiguration(long ticket, Configuration committed, Configuration lastSeen) implements StorageEffect {}
 
-    // --- storage: beside the lane --------------------------------------------------------------------------------
+    // --- storage: operations without a ticket --------------------------------------------------------------------
 
     /**
-     * Write the next piece of a snapshot to a temporary file; the first piece opens it. Answered by
-     * SnapshotPieceWritten. No promise rests on it.
+     * Writes the next chunk of a snapshot to a temporary file, which the first chunk creates. The host reports SnapshotPieceWritten. No
+     * acknowledgment depends on this write.
      */
     record WriteSnapshot(long snapshotId, Zxid zxid, SnapshotPiece piece) implements ToStorage {}
 
-    /** Force and rename a finished snapshot of our own tree at {@code zxid}; answered by SnapshotFinished. */
+    /** Fsyncs and renames a complete snapshot of this server's tree at {@code zxid}. The host reports SnapshotFinished. */
     record FinishSnapshot(long snapshotId, Zxid zxid) implements ToStorage {}
 
-    /** Forget a snapshot of which not all pieces were written. */
+    /** Discards an incomplete snapshot. */
     record AbandonSnapshot(long snapshotId) implements ToStorage {}
 
     /**
-     * Read the next piece of the log's entries above {@code after} up to and with {@code upTo}; answered by {@link
-     * Event.LogRead}. The first with this {@code readId} begins, the others go on, until one is answered with the end or
-     * {@link EndLogRead} says that no more is wanted.
+     * Reads the next batch of log entries in the range ({@code after}, {@code upTo}]. The host reports {@link Event.LogRead}. The first
+     * effect with a given {@code readId} starts the read, and later ones continue it until it is complete or canceled by {@link
+     * EndLogRead}.
      *
-     * @param sizeFactor unavailable if there is more to read than so many times the newest snapshot; 0 for no limit
+     * @param sizeFactor the read is UNAVAILABLE if the range exceeds this multiple of the latest snapshot's size; 0 for no limit
      */
     record ReadLog(long readId, Zxid after, Zxid upTo, double sizeFactor) implements ToStorage {}
 
-    /** Nothing more is wanted of this read; an answer that is on its way may still come. */
+    /** Cancels a log read. A result that is already in flight may still arrive. */
     record EndLogRead(long readId) implements ToStorage {}
 
-    /** Recover the database from disk again, after everything on the lane; answered by Reloaded. */
+    /** Recovers the database from disk again, after all queued writes. The host reports Reloaded. */
     record ReloadDatabase() implements ToStorage {}
 
-    /** Read the records that {@code peer} requests; answered by {@link Event.RepairRead}. */
+    /** Reads the records that {@code peer} requests. The host reports {@link Event.RepairRead}. */
     record ReadForRepair(ServerId peer, RepairMessage.Request request) implements ToStorage {}
 
-    /** Use a peer's response to repair the log; answered by {@link Event.RepairApplied}. */
+    /** Repairs the log with a peer's response. The host reports {@link Event.RepairApplied}. */
     record ApplyRepair(ServerId peer, RepairMessage.Response response) implements ToStorage {}
 
-    // --- the rest ------------------------------------------------------------------------------------------------
+    // --- other ---------------------------------------------------------------------------------------------------
 
     record Trace(TraceEvent event) implements Effect {
         @Override
@@ -322,9 +322,9 @@ public sealed interface Effect {
         }
     }
 
-    /** Stop the process: {@code reason} says what, where, and what to do. Nothing follows. */
+    /** Stops the server. {@code reason} gives the problem, its location and the fix. No effect follows. */
     record Halt(String reason, boolean isClean, boolean isOfDamage) implements Effect {
-        /** For any other reason than damage that cannot be repaired. */
+        /** A halt for any reason other than unrepairable damage. */
         public Halt(String reason, boolean isClean) {
             this(reason, isClean, false);
         }
@@ -335,7 +335,7 @@ public sealed interface Effect {
         }
     }
 
-    /** One method per kind of effect, so that a new kind breaks the build until every host knows it. */
+    /** A visitor with one method per type of effect, so that a new type does not compile until every host handles it. */
     interface Handler {
         void on(SendNotification effect);
 

@@ -1,6 +1,6 @@
 package io.matriarch.core.port;
 
-/** Where a step puts its effects, in order. */
+/** Collects the effects of a step, in order. */
 @FunctionalInterface
 public interface EffectSink {
     void emit(Effect effect);

@@ -12,15 +12,13 @@ import io.matriarch.wire.quorum.QuorumPacket;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Everything that can happen to a server, as values. {@code Peer.step} takes one at a time and is the only way in.
- */
+/** An input to the core. {@code Peer.step} processes one event at a time and is the only entry point. */
 public sealed interface Event {
 
-    /** Gives itself to the handler's method for its kind. */
+    /** Calls the handler method for this type of event. */
     void deliverTo(Handler handler);
 
-    /** Time passed; the deadline that the core named may be reached. */
+    /** Time has passed, and the core's deadline may have been reached. */
     record TimePassed() implements Event {
         @Override
         public void deliverTo(Handler handler) {
@@ -30,7 +28,7 @@ public sealed interface Event {
 
     // --- election port -------------------------------------------------------------------------------------------
 
-    /** A notification arrived from the server at the other end of an election connection. */
+    /** A notification arrived on an election connection. */
     record NotificationReceived(ServerId from, Notification notification) implements Event {
         @Override
         public void deliverTo(Handler handler) {
@@ -38,7 +36,7 @@ public sealed interface Event {
         }
     }
 
-    /** An election connection to this server is in use now. */
+    /** An election connection to {@code peer} was established. */
     record ElectionLinkUp(ServerId peer) implements Event {
         @Override
         public void deliverTo(Handler handler) {
@@ -46,7 +44,7 @@ public sealed interface Event {
         }
     }
 
-    /** The election connection to this server is gone. */
+    /** The election connection to {@code peer} was closed. */
     record ElectionLinkDown(ServerId peer) implements Event {
         @Override
         public void deliverTo(Handler handler) {
@@ -54,7 +52,7 @@ public sealed interface Event {
         }
     }
 
-    /** Dialling this server's election port was refused: no process listens there (ELECTION-F2). */
+    /** A connection to the election port of {@code peer} was refused, so no process is listening there (ELECTION-F2). */
     record PeerRefused(ServerId peer) implements Event {
         @Override
         public void deliverTo(Handler handler) {
@@ -63,10 +61,10 @@ public sealed interface Event {
     }
 
     /**
-     * A datagram arrived, where elections are held with them.
+     * A datagram of a UDP election algorithm arrived.
      *
-     * @param address where an answer goes; only the host reads it
-     * @param from the member that is listed at just this address and port; null if none is
+     * @param address the source address, for a reply; opaque to the core
+     * @param from the member that is configured with exactly this address and port; null if there is none
      */
     record DatagramReceived(String address, @Nullable ServerId from, Bytes body) implements Event {
         @Override
@@ -78,8 +76,8 @@ public sealed interface Event {
     // --- quorum port ---------------------------------------------------------------------------------------------
 
     /**
-     * Our dial to a leader or observer master succeeded ({@link Effect.ConnectToLeader}, {@link
-     * Effect.ConnectToObserverMaster}). A failed dial is a {@link LinkDown}.
+     * A connection requested by {@link Effect.ConnectToLeader} or {@link Effect.ConnectToObserverMaster} was established. A failure is
+     * reported as {@link LinkDown}.
      */
     record LeaderLinkUp(LinkId link) implements Event {
         @Override
@@ -88,7 +86,7 @@ public sealed interface Event {
         }
     }
 
-    /** A learner connected to our quorum port. */
+    /** A learner connected to the quorum port. */
     record LearnerLinkUp(LinkId link, String address) implements Event {
         @Override
         public void deliverTo(Handler handler) {
@@ -96,7 +94,7 @@ public sealed interface Event {
         }
     }
 
-    /** An observer connected to our port for observers. */
+    /** An observer connected to the observer master port. */
     record ObserverLinkUp(LinkId link, String address) implements Event {
         @Override
         public void deliverTo(Handler handler) {
@@ -112,9 +110,9 @@ public sealed interface Event {
     }
 
     /**
-     * The host tried whether it can listen on the quorum port, or failed to ({@link Effect.ListenForLearners}).
+     * The host checked whether it can listen on the quorum port, or failed to perform {@link Effect.ListenForLearners}.
      *
-     * @param problem why it cannot, and what to do; null if it can
+     * @param problem the cause and the fix; null if the port is available
      */
     record QuorumPortChecked(@Nullable String problem) implements Event {
         @Override
@@ -124,9 +122,9 @@ public sealed interface Event {
     }
 
     /**
-     * The machine at the other end of {@code link} answers ({@link Effect.AskMachine}).
+     * The machine at the other end of {@code link} responded to a probe ({@link Effect.AskMachine}).
      *
-     * @param isRefused whether no process listens on that port any more
+     * @param isRefused whether it refused the connection, so that no process is listening on the port
      */
     record MachineAnswered(LinkId link, boolean isRefused) implements Event {
         @Override
@@ -135,7 +133,7 @@ public sealed interface Event {
         }
     }
 
-    /** The next piece of the stream that follows a SNAP packet. */
+    /** The next chunk of the snapshot that follows a SNAP packet. */
     record SnapshotPieceReceived(LinkId link, SnapshotPiece piece) implements Event {
         @Override
         public void deliverTo(Handler handler) {
@@ -143,7 +141,7 @@ public sealed interface Event {
         }
     }
 
-    /** The link took what it had been given; more may be sent. */
+    /** The connection has written its pending data and can accept more. */
     record LinkWritable(LinkId link) implements Event {
         @Override
         public void deliverTo(Handler handler) {
@@ -151,7 +149,7 @@ public sealed interface Event {
         }
     }
 
-    /** A link of any kind ended, or a dial failed. Nothing more arrives from it. */
+    /** A connection of any kind was closed or could not be opened. This is the last event for {@code link}. */
     record LinkDown(LinkId link, String reason) implements Event {
         @Override
         public void deliverTo(Handler handler) {
@@ -161,7 +159,7 @@ public sealed interface Event {
 
     // --- client port ---------------------------------------------------------------------------------------------
 
-    /** What comes from a client, or concerns only it. */
+    /** An event from or about a single client. */
     sealed interface OfClient extends Event {
         @Override
         default void deliverTo(Handler handler) {
@@ -172,45 +170,45 @@ public sealed interface Event {
     /**
      * A client connected.
      *
-     * @param address its IP, without port
-     * @param identities who it has proved to be before its first byte, such as by a certificate
+     * @param address its IP address, without the port
+     * @param identities the identities established before its first byte, for example by a TLS certificate
      */
     record ClientLinkUp(LinkId link, String address, List<Id> identities) implements OfClient {
-        /** Takes a copy of the list. */
+        /** Copies the list. */
         public ClientLinkUp {
             identities = List.copyOf(identities);
         }
 
-        /** Nobody in particular. */
+        /** A client without identities. */
         public ClientLinkUp(LinkId link, String address) {
             this(link, address, List.of());
         }
     }
 
-    /** One frame of a client without its length prefix: first a ConnectRequest, then requests. */
+    /** A frame from a client, without its length prefix. The first is a ConnectRequest, and the rest are requests. */
     record ClientFrame(LinkId link, Bytes frame) implements OfClient {}
 
     /**
-     * The host looked at what a client said to prove who it is ({@link Effect.JudgeProof}).
+     * The result of {@link Effect.JudgeProof}.
      *
-     * @param isAccepted so far: a scheme may need several proofs
-     * @param answer for the client; null if there is nothing to say
-     * @param gained who the client is, as soon as that is certain
+     * @param isAccepted whether this exchange succeeded; a scheme may need several
+     * @param answer the token to return to the client; null if there is none
+     * @param gained the client's identities, once they are established
      */
     record ProofJudged(
             LinkId link, boolean isAccepted, @Nullable Bytes answer, List<Id> gained) implements OfClient {
-        /** Takes a copy of the list. */
+        /** Copies the list. */
         public ProofJudged {
             gained = List.copyOf(gained);
         }
     }
 
-    /** The operator wants this session to end, whichever server its client is connected to. */
+    /** An operator requests closing this session, whichever server its client is connected to. */
     record SessionEndRequested(long sessionId) implements OfClient {}
 
     // --- storage -------------------------------------------------------------------------------------------------
 
-    /** Every storage effect with a ticket up to this one is durable. */
+    /** Every storage effect with a ticket up to and including this one is durable. */
     record Stored(long ticket) implements Event {
         @Override
         public void deliverTo(Handler handler) {
@@ -226,7 +224,7 @@ public sealed interface Event {
         }
     }
 
-    /** One more {@link Effect.WriteSnapshot} of this snapshot was taken; the next may follow. */
+    /** Another {@link Effect.WriteSnapshot} of this snapshot has completed, and the next may be emitted. */
     record SnapshotPieceWritten(long snapshotId) implements Event {
         @Override
         public void deliverTo(Handler handler) {
@@ -234,7 +232,7 @@ public sealed interface Event {
         }
     }
 
-    /** A snapshot of ours is complete and durable ({@link Effect.FinishSnapshot}). */
+    /** A snapshot of this server's tree is complete and durable ({@link Effect.FinishSnapshot}). */
     record SnapshotFinished(long snapshotId, Zxid zxid) implements Event {
         @Override
         public void deliverTo(Handler handler) {
@@ -243,19 +241,19 @@ public sealed interface Event {
     }
 
     /**
-     * A piece of the log ({@link Effect.ReadLog}).
+     * A batch of log entries ({@link Effect.ReadLog}).
      *
-     * @param entries the next ones, contiguous with those before; perhaps none
-     * @param progress whether more follow
+     * @param entries the next entries, contiguous with the previous batch; may be empty
+     * @param progress whether more entries follow
      */
     record LogRead(long readId, List<LogEntry> entries, Progress progress) implements Event {
-        /** How the reading stands. */
+        /** The state of the read. */
         public enum Progress {
-            /** Ask again. */
+            /** More entries are available and must be requested. */
             MORE,
-            /** That was all. */
+            /** The range has been read completely. */
             DONE,
-            /** What was asked for is not, or not certainly, in the log without a hole, or it is too much of it. */
+            /** The log is not known to contain the range without gaps, or the range is too large. */
             UNAVAILABLE
         }
 
@@ -294,7 +292,7 @@ public sealed interface Event {
      */
     record RepairApplied(ServerId peer, @Nullable Damage remaining) implements OfRepair {}
 
-    /** A write, force or read failed: {@code what} names file and cause. The server halts. */
+    /** A write, fsync or read failed, and the server halts. {@code what} names the file and the cause. */
     record StorageFailed(String what) implements Event {
         @Override
         public void deliverTo(Handler handler) {
@@ -304,7 +302,7 @@ public sealed interface Event {
 
     // --- operator ------------------------------------------------------------------------------------------------
 
-    /** What the oracle says ({@link Effect.AskOracle}); one that cannot be asked says no. */
+    /** The oracle's response ({@link Effect.AskOracle}). An oracle that cannot be read counts as no. */
     record OracleAnswered(boolean isYes) implements Event {
         @Override
         public void deliverTo(Handler handler) {
@@ -313,9 +311,9 @@ public sealed interface Event {
     }
 
     /**
-     * The operator wants {@code server} to lead; answered by TransferAnswered with this {@code ticket}, once.
+     * An operator requests a leadership transfer. The core emits exactly one TransferAnswered with this {@code ticket}.
      *
-     * @param server null for the one that is fit best
+     * @param server the target; null for the most suitable server
      */
     record TransferRequested(long ticket, @Nullable ServerId server) implements Event {
         @Override
@@ -324,7 +322,7 @@ public sealed interface Event {
         }
     }
 
-    /** The operator asks for a snapshot of the tree that is no older than this; it begins while clients are served. */
+    /** An operator requests a snapshot that is at least as recent as this event. It starts once the server is serving. */
     record SnapshotRequested() implements Event {
         @Override
         public void deliverTo(Handler handler) {
@@ -333,8 +331,8 @@ public sealed interface Event {
     }
 
     /**
-     * The operator has {@code tree}, which is taken over, put in the place of the database. Only a leader does it. {@link
-     * TraceEvent.DatabaseRestored} or {@link TraceEvent.DatabaseNotRestored} tells what became of it.
+     * An operator requests restoring {@code tree}, of which the core takes ownership. Only a leader accepts the request. The result is
+     * traced as {@link TraceEvent.DatabaseRestored} or {@link TraceEvent.DatabaseNotRestored}.
      */
     record DatabaseBrought(DataTree tree) implements Event {
         @Override
@@ -344,8 +342,8 @@ public sealed interface Event {
     }
 
     /**
-     * The operator asks the server to stop: sessions stay, links close, nothing new is promised. A leader hands over first, if
-     * it can; asked again meanwhile, it stops at once.
+     * An operator requests a graceful stop. Connections close and nothing more is acknowledged, but sessions stay alive. A leader first
+     * transfers leadership if it can. A second request stops the server immediately.
      */
     record StopRequested() implements Event {
         @Override
@@ -354,7 +352,7 @@ public sealed interface Event {
         }
     }
 
-    /** One method per kind of event, so that a new kind breaks the build until every handler knows it. */
+    /** A visitor with one method per type of event, so that a new type does not compile until every handler handles it. */
     interface Handler {
         void on(TimePassed event);
 

@@ -1,8 +1,8 @@
 package io.matriarch.core.port;
 
 /**
- * One connection of a client or of a peer on the quorum port, for its whole life; never reused by a process. The host
- * numbers the connections it accepts from 1 up; the core numbers those it asks to dial from -1 down.
+ * Identifies a client or quorum connection. A process never reuses an ID. The host numbers accepted connections upward from 1, and the core
+ * numbers outgoing connections downward from -1.
  */
 public record LinkId(long value) {
     @Override

@@ -6,7 +6,7 @@ import io.matriarch.wire.Zxid;
 /**
  * One record of the transaction log.
  *
- * @param zxid its zxid, equal to the one in the payload's header
- * @param payload header, body and optional digest, exactly as proposed (ZAB-6.1)
+ * @param zxid the zxid, equal to the one in the payload's header
+ * @param payload the header, body and optional digest, exactly as proposed (ZAB-6.1)
  */
 public record LogEntry(Zxid zxid, Bytes payload) {}

@@ -1,21 +1,21 @@
 package io.matriarch.core.port;
 
 /**
- * The two clocks of one instant.
+ * The readings of both clocks at one instant.
  *
- * @param nanos monotonic time in nanoseconds, for timeouts only; its zero means nothing
- * @param wallMillis wall-clock time in milliseconds since 1970, only for what ZooKeeper stores (transaction headers,
- *     session ids); it may jump
+ * @param nanos monotonic time in nanoseconds, with an arbitrary origin; used only for timeouts
+ * @param wallMillis wall-clock time in milliseconds since 1970, which may jump; used only for stored values such as transaction headers and
+ *     session ids
  */
 public record Now(long nanos, long wallMillis) {
     private static final long NANOS_PER_MILLI = 1_000_000;
 
-    /** The monotonic instant {@code millis} after this one, in nanoseconds. */
+    /** Returns the monotonic time {@code millis} after this instant, in nanoseconds. */
     public long plusMillis(long millis) {
         return nanos + millis * NANOS_PER_MILLI;
     }
 
-    /** Whole milliseconds of a span of nanoseconds. */
+    /** Converts nanoseconds to whole milliseconds. */
     public static long millis(long nanos) {
         return nanos / NANOS_PER_MILLI;
     }
@@ -25,7 +25,7 @@ public record Now(long nanos, long wallMillis) {
         return (nanos - earlierNanos) / NANOS_PER_MILLI;
     }
 
-    /** Whether {@code deadlineNanos} is reached; Long.MAX_VALUE, which stands for no deadline, never is. */
+    /** Whether {@code deadlineNanos} has been reached. Long.MAX_VALUE means no deadline and is never reached. */
     public boolean isAtOrAfter(long deadlineNanos) {
         return deadlineNanos != Long.MAX_VALUE && nanos - deadlineNanos >= 0;
     }

@@ -7,20 +7,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a server knows when it starts, or after it rebuilt its tree from disk.
+ * The state recovered from disk, at startup or after a reload.
  *
- * @param tree the tree with every logged transaction applied, committed or not
- * @param snapshotZxid zxid of the snapshot the tree was built from; 0 for an empty database
- * @param lastLogged zxid of the last log record, or of the snapshot if that is newer
- * @param replayedCount log records that were applied above that snapshot
- * @param replayedBytes their length in the log
+ * @param tree the tree with every logged transaction applied, whether committed or not
+ * @param snapshotZxid the zxid of the snapshot that the tree was built from; 0 for an empty database
+ * @param lastLogged the zxid of the last log record, or of the snapshot if that is higher
+ * @param replayedCount the number of log records applied on top of the snapshot
+ * @param replayedBytes the size of those records
  * @param recent the last log entries, contiguous, oldest first, ending at {@code lastLogged}; may be empty
- * @param recentBase the position just before the first of {@code recent}; {@code lastLogged} if there is none
- * @param acceptedEpoch highest epoch promised
- * @param currentEpoch epoch of the last leader whose history was taken over in full
- * @param isTrusted false if the log is known to be incomplete: the server must not vote with it (DISK-R4)
+ * @param recentBase the zxid that precedes the first entry of {@code recent}; {@code lastLogged} if it is empty
+ * @param acceptedEpoch the highest epoch promised to a leader
+ * @param currentEpoch the epoch of the last leader that this server completed synchronization with
+ * @param isTrusted false if the log is known to be incomplete, so that the server must not vote with it (DISK-R4)
  * @param ensemble the ensemble that the history belongs to, if known
- * @param damage why the history could not be loaded; null if it could
+ * @param damage the damage that prevented loading the history; null if there is none
  */
 public record Recovered(
         DataTree tree,

@@ -4,12 +4,11 @@ import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.SnapshotPiece;
 
 /**
- * Takes what storage finds on disk, in this order: {@code snapshotStarted}, its pieces, then the log entries above it,
- * ascending. A snapshot that turns out to be broken is followed by another {@code snapshotStarted}: everything taken so
- * far is then forgotten.
+ * Receives the recovered data in this order: {@code snapshotStarted}, the snapshot's chunks, and the later log entries in zxid order. If a
+ * snapshot turns out to be corrupt, {@code snapshotStarted} is called again and the sink discards everything received so far.
  */
 public interface RecoverySink {
-    /** A snapshot follows; {@code zxid} 0 without any piece is the empty database. */
+    /** Starts a snapshot. A {@code zxid} of 0 with no chunks is the empty database. */
     void snapshotStarted(Zxid zxid);
 
     void snapshotPiece(SnapshotPiece piece);

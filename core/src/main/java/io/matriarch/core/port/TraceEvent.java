@@ -7,11 +7,11 @@ import io.matriarch.wire.election.PeerState;
 import java.util.Locale;
 
 /**
- * What the core tells about itself, typed. The host prints one line each, at {@link #level()}, in the words of {@link
- * #sentence()}; its election journal keeps what tells of elections.
+ * A typed diagnostic event from the core. The host logs {@link #sentence()} at {@link #level()}, and records election events in the
+ * election journal.
  */
 public sealed interface TraceEvent {
-    /** ERROR this server stops; WARN an operator can act; INFO a few an hour; DEBUG per link; TRACE per message. */
+    /** ERROR: the server stops. WARN: an operator can act. INFO: a few per hour. DEBUG: per connection. TRACE: per message. */
     enum Level {
         ERROR,
         WARN,
@@ -36,13 +36,13 @@ public sealed interface TraceEvent {
     }
 
     /**
-     * What happened, as one sentence without its subject, which is this server: {@code "leads epoch 5"}. The facts that an operator
-     * searches a log for have one form everywhere: {@code server 2}, {@code epoch 5}, {@code round 7}, {@code 0x500000003} for a
-     * zxid, {@code session 0x1000a}, {@code host:port}. What came from outside may stand in it as it came: the host escapes it.
+     * The log text. Its implied subject is this server, as in {@code "leads epoch 5"}. Searchable values always have the same form: {@code
+     * server 2}, {@code epoch 5}, {@code round 7}, {@code 0x500000003} for a zxid, {@code session 0x1000a}, {@code host:port}. The text may
+     * contain untrusted input, which the host must escape.
      */
     String sentence();
 
-    // What an event is of, and at which level it is told, where these are not the election and INFO.
+    // Mixins that override the default topic (ELECTION) and level (INFO).
 
     sealed interface OfZab extends TraceEvent {
         @Override
@@ -79,7 +79,7 @@ public sealed interface TraceEvent {
         }
     }
 
-    /** A vote as people read it: (epoch, zxid, sid), and the round in which it was cast. */
+    /** A vote for display: (epoch, zxid, server id) and the round in which it was cast. */
     record Vote(long peerEpoch, Zxid zxid, ServerId leader, long round) {
         @Override
         public boolean equals(Object other) {
@@ -101,7 +101,7 @@ public sealed interface TraceEvent {
             return "(" + peerEpoch + ", " + zxid + ", " + leader + ") in round " + round;
         }
 
-        /** The same in words, and {@code nobody} for the vote of a server that only asks. */
+        /** Formats the vote for a log line. A vote without a candidate is shown as {@code nobody}. */
         String words() {
             return leader.value() < 0
                     ? "nobody in round " + round
@@ -110,7 +110,7 @@ public sealed interface TraceEvent {
         }
     }
 
-    /** Why one vote beats another (ELECTION-3.3). */
+    /** The reason why one vote replaces another (ELECTION-3.3). */
     enum VoteRule {
         HIGHER_EPOCH("higher epoch"),
         HIGHER_ZXID("same epoch, higher zxid"),
@@ -129,7 +129,7 @@ public sealed interface TraceEvent {
         }
     }
 
-    /** What ended the wait for further votes (ELECTION-3.7, ELECTION-F1 to ELECTION-F3, ELECTION-3.8). */
+    /** The rule that decided an election (ELECTION-3.7, ELECTION-F1 to ELECTION-F3, ELECTION-3.8). */
     enum DecisionRule {
         ALL_HEARD("all voters responded and none has a better vote", " (ELECTION-F1)"),
         REST_DOWN("the remaining voters are known to be down", " (ELECTION-F2)"),
@@ -145,7 +145,7 @@ public sealed interface TraceEvent {
             this.clause = clause;
         }
 
-        /** With the clause of the protocol, for those who study an election. */
+        /** The description, followed by the ID of the protocol rule if there is one. */
         public String words() {
             return words + clause;
         }
@@ -187,7 +187,7 @@ public sealed interface TraceEvent {
         }
     }
 
-    /** Dialling {@code peer} was refused: no process listens there, and none is waited for (ELECTION-F2). */
+    /** {@code peer} refused a connection, so the election does not wait for its vote (ELECTION-F2). */
     record PeerKnownDown(ServerId peer) implements AtDebug {
         @Override
         public String sentence() {
@@ -212,7 +212,7 @@ public sealed interface TraceEvent {
         }
     }
 
-    /** A decision or a candidacy was given up; {@code reason} says why. */
+    /** This server abandoned a decision or a vote. */
     record DecisionDropped(Vote vote, String reason) implements TraceEvent {
         @Override
         public String sentence() {
@@ -221,11 +221,11 @@ public sealed interface TraceEvent {
     }
 
     /**
-     * {@code leader} was elected, and this server could not follow it in time: it votes as if that one were down, for so many rounds
-     * or until nobody else could be elected for a while.
+     * {@code leader} was elected, but this server could not join it in time. This server votes as if the leader were down for {@code
+     * rounds} rounds, or until the exclusion times out because no other leader is elected.
      *
-     * @param problem what the quorum port of {@code leader} does
-     * @param failures how often that happened since it was followed last
+     * @param problem the behavior of the leader's quorum port
+     * @param failures the number of failures since that leader was last joined
      */
     record LeaderUnreachable(ServerId leader, long triedMillis, String problem, int failures, int rounds)
             implements TraceEvent {
@@ -241,7 +241,7 @@ public sealed interface TraceEvent {
         }
     }
 
-    /** {@code vote} would have been adopted, but for this: its leader could not be followed lately. Told once in a round. */
+    /** {@code vote} was ignored because its candidate recently could not be joined. Traced once per round and candidate. */
     record VotePassedOver(Vote vote) implements AtDebug {
         @Override
         public String sentence() {
@@ -249,7 +249,7 @@ public sealed interface TraceEvent {
         }
     }
 
-    /** This server was elected, and no quorum connected to it: it lets others lead for so many rounds, if they can. */
+    /** This server was elected, but no quorum connected to it. It prefers other candidates for {@code rounds} rounds. */
     record LeaderNotFollowed(long waitedMillis, int failures, int rounds) implements TraceEvent {
         @Override
         public Level level() {
@@ -265,9 +265,9 @@ public sealed interface TraceEvent {
     }
 
     /**
-     * This server does not vote for itself any more, since it cannot listen for those who would follow it, or does so again.
+     * This server withdrew its candidacy because it cannot listen on its quorum port, or resumed it.
      *
-     * @param problem why not, and what to do; empty if it can
+     * @param problem the cause and the fix; empty if the port is available
      */
     record CandidacyChanged(boolean isCandidate, String problem) implements TraceEvent {
         @Override
@@ -283,7 +283,7 @@ public sealed interface TraceEvent {
         }
     }
 
-    /** discovery, synchronization, broadcast: the phases of Zab, on a leader or a learner. */
+    /** A leader or learner entered a phase of Zab: discovery, synchronization or broadcast. */
     record PhaseEntered(String phase, long epoch) implements TraceEvent {
         @Override
         public Level level() {
@@ -298,7 +298,7 @@ public sealed interface TraceEvent {
         }
     }
 
-    /** The leader's NEWLEADER was acknowledged by a quorum: it leads {@code epoch} from now on. */
+    /** A quorum acknowledged NEWLEADER, so this server is the established leader of {@code epoch}. */
     record LeaderEstablished(long epoch, Zxid history, long millisSinceElection) implements TraceEvent {
         @Override
         public String sentence() {
@@ -307,21 +307,21 @@ public sealed interface TraceEvent {
         }
     }
 
-    /** A server that served behind {@code leader} does not any more; it heard of it so long ago. */
+    /** A serving learner lost {@code leader}. The last packet arrived {@code millisSinceHeard} earlier. */
     record LeaderLost(ServerId leader, long millisSinceHeard, String reason) implements TraceEvent {
         @Override
         public String sentence() {
             return "loses its leader, server " + leader + ", last contact " + millisSinceHeard + " ms ago: " + why();
         }
 
-        /** The reason, without naming the leader again. */
+        /** The reason, without a prefix that would name the leader a second time. */
         public String why() {
             String again = "lost server " + leader + " (leader): ";
             return reason.startsWith(again) ? reason.substring(again.length()) : reason;
         }
     }
 
-    /** The first time that this server, while it serves, sees a transaction of {@code epoch} committed. */
+    /** This server committed its first transaction of {@code epoch} while serving. */
     record FirstCommit(long epoch, Zxid zxid) implements AtDebug {
         @Override
         public String sentence() {
@@ -329,7 +329,7 @@ public sealed interface TraceEvent {
         }
     }
 
-    /** The leader went into {@code epoch} with those who follow it, without an election (ZAB-5). */
+    /** The leader and its learners moved to {@code epoch} without an election (ZAB-5). */
     record EpochRolledOver(long epoch, Zxid history, long millis) implements TraceEvent {
         @Override
         public String sentence() {
@@ -338,7 +338,7 @@ public sealed interface TraceEvent {
         }
     }
 
-    /** All up to {@code last} is committed, and {@code successor} is to lead: the others were told so. */
+    /** The leader committed everything up to {@code last} and instructed the learners to switch to {@code successor}. */
     record LeadHandedOver(ServerId successor, Zxid last) implements TraceEvent {
         @Override
         public String sentence() {
@@ -353,7 +353,7 @@ public sealed interface TraceEvent {
         }
     }
 
-    /** A configuration of the ensemble is agreed, to this server's knowledge. */
+    /** This server learned that a configuration is committed. */
     record ConfigurationAgreed(long version, int members) implements OfZab {
         @Override
         public String sentence() {
@@ -383,7 +383,7 @@ public sealed interface TraceEvent {
         }
     }
 
-    /** A session that only its server knew is being made known to all. */
+    /** A local session is being upgraded to a global session. */
     record SessionMadeGlobal(long sessionId) implements OfSession, AtDebug {
         @Override
         public String sentence() {
@@ -392,10 +392,10 @@ public sealed interface TraceEvent {
     }
 
     /**
-     * A client asked for what nobody could read: the transaction would have had {@code sizeBytes} at least. It was told so;
-     * {@code jute.maxbuffer}, the same on all servers, decides the limit.
+     * A write was rejected because its transaction, of at least {@code sizeBytes}, would be too large for servers to read. The limit
+     * derives from {@code jute.maxbuffer}, which must be the same on all servers.
      *
-     * @param opcode what it asked for, such as 14 for multi
+     * @param opcode the operation, such as 14 for multi
      */
     record WriteTooLong(long sessionId, int opcode, long sizeBytes, int limitBytes) implements OfSession, AtWarn {
         @Override
@@ -406,12 +406,12 @@ public sealed interface TraceEvent {
     }
 
     /**
-     * A write goes beyond a quota, as the first since one was within it. It is refused if the limit is hard and quotas are
-     * enforced ({@code enforceQuota}).
+     * A write exceeds a quota. Traced only for the first such write after one within the quota. The write is rejected if the quota is hard
+     * and {@code enforceQuota} is set.
      *
-     * @param path of the znode with the quota
-     * @param unit what is limited: bytes or znodes
-     * @param usage what there would be
+     * @param path the znode that has the quota
+     * @param unit the limited quantity: bytes or znodes
+     * @param usage the usage that the write would result in
      */
     record QuotaExceeded(String path, String unit, boolean isHard, long usage, long limit)
             implements OfSession, AtWarn {
@@ -422,7 +422,7 @@ public sealed interface TraceEvent {
         }
     }
 
-    /** Clients are served without a quorum, for reading, from now on or no more. */
+    /** The server entered or left read-only mode. */
     record ReadOnlyChanged(boolean isReadOnly) implements OfSession {
         @Override
         public String sentence() {
@@ -439,7 +439,7 @@ public sealed interface TraceEvent {
         }
     }
 
-    /** An operator had the database replaced by another, which is served now. */
+    /** An online restore succeeded, and the restored database is being served. */
     record DatabaseRestored(Zxid zxid) implements OfStorage {
         @Override
         public String sentence() {
@@ -447,7 +447,7 @@ public sealed interface TraceEvent {
         }
     }
 
-    /** An operator wanted to have the database replaced, and it was not. */
+    /** An online restore failed, and the database is unchanged. */
     record DatabaseNotRestored(String reason) implements OfStorage, AtWarn {
         @Override
         public String sentence() {
@@ -463,7 +463,7 @@ public sealed interface TraceEvent {
         }
     }
 
-    /** After this transaction the tree was not the one that its digest tells of (ZAB-6.2); {@code consequence} follows. */
+    /** After this transaction, the tree did not match its digest (ZAB-6.2). {@code consequence} describes the reaction. */
     record DigestMismatch(Zxid zxid, String consequence) implements OfStorage, AtWarn {
         @Override
         public String sentence() {
@@ -482,7 +482,7 @@ public sealed interface TraceEvent {
         }
     }
 
-    /** Something of the host that is worth a line and asks for nothing; like a {@link Warning}, it has a subject of its own. */
+    /** An informational message from the host. Like a {@link Warning}, its text has its own subject. */
     record Notice(Topic topic, String text) implements TraceEvent {
         @Override
         public String sentence() {
@@ -490,7 +490,7 @@ public sealed interface TraceEvent {
         }
     }
 
-    /** Something an operator should know; {@code text} says what, where, and what to do. */
+    /** A warning for the operator. {@code text} gives the problem, its location and the fix. */
     record Warning(Topic topic, String text) implements AtWarn {
         @Override
         public String sentence() {

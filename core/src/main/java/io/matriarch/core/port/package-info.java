@@ -1,7 +1,7 @@
 /**
- * What passes the border of the core: events in, effects out, both plain values, and the few ids and times they carry.
+ * The interface between the core and its host: events, effects, and the IDs and times that they carry. All are plain values.
  *
- * <p>Source: docs/architecture.md. May use: wire, {@code core.quorum} for configurations, and {@code core.tree}
- * for the database that recovery hands over.
+ * <p>Specification: docs/architecture.md. May depend on: wire, {@code core.quorum} for configurations, and {@code core.tree} for the
+ * recovered database.
  */
 package io.matriarch.core.port;

@@ -11,18 +11,17 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who is a member of the ensemble, in which role, where, and which sets of participants decide: a value (ELECTION-5,
- * ZAB-14).
+ * An immutable ensemble configuration: the members, their roles and addresses, and the quorum rule (ELECTION-5, ZAB-14).
  *
- * @param version zxid of the transaction that made it; 0 for one that no leader has established yet
- * @param members by id, ascending; at least one participant
- * @param groups groups and weights of the participants; null if a majority of them decides
+ * @param version the zxid of the transaction that created it; 0 if no leader has established it yet
+ * @param members the members by server id; at least one is a participant
+ * @param groups the groups and weights of the participants; null for majority quorums
  */
 public record Configuration(
         long version,
         SortedMap<ServerId, Member> members,
         @Nullable QuorumGroups groups) {
-    /** Throws IllegalArgumentException if nobody could ever decide. */
+    /** Throws IllegalArgumentException if no quorum is possible. */
     public Configuration(long version, SortedMap<ServerId, Member> members, @Nullable QuorumGroups groups) {
         this.version = version;
         this.members = Collections.unmodifiableSortedMap(new TreeMap<>(members));
@@ -30,43 +29,42 @@ public record Configuration(
         verifier(MajorityVerifier::new);
     }
 
-    /** These members, of which a majority, or the groups, decide. */
+    /** Creates a configuration from a collection of members. */
     public static Configuration of(long version, Collection<Member> members, @Nullable QuorumGroups groups) {
         SortedMap<ServerId, Member> bySid = new TreeMap<>();
         members.forEach(member -> bySid.put(member.sid(), member));
         return new Configuration(version, bySid, groups);
     }
 
-    /** One server without an ensemble: nobody has to reach it, and it shows no membership. */
+    /** The configuration of a standalone server: one member without addresses, and an empty text. */
     public static Configuration standalone(ServerId self) {
         return of(0, List.of(new Member(self, true, List.of(), null, null)), null);
     }
 
     /**
-     * Reads the form of ELECTION-5.2; the order of the lines does not matter, a missing version is 0.
+     * Parses the format of ELECTION-5.2. Lines may be in any order, and the version defaults to 0.
      *
-     * @throws MalformedException if it is no configuration, or one in which nobody could ever decide
+     * @throws MalformedException if the text is invalid or no quorum is possible
      */
     public static Configuration parse(String text) {
         return ConfigurationText.parse(text);
     }
 
-    /** The version that {@code text} names, without looking at anything else; 0 if it names none. */
+    /** Extracts the version from {@code text} without parsing the rest; 0 if it has none. */
     public static long versionIn(String text) {
         return ConfigurationText.versionIn(text);
     }
 
-    /** The form of ELECTION-5.2: server lines, groups, weights, version, no line feed at the end; "" standalone. */
+    /** Formats as in ELECTION-5.2: servers, groups, weights and version, without a trailing newline. Empty if standalone. */
     public String text() {
         return isStandalone() ? "" : ConfigurationText.text(this);
     }
 
-    /** The same members and groups, as another version. */
     public Configuration withVersion(long newVersion) {
         return new Configuration(newVersion, members, groups);
     }
 
-    /** The same, with the addresses that {@code known} has in place of wildcards. */
+    /** Returns a copy in which wildcard addresses are replaced by the concrete addresses in {@code known}. */
     public Configuration callableAs(Configuration known) {
         if (members.values().stream().noneMatch(Member::hasWildcard)) {
             return this;
@@ -77,7 +75,7 @@ public record Configuration(
         return of(version, named, groups);
     }
 
-    /** Whether members, roles, all addresses, groups and weights are the same (ELECTION-5.3). */
+    /** Whether the two configurations are equal apart from their version (ELECTION-5.3). */
     public boolean isSameBut(Configuration other) {
         return withVersion(other.version).equals(other);
     }
@@ -87,19 +85,19 @@ public record Configuration(
         return members.get(sid);
     }
 
-    /** Whether this server is a member that votes. */
+    /** Whether {@code sid} is a voting member. */
     public boolean isParticipant(ServerId sid) {
         Member member = members.get(sid);
         return member != null && member.isParticipant();
     }
 
-    /** Whether this server is a member that only observes. */
+    /** Whether {@code sid} is a non-voting member. */
     public boolean isObserver(ServerId sid) {
         Member member = members.get(sid);
         return member != null && !member.isParticipant();
     }
 
-    /** The participants, ascending. */
+    /** The participants, in ascending order. */
     public List<ServerId> participants() {
         return members.values().stream()
                 .filter(Member::isParticipant)
@@ -107,7 +105,7 @@ public record Configuration(
                 .toList();
     }
 
-    /** Whether this server votes in both, and the others reach its quorum port at the same places. */
+    /** Whether the member {@code sid} is a participant in {@code next}, with unchanged addresses. */
     public boolean keepsAsVoter(ServerId sid, Configuration next) {
         Member now = members.get(sid);
         Member then = next.members.get(sid);
@@ -115,9 +113,9 @@ public record Configuration(
     }
 
     /**
-     * The rule by which sets of participants decide.
+     * Creates the quorum verifier.
      *
-     * @param majority the rule over the participants where there are no groups; only tests replace it
+     * @param majority creates the verifier if there are no groups; only tests replace it
      */
     QuorumVerifier verifier(Function<List<ServerId>, QuorumVerifier> majority) {
         return groups == null ? majority.apply(participants()) : new HierarchicalVerifier(participants(), groups);

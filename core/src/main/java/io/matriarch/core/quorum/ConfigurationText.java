@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The text of a configuration, as it stands in notifications, in NEWLEADER, in its znode and in files (ELECTION-5.2). */
+/** Parses and formats the configuration text used in notifications, NEWLEADER, /zookeeper/config and files (ELECTION-5.2). */
 final class ConfigurationText {
     private static final String SERVER = "server.";
     private static final String GROUP = "group.";
@@ -54,7 +54,7 @@ final class ConfigurationText {
         }
     }
 
-    /** The last line that names a version is the last line of most texts. Throws MalformedException if it is no number. */
+    /** Searches from the end, where the version usually is. Throws MalformedException if it is not a number. */
     static long versionIn(String text) {
         int at = text.lastIndexOf(VERSION);
         if (at < 0) {

@@ -11,16 +11,16 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * More than half of the groups, each won by more than half of its weight (ELECTION-5.3). A server of weight 0 votes and
- * follows, but its vote tips nothing and it never leads.
+ * Hierarchical quorums: a majority of the groups, each with more than half of its weight (ELECTION-5.3). A server with weight 0 votes and
+ * follows, but never affects a quorum and never leads.
  */
 public final class HierarchicalVerifier implements QuorumVerifier {
     private final SortedSet<ServerId> voters;
     private final QuorumGroups groups;
-    /** Groups that weigh something; the others do not exist. */
+    /** The groups with a positive weight. Other groups are ignored. */
     private final List<Set<ServerId>> deciding = new ArrayList<>();
 
-    /** Quorums of these voters; throws IllegalArgumentException if no set of them could ever be one. */
+    /** Throws IllegalArgumentException if these voters can never form a quorum. */
     public HierarchicalVerifier(Collection<ServerId> voters, QuorumGroups groups) {
         this.voters = Collections.unmodifiableSortedSet(new TreeSet<>(voters));
         this.groups = groups;

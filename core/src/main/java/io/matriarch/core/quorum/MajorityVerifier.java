@@ -7,11 +7,11 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** More than half of the voters; every voter weighs the same. */
+/** Majority quorums: more than half of the voters, all with equal weight. */
 public final class MajorityVerifier implements QuorumVerifier {
     private final SortedSet<ServerId> voters;
 
-    /** A majority of these; throws IllegalArgumentException if there is none. */
+    /** Throws IllegalArgumentException if {@code voters} is empty. */
     public MajorityVerifier(Collection<ServerId> voters) {
         if (voters.isEmpty()) {
             throw new IllegalArgumentException("an ensemble needs at least one participant");

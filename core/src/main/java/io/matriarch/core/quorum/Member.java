@@ -7,13 +7,13 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One server of the configuration (ELECTION-5.1).
+ * One server in a configuration (ELECTION-5.1).
  *
- * @param sid its id
- * @param isParticipant a participant votes and is counted, an observer is not
- * @param addresses where the others reach it; empty only for a standalone server
- * @param client where clients reach it; null if its line has no client part
- * @param secureClient where clients reach it over TLS; null if its line has no such part
+ * @param sid the server id
+ * @param isParticipant true for a participant, which votes; false for an observer
+ * @param addresses the addresses for other servers; empty only for a standalone server
+ * @param client the address for clients; null if the server line has none
+ * @param secureClient the address for TLS clients; null if the server line has none
  */
 public record Member(
         ServerId sid,
@@ -25,7 +25,7 @@ public record Member(
         addresses = List.copyOf(addresses);
     }
 
-    /** A member at one address, without a client part. */
+    /** Creates a member with one address and no client address. */
     public static Member at(ServerId sid, boolean isParticipant, MemberAddress address) {
         return new Member(sid, isParticipant, List.of(address), null, null);
     }
@@ -33,30 +33,30 @@ public record Member(
     /**
      * Parses the value of a {@code server.N} line.
      *
-     * @throws io.matriarch.wire.MalformedException with a text that says what is allowed
+     * @throws io.matriarch.wire.MalformedException with a message that describes the expected format
      */
     public static Member parse(ServerId sid, String value) {
         return MemberLine.parse(sid, value);
     }
 
-    /** The value of this member's {@code server.N} line, the role always written (ELECTION-5.2). */
+    /** The value of this member's {@code server.N} line. It always includes the role (ELECTION-5.2). */
     public String text() {
         return MemberLine.text(this);
     }
 
-    /** Whether the others cannot call this server at an address that is written here. */
+    /** Whether any address is a wildcard, which other servers cannot connect to. */
     public boolean hasWildcard() {
         return addresses.stream().anyMatch(MemberAddress::isWildcard);
     }
 
-    /** Whether both are reached by the others at the same places. */
+    /** Whether both members have matching addresses. */
     boolean isWhere(Member other) {
         return addresses.size() == other.addresses.size()
                 && IntStream.range(0, addresses.size())
                         .allMatch(i -> addresses.get(i).isWhere(other.addresses.get(i)));
     }
 
-    /** The same, at the addresses of {@code known} if that is the same place and these are none to call. */
+    /** Returns a copy with the addresses of {@code known} if they are concrete and match this member's wildcards. */
     Member callableAs(@Nullable Member known) {
         return known != null && hasWildcard() && !known.hasWildcard() && isWhere(known)
                 ? new Member(sid, isParticipant, known.addresses, client, secureClient)

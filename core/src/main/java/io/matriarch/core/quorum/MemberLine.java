@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The value of a {@code server.N} line, read and written (ELECTION-5.1, ELECTION-5.2):
+ * Parses and formats the value of a {@code server.N} line (ELECTION-5.1, ELECTION-5.2).
  *
  * <pre>
  * host:quorumPort:electionPort[:role][|host:quorumPort:electionPort[:role]]...[;[[host:]clientPort][;[host:]securePort]]
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class MemberLine {
     private static final String SHAPE =
             "must read host:quorumPort:electionPort[:participant|observer][;[host:]clientPort]";
-    /** Compat: what Apache takes a client port without a host to mean. */
+    /** Compat: ZooKeeper's default host for a client port. */
     private static final String ANY_HOST = "0.0.0.0";
 
     private MemberLine() {}
@@ -92,7 +92,7 @@ final class MemberLine {
         return new HostPort(fields.get(0), portOf("client port", fields.get(1), 0));
     }
 
-    /** Splits at colons, except inside the brackets of a leading IPv6 literal, which lose their brackets. */
+    /** Splits at colons, except inside a leading IPv6 literal, whose brackets are removed. */
     private static List<String> fieldsOf(String text) {
         List<String> fields = new ArrayList<>();
         String rest = text;
@@ -123,7 +123,7 @@ final class MemberLine {
                 return port;
             }
         } catch (NumberFormatException e) {
-            // Falls through to the same complaint.
+            // Reported below, like a number that is out of range.
         }
         throw new MalformedException(what + " '" + text + "' must be a number from " + least + " to 65535");
     }

@@ -9,8 +9,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * The two configurations that a server knows: the committed one and the one seen last. While the latter is newer, a
- * reconfiguration is pending, and whatever needs a quorum needs one in both (ZAB-14, ZAB-18.37).
+ * The two configurations that a server knows: the committed one and the last seen one.
+ *
+ * <p>Invariant: {@code lastSeen.version() >= committed.version()}. While it is greater, a reconfiguration is pending, and every decision
+ * needs a quorum of both (ZAB-14, ZAB-18.37).
  */
 public final class Membership {
     private final ServerId self;
@@ -23,9 +25,11 @@ public final class Membership {
     private SortedSet<ServerId> voters;
 
     /**
-     * @param self our id, which need not be a member's
-     * @param lastSeen the committed one, or a newer one
-     * @param majority the rule over the participants where there are no groups; only tests replace it
+     * Creates the membership.
+     *
+     * @param self this server's id, which need not belong to a member
+     * @param lastSeen the committed configuration or a newer one
+     * @param majority creates the verifier if there are no groups; only tests replace it
      */
     public Membership(
             ServerId self,
@@ -41,22 +45,22 @@ public final class Membership {
         this.voters = union();
     }
 
-    /** A membership with nothing pending. */
+    /** Creates a membership with no pending reconfiguration. */
     public static Membership of(ServerId self, Configuration committed) {
         return new Membership(self, committed, committed, MajorityVerifier::new);
     }
 
-    /** Our own id. */
+    /** This server's id. */
     public ServerId self() {
         return self;
     }
 
-    /** What was agreed last. */
+    /** The last committed configuration. */
     public Configuration committed() {
         return committed;
     }
 
-    /** The newest that was proposed to us; the committed one if nothing is pending. */
+    /** The newest configuration proposed to this server; the committed one if none is pending. */
     public Configuration lastSeen() {
         return lastSeen;
     }
@@ -67,14 +71,14 @@ public final class Membership {
     }
 
     /**
-     * The rule for every decision at the time when it is asked: a quorum of the committed configuration, and while another
-     * is pending one of that too; the voters are those of both. The object stays the same for good.
+     * The joint quorum rule: a quorum of the committed configuration and of the pending one, if any. Its voters are the union of both. The
+     * returned object is a live view that reflects later changes.
      */
     public QuorumVerifier active() {
         return active;
     }
 
-    /** The rule of the committed configuration alone, for what was proposed before the pending one. */
+    /** The quorum rule of the committed configuration alone, for proposals that precede the pending one. */
     public QuorumVerifier ofCommitted() {
         return ofCommitted;
     }
@@ -84,22 +88,22 @@ public final class Membership {
         return other.verifier(majority).isQuorum(has);
     }
 
-    /** Whether this server only observes. One that is no member at all follows, without a vote (ZAB-4). */
+    /** Whether this server is an observer. A server that is not a member at all acts as a non-voting follower (ZAB-4). */
     public boolean isObserver() {
         return committed.isObserver(self);
     }
 
-    /** Whether this server votes in the committed configuration, and so may be voted for (ELECTION-3.2). */
+    /** Whether this server is a participant in the committed configuration, and so may be a candidate (ELECTION-3.2). */
     public boolean isVoter() {
         return committed.isParticipant(self);
     }
 
-    /** Another configuration is proposed, or the one that was is dropped in favour of an older one. */
+    /** Sets the last seen configuration. An older one than before discards the pending reconfiguration. */
     public void see(Configuration proposed) {
         set(committed, proposed.version() > committed.version() ? proposed : committed);
     }
 
-    /** A configuration is agreed; what is pending stays pending only if it is newer. */
+    /** Sets the committed configuration. A pending one remains pending only if it is newer. */
     public void commit(Configuration agreed) {
         if (agreed.version() < committed.version()) {
             throw new IllegalStateException("the configuration would go back from version "
@@ -122,7 +126,7 @@ public final class Membership {
         return Collections.unmodifiableSortedSet(union);
     }
 
-    /** Both configurations at once (ELECTION-3.5, ELECTION-5.3). */
+    /** The joint quorum rule of both configurations (ELECTION-3.5, ELECTION-5.3). */
     private final class Active implements QuorumVerifier {
         @Override
         public SortedSet<ServerId> voters() {
@@ -144,7 +148,7 @@ public final class Membership {
             return ofCommitted.mustTakeTheLeader();
         }
 
-        /** The committed configuration says it; of who only joins, the pending one (ELECTION-3.3). */
+        /** The weight in the committed configuration, or in the pending one for a server that is being added (ELECTION-3.3). */
         @Override
         public long weight(ServerId sid) {
             return ofCommitted.isVoter(sid) ? ofCommitted.weight(sid) : ofLastSeen.weight(sid);

@@ -1,11 +1,10 @@
 package io.matriarch.core.quorum;
 
 /**
- * What a two-server ensemble was told from outside (ELECTION-3.9): whether this server may go on alone. The host asks;
- * here is only the last answer, and whether one is wanted.
+ * The latest response of the external oracle that decides which of two servers may continue alone (ELECTION-3.9). The host does the
+ * polling.
  *
- * <p>An answer counts only while this server needs it, that is while the other one is away; every time that begins, the
- * answers from before are forgotten.
+ * <p>A response is valid only while it is needed, that is, while the other server is absent. Each new absence starts without a response.
  */
 public final class Oracle {
     private boolean isNeeded = true;
@@ -17,12 +16,12 @@ public final class Oracle {
         NO
     }
 
-    /** Whether the other server is away, so that an answer is wanted. */
+    /** Whether the other server is absent, so that a response is needed. */
     public boolean isNeeded() {
         return isNeeded;
     }
 
-    /** The other server is away from now on, or is back; a change forgets the last answer. */
+    /** Sets whether the other server is absent. A change discards the last response. */
     public void setNeeded(boolean needed) {
         if (needed != isNeeded) {
             isNeeded = needed;
@@ -30,14 +29,14 @@ public final class Oracle {
         }
     }
 
-    /** The oracle answered. */
+    /** Records a response, if one is needed. */
     public void said(boolean isYes) {
         if (isNeeded) {
             answer = isYes ? Answer.YES : Answer.NO;
         }
     }
 
-    /** Whether it has not answered since an answer is wanted. */
+    /** Whether a response is needed and none has arrived yet. */
     public boolean isSilent() {
         return isNeeded && answer == Answer.NONE;
     }

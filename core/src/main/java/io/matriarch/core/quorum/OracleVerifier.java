@@ -6,18 +6,18 @@ import java.util.SortedSet;
 import java.util.function.Predicate;
 
 /**
- * A majority; of exactly two servers also this one alone, while the oracle says so (ELECTION-3.9). Two quorums need not
- * share a server then: that they are never both formed is the oracle's promise (docs/configuration.md).
+ * Majority quorums, except that one of exactly two servers is a quorum on its own while the oracle allows it (ELECTION-3.9). Quorums then
+ * need not intersect. The oracle must guarantee that it never allows both servers at once (docs/configuration.md).
  *
- * <p>Deviation: Apache's takes any set for a quorum if the oracle agrees, the empty one too, and so may commit what is on no
- * disk. Here this server itself must be in it.
+ * <p>Deviation: if the oracle agrees, ZooKeeper accepts any set as a quorum, even the empty one, and so may commit a transaction that is on
+ * no disk. Matriarch requires this server to be in the set.
  */
 public final class OracleVerifier implements QuorumVerifier {
     private final MajorityVerifier majority;
     private final ServerId self;
     private final Oracle oracle;
 
-    /** @param self the server that asks the oracle; alone only if it is one of two voters */
+    /** Creates the verifier for the server {@code self}, which can be a quorum on its own only if it is one of two voters. */
     public OracleVerifier(Collection<ServerId> voters, ServerId self, Oracle oracle) {
         this.majority = new MajorityVerifier(voters);
         this.self = self;

@@ -9,10 +9,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Which servers stand together in a group, and how much each weighs (ELECTION-5.3).
+ * The groups and weights of hierarchical quorums (ELECTION-5.3).
  *
- * @param groups servers by the number of their group
- * @param weights 0 or more, by server; one that is not named weighs 1
+ * @param groups the servers of each group, by group number
+ * @param weights the non-negative weight of each server; the default is 1
  */
 public record QuorumGroups(SortedMap<Long, Set<ServerId>> groups, SortedMap<ServerId, Long> weights) {
     public QuorumGroups {
@@ -22,12 +22,12 @@ public record QuorumGroups(SortedMap<Long, Set<ServerId>> groups, SortedMap<Serv
         weights = Collections.unmodifiableSortedMap(new TreeMap<>(weights));
     }
 
-    /** The weight of a server that stands in a group; 0 for one that is in none. */
+    /** The weight of a server; 0 if it is in no group. */
     public long weight(ServerId sid) {
         return groups.values().stream().anyMatch(group -> group.contains(sid)) ? weights.getOrDefault(sid, 1L) : 0;
     }
 
-    /** What all these servers weigh together. */
+    /** The total weight of these servers. */
     public long weightOf(Collection<ServerId> sids) {
         long sum = 0;
         for (ServerId sid : sids) {
@@ -36,7 +36,7 @@ public record QuorumGroups(SortedMap<Long, Set<ServerId>> groups, SortedMap<Serv
         return sum;
     }
 
-    /** The lines {@code group.N=a:b:c}, then {@code weight.N=w}, as the configuration text has them (ELECTION-5.2). */
+    /** Formats the {@code group.N=a:b:c} lines, followed by the {@code weight.N=w} lines (ELECTION-5.2). */
     public String configText() {
         StringBuilder text = new StringBuilder();
         groups.forEach((group, sids) -> text.append("group.")

@@ -4,23 +4,23 @@ import io.matriarch.wire.ServerId;
 import java.util.SortedSet;
 import java.util.function.Predicate;
 
-/** Decides which sets of voters are a quorum. Any two quorums of one verifier share a voter, but for {@link OracleVerifier}. */
+/** Decides which sets of voters are a quorum. Any two quorums of one verifier intersect, except with {@link OracleVerifier}. */
 public interface QuorumVerifier {
-    /** All voters, ascending by id. */
+    /** All voters, in ascending order of id. */
     SortedSet<ServerId> voters();
 
-    /** Whether the voters for which {@code has} holds are a quorum; servers that are no voters do not count. */
+    /** Whether the voters for which {@code has} holds are a quorum. Non-voters are ignored. */
     boolean isQuorum(Predicate<ServerId> has);
 
     /** The weight of a server; 0 for one that is unknown or may not lead (ELECTION-3.3). */
     long weight(ServerId sid);
 
-    /** Whether an oracle is to say that there is a quorum, and has not answered yet (ELECTION-3.9). */
+    /** Whether the result depends on an oracle that has not responded yet (ELECTION-3.9). */
     default boolean isUndecided() {
         return false;
     }
 
-    /** Whether an oracle has decided against this server, so that any leader is to be followed (ELECTION-3.9). */
+    /** Whether the oracle has decided against this server, which must then follow any leader (ELECTION-3.9). */
     default boolean mustTakeTheLeader() {
         return false;
     }

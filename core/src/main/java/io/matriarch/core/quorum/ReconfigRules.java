@@ -1,13 +1,13 @@
 package io.matriarch.core.quorum;
 
 /**
- * Whether and how the members may be changed while a server runs (ZAB-14, CLIENT-15).
+ * The rules for dynamic reconfiguration (ZAB-14, CLIENT-15).
  *
- * @param isEnabled whether they may at all; if not, the version stays 0 and no configuration of others is taken over
- * @param isStandalone whether this server is one without an ensemble
- * @param minVoters fewer participants than this are refused: 2, or 1 where one server may be an ensemble
+ * @param isEnabled whether reconfiguration is enabled; if not, the version stays 0 and configurations from other servers are ignored
+ * @param isStandalone whether this server runs in standalone mode
+ * @param minVoters the minimum number of participants: 2, or 1 if a single server may be an ensemble
  */
 public record ReconfigRules(boolean isEnabled, boolean isStandalone, int minVoters) {
-    /** The members never change. */
+    /** Static membership. */
     public static final ReconfigRules DISABLED = new ReconfigRules(false, false, 2);
 }

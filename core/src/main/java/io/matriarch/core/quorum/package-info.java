@@ -1,6 +1,6 @@
 /**
- * Who is a member of the ensemble and which sets of voters decide.
+ * Ensemble membership and quorum rules.
  *
- * <p>Source: ELECTION-5, ZAB-14. May use: wire.
+ * <p>Specification: ELECTION-5, ZAB-14. May depend on: wire.
  */
 package io.matriarch.core.quorum;

@@ -20,23 +20,23 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server's part in elections over datagrams (ELECTION-9.2). In every state it acknowledges each vote, however often that comes, and
- * gives out challenges. The round rises by one when it begins to look, and when it ends to.
+ * AuthFastLeaderElection, which exchanges votes over UDP (ELECTION-9.2). In every state, a server acknowledges each vote, including
+ * duplicates, and issues challenges. The round is incremented on entering LOOKING and again on leaving it.
  */
 public final class AuthFastLeaderElection extends DatagramElection {
-    /** Compat: servers of 3.4 count their tags from 0, and mix them up with ours where they are equal. */
+    /** Compat: ZooKeeper 3.4 numbers its tags from 0 and confuses them with equal tags from other servers. */
     private static final long FIRST_TAG = 1L << 32;
 
     private final boolean isChallenging;
-    /** Decides the challenges that this process gives out: it needs to remember none. */
+    /** The secret from which challenges are derived, so that they need not be stored. */
     private final long secret;
 
-    /** Who counts its tags from 0. */
+    /** The servers identified as ZooKeeper 3.4, by their tags or challenges. */
     private final Set<ServerId> serversOf34 = new TreeSet<>();
 
     private long nextTag;
 
-    /** @param isChallenging whether a vote counts only if it carries the challenge of its receiver */
+    /** Creates the election state. If {@code isChallenging}, a vote counts only if it carries its receiver's challenge. */
     public AuthFastLeaderElection(Membership membership, boolean isChallenging, EffectSink out, Random random) {
         super(membership, out);
         this.isChallenging = isChallenging;
@@ -57,7 +57,7 @@ public final class AuthFastLeaderElection extends DatagramElection {
         setRound(round() + 1);
     }
 
-    /** Compat: servers of 3.4 do, above all with challenges. */
+    /** Compat: ZooKeeper 3.4 servers are slow to join, especially with challenges. */
     @Override
     public boolean isJoinedLate() {
         return !serversOf34.isEmpty();
@@ -73,7 +73,7 @@ public final class AuthFastLeaderElection extends DatagramElection {
 
     // --- datagrams -----------------------------------------------------------------------------------------------
 
-    /** What a member of the ensemble sent; null if it is to be ignored. */
+    /** Decodes a datagram from another member. Returns null if the datagram must be ignored. */
     @Nullable
     VoteDatagram read(Event.DatagramReceived datagram) {
         if (isStranger(datagram.from())) {
@@ -82,20 +82,20 @@ public final class AuthFastLeaderElection extends DatagramElection {
         try {
             return VoteDatagram.decode(datagram.body());
         } catch (MalformedException e) {
-            return null; // whoever sent it, the next datagram may be a vote
+            return null; // ignore it; the next datagram may be valid
         }
     }
 
-    /** Who is not listed at just this address and port has no vote; our own echo says nothing new. */
+    /** Whether the sender is this server, or matches no member's address and port. */
     private boolean isStranger(@Nullable ServerId from) {
         return from == null || from.equals(membership().self());
     }
 
     /**
-     * Answers what is to be answered in every state.
+     * Sends the replies that are required in every state: a challenge for a request, an acknowledgment for a vote.
      *
-     * @param vote whom this server votes for or follows
-     * @return whether {@code heard} may be counted: it is not a vote without the right challenge
+     * @param vote this server's vote, or the leader that it follows
+     * @return whether {@code heard} may be processed; false for a vote without the correct challenge
      */
     boolean answer(@Nullable ServerId from, VoteDatagram heard, PeerState state, Vote vote) {
         if (from == null) {
@@ -125,7 +125,7 @@ public final class AuthFastLeaderElection extends DatagramElection {
         }
     }
 
-    /** They count them in the upper half, and draw 31 bits for the lower one. */
+    /** ZooKeeper 3.4 puts a counter in the upper 32 bits of a challenge and 31 random bits in the lower 32. */
     private static boolean isChallengeOf34(long challenge) {
         return challenge >>> 48 == 0 && (int) challenge >= 0;
     }
@@ -134,7 +134,7 @@ public final class AuthFastLeaderElection extends DatagramElection {
         return !isChallenging || vote.challenge() == challenge(from, vote.tag());
     }
 
-    /** The same for every request with this tag, so that copies and late datagrams do no harm. */
+    /** Derives the challenge from the sender and the tag, so that duplicate and delayed requests are harmless. */
     private long challenge(ServerId from, long tag) {
         long mixed = secret ^ (from.value() * 0x9E3779B97F4A7C15L) ^ Long.rotateLeft(tag, 17);
         mixed = (mixed ^ (mixed >>> 30)) * 0xBF58476D1CE4E5B9L;
@@ -146,18 +146,18 @@ public final class AuthFastLeaderElection extends DatagramElection {
         out().emit(new Effect.SendDatagram(to, datagram.encode()));
     }
 
-    // --- for the attempt -----------------------------------------------------------------------------------------
+    // --- used by the attempt -------------------------------------------------------------------------------------
 
     long nextTag() {
         return nextTag++;
     }
 
-    /** The tag that {@link #nextTag} will answer. */
+    /** The tag that {@link #nextTag} returns next. */
     long tagsEnd() {
         return nextTag;
     }
 
-    /** Whether {@code server} is of ZooKeeper 3.4, as far as was heard. */
+    /** Whether {@code server} has been identified as ZooKeeper 3.4. */
     boolean isOf34(ServerId server) {
         return serversOf34.contains(server);
     }

@@ -13,17 +13,19 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compat: when this server lets those of ZooKeeper 3.4 go first (ELECTION-9.3, g). With challenges such a server reads what others send
- * in few moments only, seconds apart. To elect another server it has to hear its own new vote, and needs several such moments; to lead,
- * only one vote of ours, as it began with a vote for itself.
+ * Compat: decides when this server withholds its candidacy in favor of ZooKeeper 3.4 servers (ELECTION-9.3, g).
+ *
+ * <p>With challenges, a 3.4 server reads datagrams only during short windows that are seconds apart. To elect another server it must
+ * receive its own updated vote, which takes several windows. To be elected it needs only one vote from this server, because it starts by
+ * voting for itself.
  */
 final class Deference {
-    /** After that this server stands, too: those that it waits for may have older histories, or not run. */
+    /** After this time, this server becomes a candidate too. The 3.4 servers may have older histories or be down. */
     private static final int PATIENCE_MILLIS = 10_000;
 
-    /** A round that lasts longer has got stuck. */
+    /** A round that lasts longer is considered stuck. */
     private static final int ROUND_MILLIS = 5_000;
-    /** A vote of 3.4 may need many tries, and each new round begins them anew. */
+    /** The round timeout with 3.4 servers. Their votes may need many attempts, and each new round restarts them. */
     private static final int ROUND_WITH_34_MILLIS = 30_000;
 
     private final AuthFastLeaderElection election;
@@ -46,7 +48,7 @@ final class Deference {
         return election.isJoinedLate() ? ROUND_WITH_34_MILLIS : ROUND_MILLIS;
     }
 
-    /** This server stands for the rest of the round. */
+    /** Makes this server a candidate for the rest of the round. */
     void end(Now now) {
         endNanos = now.nanos();
     }
@@ -55,29 +57,28 @@ final class Deference {
         return endNanos;
     }
 
-    /** Whether this server does not stand now: those of ours that are there are no quorum without one of 3.4. */
+    /** Whether this server withholds its candidacy now, because the responsive Matriarch voters are not a quorum on their own. */
     boolean isDue(Now now) {
         return isBesideOldVoters()
                 && !now.isAtOrAfter(endNanos)
                 && !verifier.isQuorum(voter -> !election.isOf34(voter) && !hearing.isSilent(now, voter));
     }
 
-    /** Whether a server of 3.4 may follow this one before it can say so. */
+    /** Whether a 3.4 server may start following this server before its vote arrives. */
     boolean isBesideOldVoters() {
         return election.isChallenging() && election.isJoinedLate();
     }
 
-    /** These have connected to follow this server; returns whether that is news of any. */
+    /** Records the servers that have connected to follow this server. Returns whether any of them is new. */
     boolean awaitedBy(Collection<ServerId> servers) {
         return learners.addAll(servers);
     }
 
     /**
-     * Whether {@code voter} follows this server, whether or not its vote has arrived here: it does so for 5 s, and casts no other vote
-     * meanwhile.
+     * Whether {@code voter} follows this server, even if its vote has not arrived. It follows for 5 s and casts no other vote meanwhile.
      *
-     * @param vote for this server
-     * @param word what {@code voter} said last of whom it follows
+     * @param vote the vote for this server
+     * @param word the last datagram in which {@code voter} reported its leader
      */
     boolean isAwaitedBy(ServerId voter, Vote vote, @Nullable VoteDatagram word) {
         boolean isSaid = word != null
@@ -87,7 +88,7 @@ final class Deference {
         return isSaid || learners.contains(voter);
     }
 
-    /** Whether {@code vote} is for one to let go first: its log is as long as ours. */
+    /** Whether {@code vote} names a 3.4 server to defer to: one whose log is at least as long as this server's. */
     boolean isTo(Vote vote, ZxidCandidates candidates) {
         return election.isOf34(vote.leader())
                 && !candidates.isPassedOver(vote.leader())

@@ -9,13 +9,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** When each voter was heard in an attempt to find a leader, and which of them hears nothing itself. */
+/** Tracks when each voter was last heard from during an attempt, and detects voters that send but do not receive. */
 final class Hearing {
-    /** Nobody votes for a server that was silent for so long: every server that runs answers each vote. */
+    /** A server that is silent for this long gets no votes, because a running server acknowledges every vote. */
     private static final int SILENCE_MILLIS = 2_000;
-    /** Compat: one of 3.4 hears nothing while it waits for challenges. */
+    /** Compat: a ZooKeeper 3.4 server receives nothing while it waits for challenges. */
     private static final int SILENCE_OF_34_MILLIS = 15_000;
-    /** Compat: one of 3.4 that asks, and answers nothing for so long, may go on like that for minutes. */
+    /** Compat: a 3.4 server that sends requests but no replies for this long may remain stuck for minutes. */
     private static final int DEAF_MILLIS = 20_000;
 
     private final AuthFastLeaderElection election;
@@ -53,7 +53,7 @@ final class Hearing {
                 && (!heardNanos.containsKey(server) || now.isAtOrAfter(silentNanos(server)));
     }
 
-    /** From when on it counts as silent if nothing more comes; Long.MAX_VALUE if it was never heard. */
+    /** The time at which the server is considered silent if nothing more arrives; Long.MAX_VALUE if nothing ever arrived. */
     long silentNanos(ServerId server) {
         Long heard = heardNanos.get(server);
         int patienceMillis = election.isOf34(server) ? SILENCE_OF_34_MILLIS : SILENCE_MILLIS;

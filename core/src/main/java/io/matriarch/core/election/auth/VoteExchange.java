@@ -19,11 +19,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt to find a leader by datagrams, from entering LOOKING to leaving it. A quorum of votes of this round makes this server
- * lead; it follows another one only on that server's own word that it leads (ELECTION-9.3).
+ * One AuthFastLeaderElection attempt, from entering LOOKING to leaving it. This server leads if a quorum votes for it in the current round.
+ * It follows another server only after that server itself reports LEADING (ELECTION-9.3).
  */
 final class VoteExchange implements ElectionAttempt {
-    /** How long a quorum waits for a better vote while some voter is not heard. */
+    /** How long to wait for a better vote once a quorum agrees but some voter does not. */
     private static final int FINAL_WAIT_MILLIS = 100;
 
     private static final long NEVER = Long.MAX_VALUE;
@@ -34,9 +34,9 @@ final class VoteExchange implements ElectionAttempt {
     private final ZxidCandidates candidates;
     private final VoteSending sending;
     private final long firstTag;
-    /** Of this round, each voter's best one: votes rise within a round, and datagrams overtake each other. */
+    /** Each voter's best vote in this round. The best is the latest: votes only increase, but datagrams can be reordered. */
     private final Map<ServerId, Vote> votes = new TreeMap<>();
-    /** What those said last, in this attempt, that follow or lead. */
+    /** The latest acknowledgment in this attempt from each following or leading server. */
     private final Map<ServerId, VoteDatagram> settled = new TreeMap<>();
 
     private final Hearing hearing;
@@ -44,7 +44,7 @@ final class VoteExchange implements ElectionAttempt {
     private @Nullable Vote proposal;
     private @Nullable Decision decision;
     private long roundSinceNanos;
-    /** Since when a quorum has our proposal. */
+    /** The time since which a quorum has agreed with {@code proposal}; NEVER if none does. */
     private long agreedNanos = NEVER;
 
     VoteExchange(AuthFastLeaderElection election, Vote ownVote) {
@@ -81,7 +81,7 @@ final class VoteExchange implements ElectionAttempt {
         return deference.isDue(now) ? null : candidates.first();
     }
 
-    /** Who has nobody to vote for asks the others nevertheless: somebody may lead. */
+    /** Broadcasts the vote. Without a candidate it uses round 0, so that the replies still reveal an existing leader. */
     private void announce(Now now) {
         sending.announce(now, told(), proposal == null ? 0 : election.round());
     }
@@ -101,7 +101,7 @@ final class VoteExchange implements ElectionAttempt {
                 && (proposal == null || proposal.leader().equals(self));
     }
 
-    // --- what happens --------------------------------------------------------------------------------------------
+    // --- events --------------------------------------------------------------------------------------------------
 
     @Override
     public void received(Now now, Event.DatagramReceived datagram) {
@@ -125,7 +125,7 @@ final class VoteExchange implements ElectionAttempt {
             case ACK -> heardAck(now, from, heard);
         }
         if (wasSilent) {
-            reconsider(now); // others may vote for it already
+            reconsider(now); // votes for the sender may have been ignored while it was silent
         }
     }
 
@@ -135,7 +135,7 @@ final class VoteExchange implements ElectionAttempt {
         }
         looksAgain(from, heard);
         if (heard.round() < election.round() && proposal == null && deference.isDue(now)) {
-            election.setRound(heard.round()); // nothing was voted in ours
+            election.setRound(heard.round()); // this server has not voted in its own round
             enterRound(now);
         } else if (heard.round() < election.round()) {
             heardOfOldRound(now, from, heard);
@@ -146,7 +146,8 @@ final class VoteExchange implements ElectionAttempt {
         if (heard.round() > election.round()) {
             election.setRound(heard.round());
             enterRound(now);
-            // Our own vote is the yardstick: the proposal of the old round may be for a server that has died.
+            // Compare with this server's own vote. The vote adopted in the old round may name a server that has
+            // crashed.
             Vote first = first(now);
             boolean isBetter = isAdoptable(now, vote, first);
             adopt(now, isBetter ? vote : first, VoteRule.NEW_ROUND, from);
@@ -160,7 +161,7 @@ final class VoteExchange implements ElectionAttempt {
         evaluate(now);
     }
 
-    /** Compat: waits for no server of 3.4 any more. */
+    /** Compat: stops deferring to ZooKeeper 3.4 servers. */
     private void standUp(Now now) {
         deference.end(now);
         Vote first = candidates.first();
@@ -180,7 +181,7 @@ final class VoteExchange implements ElectionAttempt {
         }
     }
 
-    /** A vote cast after its sender said that it follows or leads: it does so no more. */
+    /** Detects a server that is looking again: its vote is from a later round than its report of FOLLOWING or LEADING. */
     private void looksAgain(ServerId from, VoteDatagram vote) {
         VoteDatagram before = settled.get(from);
         if (before != null && vote.round() > before.round()) {
@@ -195,7 +196,7 @@ final class VoteExchange implements ElectionAttempt {
         }
     }
 
-    /** Of a server that looks it says only that a vote arrived. */
+    /** Handles an acknowledgment. If the sender is looking, it only confirms that a vote arrived. */
     private void heardAck(Now now, ServerId from, VoteDatagram heard) {
         sending.acknowledged(from, heard);
         boolean isOfAttempt = heard.tag() >= firstTag && heard.tag() < election.tagsEnd();
@@ -204,7 +205,7 @@ final class VoteExchange implements ElectionAttempt {
         }
         VoteDatagram before = settled.get(from);
         if (before != null && before.round() > heard.round()) {
-            return; // it was overtaken
+            return; // an older datagram that arrived late
         }
         settled.put(from, heard);
         if (!heard.leader().equals(self)) {
@@ -317,7 +318,7 @@ final class VoteExchange implements ElectionAttempt {
         announce(now);
     }
 
-    // --- deciding ------------------------------------------------------------------------------------------------
+    // --- decision ------------------------------------------------------------------------------------------------
 
     private void evaluate(Now now) {
         if (decision != null) {
@@ -338,7 +339,7 @@ final class VoteExchange implements ElectionAttempt {
             agreedNanos = now.nanos();
             traceAgreement(current);
         }
-        // All may have been heard and still not agree: then somebody else leads, and this server comes late.
+        // A response from every voter is not enough. If they disagree, another server may already be the leader.
         boolean isUnanimous = verifier.voters().stream().allMatch(voter -> backs(voter, current));
         boolean isWaitOver = now.isAtOrAfter(agreedNanos + FINAL_WAIT_MILLIS * 1_000_000L);
         if (current.leader().equals(self) && (isUnanimous || isWaitOver)) {
@@ -360,7 +361,7 @@ final class VoteExchange implements ElectionAttempt {
                 || (vote.leader().equals(self) && deference.isAwaitedBy(voter, vote, settled.get(voter)));
     }
 
-    /** The word of a server that it leads, if a quorum is behind it, with us; null if there is none. */
+    /** Returns a server's own report that it leads, if a quorum (which may include this server) supports it; otherwise null. */
     private @Nullable VoteDatagram leaderWord() {
         for (Map.Entry<ServerId, VoteDatagram> entry : settled.entrySet()) {
             VoteDatagram word = entry.getValue();
@@ -372,7 +373,7 @@ final class VoteExchange implements ElectionAttempt {
         return null;
     }
 
-    /** What others say of a leader is not enough: it may have died, and they may not know yet. */
+    /** Reports from followers are not enough, because they may not have noticed that their leader crashed. */
     private static boolean isOwnWord(ServerId from, VoteDatagram word) {
         return word.state() == PeerState.LEADING && word.leader().equals(from);
     }

@@ -9,22 +9,23 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells every other voter our vote, again and again while we look: datagrams get lost, and an acknowledgement does not say that a vote
- * was kept (ELECTION-9.3). Where challenges are asked for, each telling begins with that. Nothing waits for an answer.
+ * Sends this server's vote to every other voter, repeatedly, while the server is looking. Datagrams can be lost, and an acknowledgment does
+ * not mean that the vote was counted (ELECTION-9.3). If challenges are enabled, a challenge is requested first. Sending never blocks on a
+ * reply.
  */
 final class VoteSending {
     private static final int REPEAT_MILLIS = 400;
-    /** To who is about to lead, and says so only when it is asked. */
+    /** The resend interval for the candidate itself, which reports that it leads only in reply to a vote. */
     private static final int URGENT_MILLIS = 100;
 
-    /** As long as there is no challenge. */
+    /** The retry interval while no challenge has arrived. */
     private static final int REQUEST_MILLIS = 100;
 
     private static final class Delivery {
         private long tag;
-        /** What a vote with this tag has to carry, as far as the voter has told. */
+        /** The voter's challenge for this tag; null until it arrives. */
         private @Nullable Long challenge;
-        /** Whether the voter has answered since our last vote: otherwise it may have forgotten the challenge. */
+        /** Whether the voter has acknowledged the last vote. If not, it may have forgotten the challenge. */
         private boolean isAnswered;
 
         private long dueNanos;
@@ -45,7 +46,7 @@ final class VoteSending {
         }
     }
 
-    /** Tells all voters this vote from now on; one of round 0 is only acknowledged, and counted by nobody. */
+    /** Starts sending this vote to all voters. A vote of round 0 is acknowledged but never counted. */
     void announce(Now now, Vote next, long inRound) {
         vote = next;
         round = inRound;
@@ -77,7 +78,7 @@ final class VoteSending {
         delivery.dueNanos = now.plusMillis(vote.leader().equals(to) ? URGENT_MILLIS : REPEAT_MILLIS);
     }
 
-    /** {@code from} gave out this challenge. */
+    /** Handles a challenge issued by {@code from}. */
     void challenged(Now now, ServerId from, VoteDatagram given) {
         Delivery delivery = deliveries.get(from);
         if (delivery != null && delivery.tag == given.tag()) {
@@ -89,7 +90,7 @@ final class VoteSending {
         }
     }
 
-    /** {@code from} has taken a vote. */
+    /** Handles the acknowledgment of a vote. */
     void acknowledged(ServerId from, VoteDatagram ack) {
         Delivery delivery = deliveries.get(from);
         if (delivery != null && delivery.tag == ack.tag()) {
@@ -97,7 +98,7 @@ final class VoteSending {
         }
     }
 
-    /** {@code voter} does not know our vote yet. */
+    /** Sends the vote immediately to a voter that does not know it yet. */
     void tellNow(Now now, ServerId voter) {
         Delivery delivery = deliveries.get(voter);
         if (delivery != null) {

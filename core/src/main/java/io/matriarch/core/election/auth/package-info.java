@@ -1,6 +1,6 @@
 /**
- * AuthFastLeaderElection: votes as datagrams, {@code electionAlg} 1 and 2 of ZooKeeper's servers up to 3.5.
+ * AuthFastLeaderElection: votes over UDP, {@code electionAlg} 1 and 2 in ZooKeeper 3.5 and earlier.
  *
- * <p>Source: ELECTION-9.2 and ELECTION-9.3. May use: wire, {@code core.port}, {@code core.quorum}, {@code core.election}.
+ * <p>Specification: ELECTION-9.2 and ELECTION-9.3. May depend on: wire, {@code core.port}, {@code core.quorum}, {@code core.election}.
  */
 package io.matriarch.core.election.auth;

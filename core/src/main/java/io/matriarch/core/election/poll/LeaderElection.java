@@ -17,13 +17,13 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server's part in elections by questions (ELECTION-9.1): in every state it answers whoever asks for its vote. There are no rounds;
- * {@link #round} counts how often this server began to look.
+ * LeaderElection, in which servers poll each other over UDP (ELECTION-9.1). A server responds to polls in every state. The algorithm has no
+ * rounds; {@link #round} counts how often this server has started looking.
  */
 public final class LeaderElection extends DatagramElection {
     private final Random random;
 
-    /** @param random draws the numbers that answers have to repeat */
+    /** Creates the election state. {@code random} generates the xids that responses must echo. */
     public LeaderElection(Membership membership, EffectSink out, Random random) {
         super(membership, out);
         this.random = random;
@@ -36,7 +36,7 @@ public final class LeaderElection extends DatagramElection {
         return attempt;
     }
 
-    /** Compat: a leader tells the end of its history, a follower 0 whatever it has. */
+    /** Compat: a leader reports the last zxid of its history, and a follower always reports 0. */
     @Override
     public void answer(Event.DatagramReceived datagram, Settled settled) {
         if (read(datagram) instanceof PollDatagram.Question question) {
@@ -44,13 +44,13 @@ public final class LeaderElection extends DatagramElection {
         }
     }
 
-    /** Null if it is to be ignored. */
+    /** Decodes a datagram. Returns null if it is malformed. */
     @Nullable
     PollDatagram read(Event.DatagramReceived datagram) {
         try {
             return PollDatagram.decode(datagram.body());
         } catch (MalformedException e) {
-            return null; // whoever sent it, the next datagram may be a question
+            return null; // ignore it; the next datagram may be valid
         }
     }
 
@@ -60,7 +60,7 @@ public final class LeaderElection extends DatagramElection {
         out().emit(new Effect.AnswerDatagram(asked.address(), answer.encode()));
     }
 
-    /** Asks {@code voter}; returns the number that its answer has to repeat, a new one each time. */
+    /** Polls {@code voter}. Returns the fresh xid that the response must echo. */
     int ask(ServerId voter) {
         int xid = random.nextInt();
         out().emit(new Effect.SendDatagram(voter, new PollDatagram.Question(xid).encode()));

@@ -18,8 +18,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt to find a leader by asking, from entering LOOKING to leaving it. Each poll asks all other voters at once and counts those
- * answers that come in time; only who answers can be voted for, so that nobody waits for a dead server (ZOOKEEPER-131, ZOOKEEPER-569).
+ * One LeaderElection attempt, from entering LOOKING to leaving it. Each poll queries all other voters in parallel and counts the responses
+ * that arrive in time. Only servers that respond can be voted for, so the election never waits for a crashed server (ZOOKEEPER-131,
+ * ZOOKEEPER-569).
  */
 final class Polling implements ElectionAttempt {
     private static final int ANSWER_MILLIS = 200;
@@ -30,16 +31,16 @@ final class Polling implements ElectionAttempt {
     private final ServerId self;
     private final QuorumVerifier verifier;
     private final ZxidCandidates candidates;
-    /** What the answers of this poll that have not come must repeat. */
+    /** The expected xid of each response that is still outstanding in this poll. */
     private final Map<ServerId, Integer> asked = new TreeMap<>();
 
     private final Map<ServerId, Vote> answers = new TreeMap<>();
-    /** Whom this server names when it is asked; null while it does not stand, and has heard of nobody else. */
+    /** The vote that this server reports when polled; null while it is not a candidate and knows no other. */
     private @Nullable Vote preferred;
 
     private @Nullable Decision decision;
     private boolean isPolling;
-    /** When the poll ends, or the next one begins. */
+    /** The end of the current poll, or the start of the next. */
     private long nextNanos;
 
     private int pauseMillis = FIRST_PAUSE_MILLIS;
@@ -97,7 +98,7 @@ final class Polling implements ElectionAttempt {
             asked.remove(answer.sid());
             Vote vote = Vote.ofZxid(answer.leader(), answer.zxid());
             answers.put(answer.sid(), vote);
-            // Compat: an answer does not say what its sender is doing.
+            // Compat: a response does not include its sender's state.
             election.out()
                     .trace(new TraceEvent.VoteReceived(
                             answer.sid(), PeerState.LOOKING, vote.inRound(election.round())));
@@ -107,7 +108,7 @@ final class Polling implements ElectionAttempt {
         }
     }
 
-    /** A late answer to an earlier question is none to this one. */
+    /** Whether the response belongs to the current poll rather than an earlier one. */
     private boolean isAwaited(@Nullable ServerId from, PollDatagram.Answer answer) {
         Integer xid = from == null ? null : asked.get(from);
         return xid != null && xid == answer.xid() && answer.sid().equals(from);
@@ -131,7 +132,7 @@ final class Polling implements ElectionAttempt {
         return nextNanos;
     }
 
-    /** The next poll does. */
+    /** Only withdraws this server's candidacy. The next poll reevaluates the votes. */
     @Override
     public void reconsider(Now now) {
         if (preferred != null && preferred.leader().equals(self) && candidates.first() == null) {
@@ -155,7 +156,7 @@ final class Polling implements ElectionAttempt {
         nextNanos = now.plusMillis(pauseMillis);
         pauseMillis = Math.min(2 * pauseMillis, MAX_PAUSE_MILLIS);
         if (decision != null) {
-            return; // its leader is being joined, and the answers of this poll say nothing against it
+            return; // the leader is being joined, and this poll does not revoke the decision
         }
         Map<ServerId, Vote> claims = claims();
         for (Vote claim : claims.values()) {
@@ -171,7 +172,7 @@ final class Polling implements ElectionAttempt {
         prefer(best);
     }
 
-    /** Who is voted for and has answered, each with the highest zxid that anybody names: followers say 0. */
+    /** The candidates that have votes and have responded, each with the highest zxid reported for it. Followers report 0. */
     private Map<ServerId, Vote> claims() {
         Map<ServerId, Vote> claims = new TreeMap<>();
         Vote own = preferred;
@@ -190,14 +191,14 @@ final class Polling implements ElectionAttempt {
         return server.equals(self) || answers.containsKey(server);
     }
 
-    /** A quorum names it; this server does so too if it would, and can follow it. */
+    /** Whether a quorum votes for the candidate. This server counts only if it votes for the candidate and can join it. */
     private boolean isElected(ServerId candidate) {
         Vote own = preferred;
         boolean isOurs = own != null && own.leader().equals(candidate) && candidates.hasVote();
         if (candidate.equals(self) ? !isOurs : candidates.isPassedOver(candidate)) {
             return false;
         }
-        // Another one has to name itself: it may have been outvoted, or not stand any more.
+        // Another candidate must vote for itself. It may have adopted a better vote or withdrawn.
         Vote itsOwn = answers.get(candidate);
         boolean isWilling =
                 candidate.equals(self) || (itsOwn != null && itsOwn.leader().equals(candidate));
@@ -215,7 +216,7 @@ final class Polling implements ElectionAttempt {
         if (best != null && !best.equals(before)) {
             long round = election.round();
             VoteRule rule = best.isGreaterThan(before) ? best.ruleOver(before) : VoteRule.NEW_ROUND;
-            pauseMillis = FIRST_PAUSE_MILLIS; // the others will change theirs, too
+            pauseMillis = FIRST_PAUSE_MILLIS; // the other servers are about to change their votes too
             election.out()
                     .trace(new TraceEvent.VoteChanged(before.inRound(round), best.inRound(round), rule, best.leader()));
         }
