@@ -1,24 +1,23 @@
 package io.matriarch.core.zab;
 
 /**
- * How soon servers of ours take each other's silence for a loss; Apache's servers, which know no short heartbeats, wait for
- * {@code syncLimit} ticks as ever. The bound of a link lies between the two numbers, above what its heartbeats were seen
- * to take.
+ * The failure detection timeout between Matriarch servers, which exchange fast heartbeats. Each connection's timeout adapts to its observed
+ * heartbeat latency, within these limits. ZooKeeper servers have no fast heartbeats and wait for {@code syncLimit} ticks.
  *
- * @param minMillis least bound, at least 4 ms; heartbeats are sent four times in it
- * @param maxMillis greatest bound, not below {@code minMillis}; 0 if there are no short heartbeats
+ * @param minMillis the minimum timeout, at least 4 ms; four heartbeats are sent in this time
+ * @param maxMillis the maximum timeout, at least {@code minMillis}; 0 disables fast heartbeats
  */
 public record HeartbeatConfig(int minMillis, int maxMillis) {
-    /** No short heartbeats are sent or answered. */
+    /** Fast heartbeats are neither sent nor answered. */
     public static final HeartbeatConfig OFF = new HeartbeatConfig(0, 0);
 
-    /** A silent leader is replaced within a second, and stalls of some hundred milliseconds are none. */
+    /** Replaces a silent leader within a second, and tolerates stalls of a few hundred milliseconds. */
     public static final HeartbeatConfig DEFAULT = new HeartbeatConfig(400, 800);
 
-    /** Heartbeats in the least bound. */
+    /** The number of heartbeats per minimum timeout. */
     public static final int BEATS = 4;
 
-    /** Refuses bounds that contradict each other. */
+    /** Throws IllegalArgumentException if the limits are inconsistent. */
     public HeartbeatConfig {
         if (maxMillis != 0 && (minMillis < BEATS || maxMillis < minMillis)) {
             throw new IllegalArgumentException("the minimum heartbeat timeout, " + minMillis + " ms, must be at least " + BEATS
@@ -26,7 +25,7 @@ public record HeartbeatConfig(int minMillis, int maxMillis) {
         }
     }
 
-    /** Whether there are short heartbeats. */
+    /** Whether fast heartbeats are enabled. */
     public boolean isEnabled() {
         return maxMillis > 0;
     }

@@ -1,13 +1,13 @@
 package io.matriarch.core.zab;
 
 /**
- * Waits in milliseconds.
+ * The protocol timeouts, in milliseconds.
  *
- * @param tickMillis the basic unit of time; pings go out every half tick
- * @param initMillis how long discovery, synchronization and a learner's first packets may take
- * @param syncMillis how long a synchronized server may be silent
- * @param heartbeat how long one of ours may be, if it knows short heartbeats
- * @param sessionGrainMillis to a multiple of what the ends of sessions are rounded up
+ * @param tickMillis tickTime; pings are sent every half tick
+ * @param initMillis the timeout for discovery, for synchronization and for a learner's first packets (initLimit)
+ * @param syncMillis the timeout for a synchronized server that is silent (syncLimit)
+ * @param heartbeat the shorter timeout for servers that support fast heartbeats
+ * @param sessionGrainMillis session expiration times are rounded up to a multiple of this value
  */
 public record Limits(
         int tickMillis, int initMillis, int syncMillis, HeartbeatConfig heartbeat, int sessionGrainMillis) {
@@ -19,12 +19,12 @@ public record Limits(
         return new Limits(tickMillis, initMillis, syncMillis, other, sessionGrainMillis);
     }
 
-    /** The same with other ends of sessions; never coarser than a tick. */
+    /** Returns a copy with another session expiration granularity, capped at one tick. */
     public Limits withSessionGrain(int millis) {
         return new Limits(tickMillis, initMillis, syncMillis, heartbeat, Math.min(millis, tickMillis));
     }
 
-    /** Whether sessions end more exactly than at ticks, as Apache's do. */
+    /** Whether sessions expire at a finer granularity than ZooKeeper's, which is one tick. */
     public boolean hasExactSessions() {
         return sessionGrainMillis < tickMillis;
     }

@@ -1,19 +1,17 @@
 package io.matriarch.core.zab;
 
 /**
- * How observers are served, and what one does itself (ZAB-15).
+ * The settings for serving observers and for running as one (ZAB-15).
  *
- * @param isServed whether observers connect to followers, on a port of their own, and not only to the leader
- * @param heldBackBytes how much may be committed while a follower of ours synchronizes an observer; above it the observer
- *     has to start again
- * @param maxSnapSyncs snapshots on their way to learners at a time; an observer above it is turned away, a participant
- *     never
- * @param maxDiffSyncs the same for learners that get only what they miss
- * @param reconnectDelayMillis an observer waits up to this long before it connects; drawn each time
- * @param electionDelayMillis an observer that lost its connection waits up to this long before it looks for a leader
- *     again; drawn each time
- * @param isLogging whether an observer writes what it is told of to its disk, once it is up to date; if not, it is told
- *     again after a restart. Not together with changes of the members, or a participant could have a disk that is behind
+ * @param isServed whether followers act as observer masters, on a separate port
+ * @param heldBackBytes the amount that may be committed while an observer master synchronizes an observer; above it, the observer must
+ *     start over
+ * @param maxSnapSyncs the limit on concurrent SNAP synchronizations; only observers are rejected when it is reached
+ * @param maxDiffSyncs the same limit for DIFF and TRUNC synchronizations
+ * @param reconnectDelayMillis the maximum random delay before an observer connects
+ * @param electionDelayMillis the maximum random delay before a disconnected observer looks for a leader
+ * @param isLogging whether an up-to-date observer logs transactions to disk; if not, it fetches them again after a restart. It must be true
+ *     with dynamic reconfiguration, or an observer with a stale disk could become a participant
  */
 public record ObserverConfig(
         boolean isServed,
@@ -23,10 +21,10 @@ public record ObserverConfig(
         int reconnectDelayMillis,
         int electionDelayMillis,
         boolean isLogging) {
-    /** Observers at the leader only; bounds as in ZooKeeper, no delays. */
+    /** No observer masters, ZooKeeper's limits, and no delays. */
     public static final ObserverConfig DEFAULT = new ObserverConfig(false, 32L << 20, 10, 100, 0, 0, true);
 
-    /** Throws IllegalArgumentException if a number is out of its range. */
+    /** Throws IllegalArgumentException if a value is out of range. */
     public ObserverConfig {
         if (heldBackBytes < 0 || reconnectDelayMillis < 0 || electionDelayMillis < 0) {
             throw new IllegalArgumentException("observer sizes and delays must not be negative");
@@ -36,7 +34,7 @@ public record ObserverConfig(
         }
     }
 
-    /** The same, with or without observers at followers. */
+    /** Returns a copy with observer masters enabled or disabled. */
     public ObserverConfig withServed(boolean served) {
         return new ObserverConfig(
                 served,

@@ -4,21 +4,19 @@ import io.matriarch.wire.Zxid;
 import io.matriarch.wire.quorum.QuorumPacket;
 
 /**
- * How the history is kept and passed on.
+ * The settings for keeping and replicating the history.
  *
- * @param isDigesting whether a leader writes the tree's digest into each transaction, and everybody compares
- *     ({@code zookeeper.digest.enabled}, ZAB-6.2)
- * @param windowEntries committed transactions kept in memory for learners that were away for a moment ({@code
- *     zookeeper.commitLogCount})
- * @param snapshotSizeFactor a learner that missed more than memory holds gets it from the log if that is not longer than so
- *     many times a snapshot; 0 for any length, negative for never ({@code zookeeper.snapshotSizeFactor}, ZAB-8.1)
- * @param maxTxnBytes longest transaction that a leader proposes: what every server can read from the wire and from its log
+ * @param isDigesting whether the leader adds the tree's digest to each transaction and all servers verify it ({@code
+ *     zookeeper.digest.enabled}, ZAB-6.2)
+ * @param windowEntries the number of committed transactions kept in memory for DIFF synchronization ({@code zookeeper.commitLogCount})
+ * @param snapshotSizeFactor a learner that is behind that window is synchronized from the log if the missing part is at most this multiple
+ *     of the snapshot size; 0 for no limit, negative to disable ({@code zookeeper.snapshotSizeFactor}, ZAB-8.1)
+ * @param maxTxnBytes the largest transaction that a leader proposes; every server must be able to read it from the network and from its log
  *     ({@code jute.maxbuffer}, ZAB-1, ZAB-D16)
- * @param pieceBytes of a snapshot that are written, or sent before the link has to take them; also the longest slice of work
- *     for one. Others only in tests
- * @param rollOverAt the counter from which on a leader goes into the next epoch, if a quorum can follow it there
- * @param lastCounter the counter after which a leader steps down, if none could ({@code testingonly.lastCounter}); lower than
- *     {@link Zxid#LAST_COUNTER} only to see the end of an epoch without four billion transactions
+ * @param pieceBytes the chunk size for writing and sending snapshots, which also bounds the snapshot work per step; only tests change it
+ * @param rollOverAt the zxid counter at which a leader rolls over to the next epoch, if a quorum supports that
+ * @param lastCounter the zxid counter after which a leader that could not roll over steps down ({@code testingonly.lastCounter}); only
+ *     tests set it below {@link Zxid#LAST_COUNTER}
  */
 public record ReplicationConfig(
         boolean isDigesting,
@@ -28,13 +26,13 @@ public record ReplicationConfig(
         int pieceBytes,
         long rollOverAt,
         long lastCounter) {
-    /** Ids that are left when a leader goes into the next epoch: minutes of writes, in which a quorum can come together. */
+    /** The zxids that remain when a rollover becomes due. They last for minutes of writes, in which a quorum can form. */
     private static final long RESERVE = 1 << 20;
 
-    /** Bytes that the smallest limit leaves to a transaction: no session could be opened with less. */
+    /** The lowest allowed transaction size limit. A createSession transaction would not fit in less. */
     private static final int MIN_TXN_BYTES = 64;
 
-    /** Apache's defaults, but for a longer window, which is bounded in bytes too. */
+    /** ZooKeeper's defaults, except for a larger window, which is also limited in bytes. */
     public static final ReplicationConfig DEFAULT = new ReplicationConfig(
             true,
             5_000,
@@ -44,7 +42,7 @@ public record ReplicationConfig(
             Zxid.LAST_COUNTER - RESERVE,
             Zxid.LAST_COUNTER);
 
-    /** Refuses a window without entries, a limit below what a session takes, and an epoch that ends nowhere. */
+    /** Throws IllegalArgumentException if the window, the transaction size limit or the last counter is out of range. */
     public ReplicationConfig {
         if (lastCounter < 1 || lastCounter > Zxid.LAST_COUNTER) {
             throw new IllegalArgumentException("an epoch cannot end at counter " + lastCounter);
@@ -58,25 +56,23 @@ public record ReplicationConfig(
         }
     }
 
-    /** The same with another limit to the length of transactions. */
     public ReplicationConfig withMaxTxnBytes(int bytes) {
         return new ReplicationConfig(
                 isDigesting, windowEntries, snapshotSizeFactor, bytes, pieceBytes, rollOverAt, lastCounter);
     }
 
-    /** The same with another window, and another rule of what learners are given from the log. */
+    /** Returns a copy with other values of {@code windowEntries} and {@code snapshotSizeFactor}. */
     public ReplicationConfig withWindow(int entries, double sizeFactor) {
         return new ReplicationConfig(
                 isDigesting, entries, sizeFactor, maxTxnBytes, pieceBytes, rollOverAt, lastCounter);
     }
 
-    /** The same with pieces of snapshots of another size. */
     public ReplicationConfig withPieceBytes(int bytes) {
         return new ReplicationConfig(
                 isDigesting, windowEntries, snapshotSizeFactor, maxTxnBytes, bytes, rollOverAt, lastCounter);
     }
 
-    /** The same with epochs that end at this counter; of few ids at most half are the reserve. */
+    /** Returns a copy whose epochs end at {@code counter}. At most half of the zxids are reserved for the rollover. */
     public ReplicationConfig withLastCounter(long counter) {
         return new ReplicationConfig(
                 isDigesting,
@@ -88,7 +84,7 @@ public record ReplicationConfig(
                 counter);
     }
 
-    /** Whether a learner may be given what is in the log on disk and no more in memory. */
+    /** Whether learners may be synchronized from the log on disk. */
     public boolean readsLog() {
         return snapshotSizeFactor >= 0;
     }

@@ -1,8 +1,8 @@
 /**
- * Zab: discovery, synchronization and broadcast, and the history that they replicate. Here are its settings; {@code log} keeps
- * the history, {@code role} has what leaders and learners share, {@code leader} and {@code learner} are the two sides.
+ * Zab: discovery, synchronization and broadcast. This package contains the settings. {@code log} contains the replicated history, {@code
+ * leader} and {@code learner} the two sides of the protocol, and {@code role} the code that they share.
  *
- * <p>Source: ZAB-5 to ZAB-14, rules ZAB-R1 to ZAB-R28. May use: wire, {@code core.port}, {@code core.quorum}, {@code core.tree},
- * {@code core.database}, {@code core.session}, {@code core.table}, {@code core.request}.
+ * <p>Specification: ZAB-5 to ZAB-14, rules ZAB-R1 to ZAB-R28. May depend on: wire, {@code core.port}, {@code core.quorum}, {@code
+ * core.tree}, {@code core.database}, {@code core.session}, {@code core.table}, {@code core.request}.
  */
 package io.matriarch.core.zab;

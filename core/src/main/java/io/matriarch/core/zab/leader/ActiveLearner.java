@@ -5,25 +5,25 @@ import io.matriarch.core.zab.Limits;
 import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.wire.Zxid;
 
-/** A learner that is up to date: UPTODATE was sent, and it gets live traffic (ZAB-R6). */
+/** The state of an up-to-date learner: UPTODATE has been sent, and it receives the broadcast (ZAB-R6). */
 final class ActiveLearner implements LearnerState {
     final LearnerLink link;
-    /** What is committed goes to the learner through this. */
+    /** All commits to this learner go through this queue, which orders them with SYNC responses. */
     final SyncOrder order;
 
     final LinkHeartbeats heartbeats;
-    /** Whether it gets short heartbeats. */
+    /** Whether the learner receives fast heartbeats. */
     final boolean hasShortHeartbeats;
 
     final long sinceNanos;
 
-    /** Everything up to here is durable at the learner. */
+    /** The highest zxid that the learner has acknowledged. Everything up to it is durable there. It never decreases. */
     Zxid ackedThrough;
-    /** Whether a proposal is unacknowledged, and since when without progress (ZAB-10.3). */
+    /** Whether a proposal is unacknowledged. If so, {@code owesSinceNanos} is the time of the last progress (ZAB-10.3). */
     boolean owesAck;
 
     long owesSinceNanos;
-    /** The newest round of PING that the learner answered. */
+    /** The highest ping round that the learner has answered. */
     long echoedRound;
 
     EpochRollOver.Step rollOver = EpochRollOver.Step.NONE;
@@ -34,11 +34,11 @@ final class ActiveLearner implements LearnerState {
         this.ackedThrough = before.sentThrough;
         this.hasShortHeartbeats = limits.heartbeat().isEnabled() && link.has(Capabilities.HEARTBEATS);
         this.heartbeats = new LinkHeartbeats(limits);
-        heartbeats.heardSince(before.heardNanos); // it acknowledged NEWLEADER, which left after that
+        heartbeats.heardSince(before.heardNanos); // its ACK of NEWLEADER shows that it received a packet sent after that time
         this.sinceNanos = now.nanos();
     }
 
-    /** It is to acknowledge something, from now on. */
+    /** Restarts the timer for an outstanding acknowledgment. */
     void owes(Now now) {
         owesAck = true;
         owesSinceNanos = now.nanos();

@@ -16,21 +16,20 @@ import io.matriarch.wire.client.OpCode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A leader's proposals on their way: logged here and at the followers, and once they are on enough disks committed in
- * order, and applied (ZAB-10.1).
+ * Replicates a leader's proposals, and commits them in zxid order once they are durable on a quorum (ZAB-10.1).
  *
- * <p>A proposal needs a quorum of every configuration that is active when it is proposed: up to a reconfiguration of the
- * committed one; the reconfiguration itself, and while that is pending all behind it, of both (ZAB-14). Once it is
- * committed the new one alone decides.
+ * <p>Proposals before a reconfiguration need a quorum of the committed configuration. The reconfiguration itself needs a quorum of both
+ * configurations, and nothing after it commits while it is pending (ZAB-14). Once it is committed, the new configuration alone decides.
  *
- * <p>What was proposed meanwhile is committed with the first proposal behind that: a server that acknowledges that one has been
- * told that the configuration is agreed (ADR 7). Deviation: Apache goes on to want quorums of both for what was proposed
- * meanwhile, and hangs if the old one is gone.
+ * <p>Proposals made while the reconfiguration was pending commit together with the first proposal made after its activation. A server that
+ * acknowledges that proposal has already learned that the configuration is committed (ADR 7).
+ *
+ * <p>Deviation: ZooKeeper keeps requiring both quorums for those proposals, and hangs if the old quorum is gone.
  */
 final class Commitment {
     /**
-     * With more than this not on our own disk, nothing is committed: clients that are not answered write no more, and so what
-     * waits for a disk that hangs while others do not stays bounded.
+     * Nothing is committed while more than this amount awaits the leader's own disk. Clients stop writing when they get no responses, so
+     * the backlog stays bounded if only the leader's disk stalls.
      */
     private final long maxUnstoredBytes;
 
@@ -44,18 +43,18 @@ final class Commitment {
     private Zxid ownLogged = Zxid.NONE;
     private @Nullable Proposal reconfiguration;
     private @Nullable ServerId successor;
-    /** The last of what was proposed while a configuration was pending that is agreed now; null once it is committed. */
+    /** The last proposal made while the latest reconfiguration was pending; null once that proposal is committed. */
     private @Nullable Zxid proposedMeanwhile;
 
-    /** Is told what becomes of proposals. */
+    /** Receives the outcome of proposals. */
     interface Listener {
-        /** A quorum has it; it is about to be applied. */
+        /** Called for a proposal that a quorum has acknowledged, just before it is applied. */
         void committing(Proposal proposal);
 
-        /** Everything up to {@code newest} is agreed, and to be applied. */
+        /** Everything up to {@code newest} is committed and must be applied. */
         void committed(Zxid newest);
 
-        /** What is proposed waits for the next proposal, whatever that is. */
+        /** Requests a new proposal of any kind, without which the outstanding ones cannot commit. */
         void needsProposal();
     }
 
@@ -75,7 +74,7 @@ final class Commitment {
         this.maxUnstoredBytes = history.memory().budget().transactionBufferBytes();
     }
 
-    /** Logs it, and sends it to all that take proposals. */
+    /** Appends the proposal to the log and sends it to the up-to-date followers. */
     void propose(Proposal proposal) {
         if (proposal.txn().header().type() == OpCode.RECONFIG) {
             reconfiguration = proposal;
@@ -84,18 +83,18 @@ final class Commitment {
         links.propose(Proposal.packet(proposal.entry()));
     }
 
-    /** What a reconfiguration may rest on: a server that has all that was committed. */
+    /** Whether {@code sid} is this server or an up-to-date follower. A reconfiguration may rely only on such servers. */
     boolean isInSync(ServerId sid) {
         return sid.equals(membership.self()) || links.follower(sid) != null;
     }
 
-    /** The leader in the new configuration, if that is another: this one commits nothing more (ZAB-18.39). */
+    /** The other server that a reconfiguration designated as leader, or null. Once it is set, nothing more commits (ZAB-18.39). */
     @Nullable
     ServerId successor() {
         return successor;
     }
 
-    /** Our own log is durable up to {@code zxid}. */
+    /** Called when the leader's own log is durable up to {@code zxid}. */
     void loggedThrough(Zxid zxid) {
         if (zxid.isAfter(ownLogged)) {
             ownLogged = zxid;
@@ -103,7 +102,7 @@ final class Commitment {
         }
     }
 
-    /** Some disk holds more than before. */
+    /** Commits all proposals that have reached a quorum. */
     void advance() {
         if (successor != null || gate.waitingBytes() > maxUnstoredBytes) {
             return;
@@ -130,7 +129,7 @@ final class Commitment {
         }
     }
 
-    /** One that takes a COMMIT for everything before it gets only the last. */
+    /** Commits up to {@code quorumHas}. A follower that supports cumulative commits receives only the last COMMIT. */
     private void commitThrough(Zxid quorumHas) {
         Zxid newest = null;
         for (Proposal proposal : history.pending()) {
@@ -148,7 +147,7 @@ final class Commitment {
         }
     }
 
-    /** COMMITANDACTIVATE and INFORMANDACTIVATE: with the configuration goes the name of its leader. */
+    /** Commits a reconfiguration with COMMITANDACTIVATE and INFORMANDACTIVATE, which name the designated leader. */
     private void activate(Proposal proposal) {
         Configuration next = membership.lastSeen();
         ServerId designated = designated(next, proposal.zxid());
@@ -166,14 +165,15 @@ final class Commitment {
         }
     }
 
-    /** Whether anything was proposed behind the change: it is committed with the first proposal behind the activation (ADR 7). */
+    /** Whether proposals follow the reconfiguration. They commit with the first proposal made after its activation (ADR 7). */
     private boolean hasMore() {
         return history.pendingCount() > 0 && successor == null;
     }
 
     /**
-     * This server, if it stays a voter at the same place; else the voter of the next configuration that has logged most, and
-     * the reconfiguration at least (ZAB-14). There is one unless this server alone is its quorum.
+     * Chooses the designated leader (ZAB-14). It is this server if it remains a voter at the same address. Otherwise it is the voter of the
+     * next configuration with the longest log, which must include the reconfiguration. Such a voter exists unless this server alone is a
+     * quorum of that configuration.
      */
     private ServerId designated(Configuration next, Zxid reconfig) {
         ServerId best = membership.self();
@@ -192,7 +192,7 @@ final class Commitment {
         return best;
     }
 
-    /** The newest zxid that the disks of a quorum of voters hold. */
+    /** The highest zxid that is durable on a quorum of {@code verifier}. */
     private Zxid newestOnQuorum(QuorumVerifier verifier) {
         Zxid best = isOnQuorum(ownLogged, verifier) ? ownLogged : Zxid.NONE;
         for (ActiveLearner learner : links.active()) {

@@ -9,14 +9,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Questions that a leader may answer only while it still leads: syncs, and whether a session may go on. Each is answered when
- * everything proposed before it is committed, and a round of PING that began after it proves that this server leads (ZAB-R27).
+ * Queues the requests that only a current leader may answer: syncs and session revalidations. A request is answered once the proposals that
+ * it depends on are committed, and a ping round that started after it has confirmed this server's leadership (ZAB-R27).
  *
- * <p>Syncs are answered in the order of asking. Sessions do not wait for each other: while a disk hangs, clients that have lost
- * their connection come back.
+ * <p>Syncs are answered in arrival order. Revalidations do not wait for each other, so that clients can reconnect while a disk is stalled.
  */
 final class ConfirmedAnswers {
-    /** What is asked. */
+    /** The type of request. */
     enum Kind {
         SYNC,
         REVALIDATION
@@ -35,16 +34,16 @@ final class ConfirmedAnswers {
     }
 
     /**
-     * Answers at once if that may be, else at a later {@link #answer}.
+     * Queues a request. It is answered immediately if possible, and otherwise by a later call of {@link #answer}.
      *
-     * @param link of the learner that asks; null for our own clients
-     * @param after what must be committed before; {@code Zxid.ZERO} if nothing
+     * @param link the requesting learner; null for this server's own clients
+     * @param after the zxid that must be committed first; {@code Zxid.ZERO} for none
      */
     void ask(@Nullable LearnerLink link, Kind kind, Zxid after, Runnable answer) {
         add(new Question(link, kind, after, pingRounds.requestRound(), answer));
     }
 
-    /** The same for what was proved since it was asked. */
+    /** Like {@link #ask}, for a request that arrived before leadership was last confirmed and so needs no ping round. */
     void askProved(@Nullable LearnerLink link, Kind kind, Zxid after, Runnable answer) {
         add(new Question(link, kind, after, 0, answer));
     }
@@ -56,12 +55,12 @@ final class ConfirmedAnswers {
         } else if (isDue(question)) {
             question.answer.run();
         } else {
-            // Thousands may wait when all clients come back at once: the others are not looked at for each.
+            // Check only the new request. Thousands may be queued when all clients reconnect at once.
             revalidations.add(question);
         }
     }
 
-    /** Something was committed, or a round of heartbeats has come to its end. */
+    /** Answers the requests that are ready. Called after a commit or a completed ping round. */
     void answer() {
         answerSyncs();
         if (revalidations.isEmpty()) {
@@ -85,13 +84,13 @@ final class ConfirmedAnswers {
         return !isBehind && question.round <= pingRounds.completed();
     }
 
-    /** The link has ended. */
+    /** Discards the requests of a closed connection. */
     void forget(LearnerLink link) {
         syncs.removeIf(question -> question.link == link);
         revalidations.removeIf(question -> question.link == link);
     }
 
-    /** Syncs that are not answered yet. */
+    /** The number of unanswered syncs. */
     int pendingSyncs() {
         return syncs.size();
     }

@@ -12,14 +12,15 @@ import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 
 /**
- * Has a leader give way whose own disk hangs, if others could lead instead: its log was not forced for as long as a follower
- * waits for a heartbeat at most.
+ * Makes a leader step down if its disk stalls and the other servers could replace it. The disk counts as stalled if an fsync takes longer
+ * than the maximum heartbeat timeout.
  *
- * <p>Most followers leave such a leader by themselves ({@link LeaderTimeout}). Others were told to wait longer, because no
- * leader could have been elected without this one.
+ * <p>Most followers leave such a leader on their own ({@link LeaderTimeout}). This class covers followers that were given a longer timeout
+ * because they could not have elected a leader without this server.
  *
- * <p>Servers count as able to lead or follow if their disks hold what this one waits for, or if they wait to join. So no leader
- * gives way where one disk serves all and stalls; nor to servers whose disks were little faster lately, for they stall next.
+ * <p>A server counts toward a replacement quorum if it has already stored the entries that this leader is waiting for, or if it is waiting
+ * to join. The leader therefore does not step down when a shared disk stalls. It also ignores servers whose disks were recently almost as
+ * slow, because they are likely to stall next.
  */
 final class DiskWatch {
     private final Limits limits;
@@ -49,7 +50,7 @@ final class DiskWatch {
         this.exit = exit;
     }
 
-    /** From now on everything logged so far is waited for. */
+    /** Starts waiting for everything logged so far to become durable. */
     void begin(Now now) {
         sinceNanos = now.nanos();
         awaited = history.lastLogged();
@@ -57,12 +58,12 @@ final class DiskWatch {
         deadlineNanos = now.plusMillis(limitMillis());
     }
 
-    /** It is on disk. */
+    /** Stops waiting because the disk has responded. */
     void end() {
         deadlineNanos = Long.MAX_VALUE;
     }
 
-    /** No follower that could elect another waits for longer. */
+    /** The longest timeout of any follower that could elect another leader. */
     private int limitMillis() {
         int mostMillis = limits.heartbeat().maxMillis() + lateness.allowanceMillis();
         return Math.min(mostMillis, limits.syncMillis());
@@ -72,7 +73,7 @@ final class DiskWatch {
         if (!now.isAtOrAfter(deadlineNanos)) {
             return;
         }
-        // After a pause of this process the answer of the disk waits behind this alarm.
+        // After a process pause, the disk's completion may be queued behind this timer, so check once more.
         boolean wasAway = now.millisSince(deadlineNanos) > TimerLateness.STALL_MILLIS;
         boolean isToLookAgain = wasAway && !hasLookedAgain;
         hasLookedAgain |= wasAway;
@@ -83,14 +84,15 @@ final class DiskWatch {
         }
     }
 
-    /** When {@link #timePassed} has something to do; Long.MAX_VALUE while nothing is waited for. */
+    /** The next time at which {@link #timePassed} must be called; Long.MAX_VALUE while the disk is not awaited. */
     long deadlineNanos() {
         return deadlineNanos;
     }
 
     /**
-     * A learner that is not up to date waits for our disk, for nothing is said to it before that answers. In a mixed ensemble
-     * Apache's servers go on following as long as they ever did, and so do ours.
+     * Whether {@code sid} could help to elect another leader. A learner that is not up to date counts, because it is blocked on this
+     * leader's disk. ZooKeeper followers do not count: they keep following until syncLimit, so Matriarch servers in a mixed ensemble do
+     * too.
      */
     private boolean couldTakePart(ServerId sid, Now now) {
         ActiveLearner follower = links.follower(sid);

@@ -20,7 +20,7 @@ final class EnsembleIds {
         return !isForeign;
     }
 
-    /** A learner is up to date. It may be the last voter that was missing, or have come before the ID existed. */
+    /** Called when a learner is up to date. It may be the last missing voter, or may have connected before the ID existed. */
     static void learnerJoined(ZabContext zab, LearnerLinks links, LearnerLink link) {
         if (link.has(Capabilities.IDENTIFIES)) {
             createIfAllPresent(zab, links);

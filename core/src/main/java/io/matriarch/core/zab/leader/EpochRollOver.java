@@ -20,12 +20,11 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Takes an established leader into the next epoch, with the learners that can follow it there, over the links they have:
- * before the transaction ids of an epoch run out, and without an election, so that no client notices more than a slow answer
- * (ZAB-5, ZAB-D19).
+ * Moves an established leader and its learners to the next epoch before the zxid counter overflows. It uses the existing connections and
+ * needs no election, so clients notice only a brief delay (ZAB-5, ZAB-D19).
  *
- * <p>It is discovery and synchronization once more, with the same promises on the same disks. Only what they are for is
- * known already: that nobody has a newer history than the leader, whose every transaction is committed by then.
+ * <p>The rollover repeats discovery and synchronization with the same durability rules. No history is transferred: all of the leader's
+ * transactions are committed by then, so no learner can have a newer history.
  *
  * <pre>{@code
  * leader                                     learner
@@ -34,18 +33,17 @@ import java.util.TreeSet;
  * LEADERINFO (e+1,0)                  -->    acceptedEpoch = e+1 durable
  *                                     <--    ACKEPOCH, from a quorum
  * currentEpoch = e+1 durable
- * NEWLEADER (e+1,0)                   -->    currentEpoch = e+1 durable, the log before it
+ * NEWLEADER (e+1,0)                   -->    log, then currentEpoch = e+1 durable
  *                                     <--    ACK (e+1,0), from a quorum
  * UPTODATE                            -->
  * proposes (e+1,1)
  * }</pre>
  *
- * Only between servers of ours that both know it ({@link Capabilities#ROLLS_OVER}). A learner that does not, or does not answer
- * in time, loses its link and comes back in the new epoch. If a quorum cannot, the epoch is used to its last id and then left by an
- * election, as Apache's leader leaves it.
+ * <p>Both ends must support {@link Capabilities#ROLLS_OVER}. A learner that does not, or that responds too late, is disconnected and
+ * rejoins in the new epoch. If no quorum supports it, the leader uses the epoch up to its last zxid and steps down, as ZooKeeper does.
  */
 public final class EpochRollOver {
-    /** How long the others are waited for once a quorum has followed. */
+    /** How long to wait for the remaining learners once a quorum has entered the new epoch. */
     private static final int LAGGARD_MILLIS = 500;
 
     private enum Phase {
@@ -56,12 +54,12 @@ public final class EpochRollOver {
         OVER
     }
 
-    /** Where a learner is on the way to the next epoch. */
+    /** A learner's progress through the rollover. */
     enum Step {
         NONE,
         /** LEADERINFO was sent. */
         OFFERED,
-        /** ACKEPOCH came. */
+        /** ACKEPOCH was received. */
         PROMISED,
         /** NEWLEADER was sent. */
         SENT,
@@ -87,7 +85,7 @@ public final class EpochRollOver {
     private Phase phase = Phase.DRAINING;
     private long deadlineNanos;
 
-    /** Begins it: nothing more is proposed in this epoch. */
+    /** Starts the rollover. Nothing more is proposed in the current epoch. */
     EpochRollOver(
             ZabContext zab,
             LearnerLinks links,
@@ -115,15 +113,14 @@ public final class EpochRollOver {
     }
 
     /**
-     * Whether it should begin now, and can: a quorum of voters would follow over the links they have, and no configuration is
-     * pending. What is proposed with that may need another proposal to be committed ({@link Commitment}), and while the epoch
-     * changes nothing is proposed.
+     * Whether a rollover should start now. A quorum of up-to-date voters must support it, and no reconfiguration may be pending. A
+     * reconfiguration can need a further proposal to commit ({@link Commitment}), and nothing is proposed during a rollover.
      *
-     * <p>Learners that are being synchronized would lose their links, so they are waited for as long as there are ids enough:
-     * a large snapshot would have to be sent again.
+     * <p>A rollover disconnects learners that are synchronizing, and a large snapshot would have to be sent again. It therefore waits for
+     * them while enough zxids remain.
      */
     static boolean isDue(Membership membership, LearnerLinks links, Proposer proposer) {
-        // Asked at every step, and mostly answered by the first of these.
+        // This runs in every step, and the first condition is almost always false.
         return proposer.isNearLastId()
                 && (!proposer.hasIdsToWait() || links.all().stream().allMatch(EpochRollOver::mayStay))
                 && !membership.isPending()
@@ -138,7 +135,7 @@ public final class EpochRollOver {
         return learner.link.has(Capabilities.ROLLS_OVER);
     }
 
-    /** Goes on as far as it can; called at the end of each step. */
+    /** Advances the rollover as far as possible. Called at the end of each step. */
     void advance() {
         if (phase == Phase.DRAINING && history.pending().isEmpty()) {
             askForPromises();
@@ -171,7 +168,7 @@ public final class EpochRollOver {
         });
     }
 
-    /** Whether {@code packet} was an answer to what was asked here. */
+    /** Handles {@code packet} if it belongs to the rollover. Returns whether it did. */
     boolean received(ActiveLearner learner, QuorumPacket packet) {
         if (packet.type() == PacketType.ACKEPOCH && learner.rollOver == Step.OFFERED) {
             learner.rollOver = Step.PROMISED;
@@ -215,7 +212,7 @@ public final class EpochRollOver {
 
     private void sendNewLeader(ActiveLearner learner) {
         learner.rollOver = Step.SENT;
-        learner.link.sendNewLeader(epoch, null); // the configuration is known: it was committed on this link
+        learner.link.sendNewLeader(epoch, null); // the learner already has the committed configuration
     }
 
     private void takenIfQuorum() {
@@ -243,7 +240,7 @@ public final class EpochRollOver {
         discovery.enter(epoch);
     }
 
-    /** Whether the next epoch has begun. */
+    /** Whether the next epoch has started. */
     boolean isOver() {
         return phase == Phase.OVER;
     }

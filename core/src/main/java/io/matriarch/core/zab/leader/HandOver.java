@@ -20,35 +20,35 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An established leader makes another server lead, without an election and without a client that loses its connection
+ * Transfers leadership from an established leader to another server, without an election and without disconnecting clients
  * (docs/elections.md).
  *
  * <pre>{@code
- * leader                                        followers and observers of ours
- * TRANSFER prepare N                     -->    N opens its port, the other voters connect to it and say nothing yet
+ * leader                                        Matriarch followers and observers
+ * TRANSFER prepare N                     -->    N opens its quorum port; other voters connect to it but send nothing
  *                                        <--    TRANSFER prepared
  * holds new requests until all is committed
- * TRANSFER go N                          -->    N leads, the others turn to it (core.peer.DesignatedLeader)
- *                                               keep the next epoch for N, on disk (Epochs.keepFor)
- * answers nobody and proposes nothing any more
- * turns to N when they have left, and keeps it too
+ * TRANSFER go N                          -->    N leads, the others join it (core.peer.DesignatedLeader);
+ *                                               voters reserve the next epoch for N on disk (Epochs.keepFor)
+ * stops responding and proposing
+ * once they have left, reserves the epoch and joins N
  * }</pre>
  *
- * <p>Connections are made in the first step, while clients are still served, because encryption may take long.
+ * <p>The connections are opened in the first step, while clients are still served, because TLS handshakes can be slow.
  *
- * <p>N finds an epoch and brings a quorum to its history like any other leader; if it does not, a leader is elected. Requests
- * that learners passed on and this leader did not propose are passed on again, to N: "go" comes behind the last commit, and
- * says that this leader will never propose them.
+ * <p>N runs discovery and synchronization like any other leader. If it fails, an election follows. Learners forward to N again the requests
+ * that this leader did not propose. That is safe because "go" follows the last commit and guarantees that this leader will never propose
+ * them.
  *
- * <p>Apache's servers do not know TRANSFER. They lose their link at the end, look, and find a leader that a quorum follows; so
- * our servers must be a quorum by themselves.
+ * <p>ZooKeeper servers do not support TRANSFER. They are disconnected at the end, start an election, and find the established leader. The
+ * Matriarch servers must therefore be a quorum on their own.
  */
 public final class HandOver {
-    /** How long others may take to prepare; those that take longer connect when they are told to follow. */
+    /** The timeout for preparation. Slower servers connect after they receive "go". */
     private static final int PREPARE_MILLIS = 500;
-    /** How long the last proposals may take; then requests go on here. */
+    /** The timeout for committing the outstanding proposals. After it, the transfer is aborted and this leader resumes. */
     private static final int DRAIN_MILLIS = 1_000;
-    /** How long the learners may take to leave. One that was not told looks for a leader as ever. */
+    /** The timeout for the learners to disconnect. A learner that missed "go" starts a normal election. */
     private static final int LEAVE_MILLIS = 500;
 
     private final Limits limits;
@@ -70,20 +70,20 @@ public final class HandOver {
     private @Nullable ServerId successor;
 
     private enum Phase {
-        /** Others connect to the next leader. */
+        /** The voters connect to the next leader. */
         PREPARING,
-        /** Requests wait until everything proposed is committed. */
+        /** New requests are held until all proposals are committed. */
         DRAINING,
-        /** The next leader is told; learners leave. */
+        /** "go" has been sent, and the learners are disconnecting. */
         LEAVING,
         OVER
     }
 
     /**
-     * What is asked for.
+     * A request to transfer leadership.
      *
-     * @param server who is to lead; null for the one that is fit best
-     * @param isLeaving whether the leader will not follow: it stops
+     * @param server the target; null for the most suitable server
+     * @param isLeaving whether this server is stopping, and so will not follow the new leader
      */
     record Wish(@Nullable ServerId server, boolean isLeaving, TransferRequester requester) {}
 
@@ -112,7 +112,7 @@ public final class HandOver {
         this.deadlineNanos = afterAtMost(PREPARE_MILLIS);
     }
 
-    /** Well before a follower that logs nothing loses its link. */
+    /** Caps a timeout at half of syncLimit, so that it expires before a stalled follower is disconnected. */
     private int atMost(int millis) {
         return Math.min(millis, limits.syncMillis() / 2);
     }
@@ -121,13 +121,13 @@ public final class HandOver {
         return clock.now().plusMillis(atMost(millis));
     }
 
-    /** Which leader this server is to prepare for, as it will follow it; null if none is announced. */
+    /** The next leader that this server should connect to; null if none is announced or this server is stopping. */
     @Nullable
     NextLeader announced() {
         return wish.isLeaving() ? null : announced;
     }
 
-    /** {@code server}, perhaps this one, can turn to {@code next} at once. */
+    /** Records that {@code server}, which may be this one, is ready to switch to {@code next}. */
     void prepared(ServerId server, ServerId next) {
         if (announced != null && announced.sid().equals(next)) {
             prepared.add(server);
@@ -143,14 +143,14 @@ public final class HandOver {
                                 .allMatch(learner -> prepared.contains(learner.link.sid)));
     }
 
-    /** Goes on as far as it can; called at the end of each step. */
+    /** Advances the transfer as far as possible. Called at the end of each step. */
     void advance() {
         if (phase == Phase.OVER) {
             return;
         }
         boolean isLate = clock.now().isAtOrAfter(deadlineNanos);
         if (successor != null) {
-            // Closing our ends at once could take the packet from the learners: a reset overtakes what was sent.
+            // Let the learners close first. A TCP reset from this side could discard the packet before they read it.
             if (isLate || successors.followingVoters().findAny().isEmpty()) {
                 leave(successor);
             }
@@ -178,7 +178,7 @@ public final class HandOver {
         return history.pending().isEmpty();
     }
 
-    /** To the server that was announced, if it can still lead; to none while no server that can has logged everything. */
+    /** Sends "go" for an eligible server that has logged everything, preferably the announced one. Does nothing if there is none. */
     private void tell() {
         Zxid last = history.lastLogged();
         ServerId next = successors
@@ -217,12 +217,12 @@ public final class HandOver {
         wish.requester().answered(false, why);
     }
 
-    /** Whether it was given up, and this server leads on. */
+    /** Whether the transfer was aborted, so that this server remains the leader. */
     boolean isGivenUp() {
         return phase == Phase.OVER && successor == null;
     }
 
-    /** Whether the next leader was told: this server does nothing as a leader any more. */
+    /** Whether "go" has been sent. This server then no longer acts as the leader. */
     boolean isTold() {
         return successor != null;
     }

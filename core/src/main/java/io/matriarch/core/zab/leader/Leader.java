@@ -20,9 +20,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A leader from the moment it is elected. A quorum promises it an epoch that nobody has led and shows that it has no newer
- * history (both discovery, ZAB-7.2), and takes over the leader's history (synchronization, ZAB-8.2). Then the leader is
- * established, and {@link LeaderBroadcast} proposes.
+ * The leader's side of Zab, starting at its election.
+ *
+ * <ol>
+ * <li>Discovery (ZAB-7.2): a quorum accepts an epoch that no server has led, and reports that it has no newer history.
+ * <li>Synchronization (ZAB-8.2): a quorum adopts the leader's history. The leader is then established.
+ * <li>Broadcast: {@link LeaderBroadcast} proposes transactions.
+ * </ol>
  */
 public final class Leader implements ZabRole, LearnerLinks.Server {
     private enum Phase {
@@ -45,7 +49,7 @@ public final class Leader implements ZabRole, LearnerLinks.Server {
     private long phaseDeadlineNanos;
     private @Nullable LeaderBroadcast broadcast;
 
-    /** @param isExpected whether every voter has just been heard, so that all of them will come if nothing happens */
+    /** Creates a leader. {@code isExpected} means that every voter took part in the election, so all are expected to connect. */
     public Leader(ZabContext zab, boolean isExpected) {
         this.zab = zab;
         this.links = new LearnerLinks(zab.membership(), zab.limits(), zab.clock(), zab.packets(), zab.out(), this);
@@ -61,18 +65,18 @@ public final class Leader implements ZabRole, LearnerLinks.Server {
         enter(Phase.PROMISES);
     }
 
-    /** Whether it may propose: a quorum has acknowledged its NEWLEADER. */
+    /** Whether the leader is established: a quorum has acknowledged NEWLEADER, and it may propose. */
     @Override
     public boolean isServing() {
         return phase == Phase.BROADCAST;
     }
 
-    /** Whether a quorum has come to follow it, with or without success. */
+    /** Whether a quorum has sent FOLLOWERINFO, regardless of what happened afterward. */
     public boolean isJoined() {
         return phase != Phase.PROMISES;
     }
 
-    /** Whether a voter that came to follow has a newer history, though this server was elected, and is not established. */
+    /** Whether a voter reported a newer history than this leader's, and the leader is not established. */
     public boolean isOutdone() {
         return support.isOutdone() && !isServing();
     }
@@ -105,39 +109,42 @@ public final class Leader implements ZabRole, LearnerLinks.Server {
         return links.observers();
     }
 
-    /** The clocks of the sessions that all servers know; null before it proposes. */
+    /** The expiration tracker for global sessions; null until the leader is established. */
     public @Nullable SessionTracker sessions() {
         return broadcast == null ? null : broadcast.sessions();
     }
 
-    /** Syncs of clients, our own and those of learners, that are not answered yet. */
+    /** The number of unanswered syncs, from this server's clients and from learners. */
     public int pendingSyncs() {
         return broadcast == null ? 0 : broadcast.pendingSyncs();
     }
 
-    /** Why leadership must be given up; null while it need not. */
+    /** The reason why the leader must step down; null if there is none. */
     public @Nullable String exitReason() {
         return exit.reason();
     }
 
-    /** Proposes nothing any more; requests wait. False if it does not lead, or the lead, the epoch or the members change just now. */
+    /**
+     * Stops proposing and holds new requests. Returns false, and does nothing, if the leader is not established or a leadership transfer,
+     * epoch rollover or reconfiguration is in progress.
+     */
     public boolean hold() {
         return broadcast != null && !exit.isDue() && broadcast.hold();
     }
 
-    /** Gives up leadership at the end of this step. */
+    /** Steps down at the end of this step. */
     public void resign(String reason) {
         exit.because(reason);
     }
 
-    /** Which server leads instead; null if one has to be elected. */
+    /** The server that takes over; null if an election is needed. */
     public @Nullable ServerId successor() {
         return exit.successor();
     }
 
-    // --- from phase to phase -------------------------------------------------------------------------------------
+    // --- phase transitions ---------------------------------------------------------------------------------------
 
-    /** Our own promise counts like any other. */
+    /** Starts discovery. The leader counts toward the quorum like any other voter. */
     public void start() {
         zab.out().trace(new TraceEvent.PhaseEntered(phaseName(), epoch()));
         support.add(zab.self());
@@ -161,7 +168,7 @@ public final class Leader implements ZabRole, LearnerLinks.Server {
         }
     }
 
-    /** This server counts in a phase once all that it wrote for that is durable. */
+    /** Counts this server toward the current phase's quorum once its own writes for that phase are durable. */
     private void joinWhenStored() {
         zab.gate().whenStored(() -> {
             support.add(zab.self());
@@ -215,7 +222,7 @@ public final class Leader implements ZabRole, LearnerLinks.Server {
         phaseDeadlineNanos = zab.now().plusMillis(zab.limits().initMillis());
     }
 
-    // --- learners, until it is established -----------------------------------------------------------------------
+    // --- learners, before the leader is established --------------------------------------------------------------
 
     @Override
     public void greeted(LearnerLink link, QuorumPacket packet) {
@@ -282,24 +289,24 @@ public final class Leader implements ZabRole, LearnerLinks.Server {
         LearnerLink link = links.heard(id);
         if (link != null) {
             if (phase == Phase.SYNCHRONIZATION && support.isVoter(link)) {
-                awaitQuorum(); // it takes a long snapshot: another leader would have to begin anew
+                awaitQuorum(); // a large snapshot is making progress, and another leader would have to start over
             }
             synchronization.linkWritable(link);
         }
     }
 
-    /** A piece of the log that a learner's synchronization asked for. */
+    /** Handles log entries that were read for a learner's synchronization. */
     @Override
     public void logRead(Event.LogRead read) {
         synchronization.logRead(read);
     }
 
-    /** A voter votes for us. */
+    /** Records that a looking voter votes for this server. */
     public void votedForUs(ServerId voter) {
         support.votedForUs(voter);
     }
 
-    /** A voter looks for a leader and does not vote for us: without it we may never be established (ELECTION-F7). */
+    /** Records that a voter supports another server or is down. Steps down if no quorum is possible anymore (ELECTION-F7). */
     public void votedElsewhere(ServerId voter) {
         support.votedElsewhere(voter);
         resignIfHopeless();
@@ -312,14 +319,14 @@ public final class Leader implements ZabRole, LearnerLinks.Server {
         }
     }
 
-    /** A voter leads, or follows another server; one that is connected has been heard of since. */
+    /** Records that a voter reports another leader. The report is ignored as stale if that voter is connected to this leader. */
     public void settledElsewhere(ServerId voter) {
         if (links.all().stream().noneMatch(link -> voter.equals(link.sid))) {
             votedElsewhere(voter);
         }
     }
 
-    /** What is a quorum may have changed. */
+    /** Reevaluates the quorums because the quorum rule may have changed. */
     public void reconsider() {
         if (broadcast == null) {
             goOnIfQuorum();
@@ -329,28 +336,28 @@ public final class Leader implements ZabRole, LearnerLinks.Server {
     }
 
     /**
-     * Whether no voter is there or on its way (ELECTION-3.9). From NEWLEADER on one that synchronizes is there: what is committed
-     * from then on must be on its disk too, so that nothing is missing there when it is up to date.
+     * Whether no other voter is connected or expected (ELECTION-3.9). A synchronizing voter counts once NEWLEADER is sent. From then on,
+     * commits require its acknowledgment, so that it lacks nothing when it becomes up to date.
      */
     public boolean isAlone() {
         return !support.isExpecting()
                 && !links.hasAny(link -> support.isVoter(link) && (!isServing() || link.isPinged()));
     }
 
-    /** The role ends: nothing of it stays. */
+    /** Ends the role and closes all learner connections. */
     public void leave(String reason) {
         links.dropAllBut(link -> false, reason);
         zab.history().memory().applyOwn();
     }
 
-    // --- another leader ------------------------------------------------------------------------------------------
+    // --- leadership transfer -------------------------------------------------------------------------------------
 
     /**
-     * Lets another server lead, without an election ({@link HandOver}).
+     * Transfers leadership without an election ({@link HandOver}).
      *
-     * @param server which one; null for the one that is fit best
-     * @param isLeaving whether this server will not follow it: it stops
-     * @param requester told what becomes of it, perhaps before this returns
+     * @param server the target; null for the most suitable server
+     * @param isLeaving whether this server is stopping, and so will not follow the new leader
+     * @param requester receives the result, possibly before this method returns
      */
     @Override
     public void transfer(@Nullable ServerId server, boolean isLeaving, TransferRequester requester) {
@@ -367,7 +374,7 @@ public final class Leader implements ZabRole, LearnerLinks.Server {
         return broadcast == null ? null : broadcast.succession().announced();
     }
 
-    /** This server can turn to {@code next} at once. */
+    /** Records that this server is ready to switch to {@code next}. */
     @Override
     public void prepared(NextLeader next) {
         if (broadcast != null) {
@@ -377,7 +384,7 @@ public final class Leader implements ZabRole, LearnerLinks.Server {
 
     // --- time ----------------------------------------------------------------------------------------------------
 
-    /** Passes the lead on, or takes it into the next epoch, if either is due; called at the end of each step. */
+    /** Advances a leadership transfer or an epoch rollover. Called at the end of each step. */
     public void advance() {
         if (broadcast != null && !exit.isDue()) {
             broadcast.advance();

@@ -24,8 +24,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An established leader (ZAB-10.1): the parts that it is made of, and what goes to which of them. {@link LeaderRequests} takes
- * requests, {@link Proposer} makes transactions of them, {@link Commitment} commits these.
+ * The broadcast phase of an established leader (ZAB-10.1). Creates the leader's components and routes events to them. {@link
+ * LeaderRequests} receives requests, {@link Proposer} turns them into transactions, and {@link Commitment} commits the transactions.
  */
 public final class LeaderBroadcast implements LearnerLinks.Server, Commitment.Listener {
     private final ZabContext zab;
@@ -114,13 +114,13 @@ public final class LeaderBroadcast implements LearnerLinks.Server, Commitment.Li
                         excess.path(), what, excess.isHard(), excess.usage(), excess.limit()));
     }
 
-    /** Begins to serve. Every session gets a fresh full timeout (CLIENT-10.1). */
+    /** Starts serving. Every session's timeout restarts in full (CLIENT-10.1). */
     void start() {
         zab.gate().onLogDurable(this::loggedThrough);
         MemberTreeLimits.apply(zab);
         Now now = zab.now();
         zab.history().tree().sessions().forEach((id, timeoutMillis) -> sessions.track(now, id, timeoutMillis));
-        // ZAB-R24: as a transaction, so that every server does the same.
+        // ZAB-R24: close unknown sessions that own znodes with a transaction, so that all servers delete those znodes.
         zab.history().tree().unknownOwners().forEach(this::closeSession);
         lease.renew();
         zab.clientService().serve(now, requests);
@@ -131,17 +131,17 @@ public final class LeaderBroadcast implements LearnerLinks.Server, Commitment.Li
         proposer.proposeUnchecked(new WriteRequest(sessionId, 0, OpCode.CLOSE_SESSION, Bytes.EMPTY, List.of()));
     }
 
-    /** The clocks of the sessions that all servers know. */
+    /** The expiration tracker for global sessions. */
     SessionTracker sessions() {
         return sessions;
     }
 
-    /** Syncs that wait for what was proposed before them, or for the proof that this server still leads. */
+    /** The number of syncs that are waiting for earlier proposals or for leadership to be confirmed. */
     int pendingSyncs() {
         return confirmed.pendingSyncs();
     }
 
-    /** Proposes nothing any more, unless the lead, the epoch or the members are about to change. */
+    /** Stops proposing, unless a leadership transfer, epoch rollover or reconfiguration is in progress. Returns whether it did. */
     boolean hold() {
         boolean isSettled = !proposer.isHolding()
                 && !succession.isHandingOver()
@@ -226,9 +226,9 @@ public final class LeaderBroadcast implements LearnerLinks.Server, Commitment.Li
 
     private void acknowledged(ActiveLearner learner, Zxid zxid) {
         if (zxid.counter() == 0 || zxid.isAfter(proposer.lastProposed()) || learner.link.isObserver) {
-            return; // the ACK of UPTODATE, or of nothing we proposed to it (ZAB-10.1, ZAB-15)
+            return; // the ACK of UPTODATE, or of a zxid that was not proposed to this learner (ZAB-10.1, ZAB-15)
         }
-        // ZAB-R20: log order and the stream's order make one acknowledgement cover everything before it.
+        // ZAB-R20: the log and the connection preserve order, so an ACK covers all earlier proposals.
         if (zxid.isAfter(learner.ackedThrough)) {
             learner.ackedThrough = zxid;
             learner.owes(zab.now());
@@ -243,7 +243,7 @@ public final class LeaderBroadcast implements LearnerLinks.Server, Commitment.Li
         succession.committed();
     }
 
-    /** What is a quorum may have changed. */
+    /** Reevaluates the quorums because the quorum rule may have changed. */
     void reconsider() {
         lease.renew();
         commitment.advance();
@@ -279,7 +279,7 @@ public final class LeaderBroadcast implements LearnerLinks.Server, Commitment.Li
         }
     }
 
-    /** One that fails and changes nothing, but for the transaction that says so. */
+    /** Proposes a delete that always fails. The resulting error transaction changes nothing. */
     @Override
     public void needsProposal() {
         removals.remove("/zookeeper/config");
@@ -287,7 +287,7 @@ public final class LeaderBroadcast implements LearnerLinks.Server, Commitment.Li
 
     // --- at the end of each step ---------------------------------------------------------------------------------
 
-    /** Passes the lead on, or takes it into the next epoch, if either is due. */
+    /** Advances a leadership transfer or an epoch rollover. */
     void advance() {
         succession.advance();
         if (exit.isDue() || succession.isHandingOver()) {
@@ -304,7 +304,7 @@ public final class LeaderBroadcast implements LearnerLinks.Server, Commitment.Li
 
     // --- time ----------------------------------------------------------------------------------------------------
 
-    /** Every half tick: a round of PING, and the news of our own clients' sessions. */
+    /** Starts a ping round and renews the sessions of this server's own clients. Called every half tick. */
     @Override
     public void ping() {
         MemberTreeLimits.apply(zab);
@@ -314,7 +314,7 @@ public final class LeaderBroadcast implements LearnerLinks.Server, Commitment.Li
         confirmed.answer();
     }
 
-    /** Compat: with sessions that end at ticks, as Apache's, one of our own clients was heard of when it is told. */
+    /** Compat: if sessions expire at tick granularity, as in ZooKeeper, activity counts from now rather than from when it occurred. */
     private void touchOwn() {
         for (SessionActivity heard : zab.clientService().heardOf()) {
             Now at = zab.limits().hasExactSessions() ? heard.at() : zab.now();
@@ -340,7 +340,8 @@ public final class LeaderBroadcast implements LearnerLinks.Server, Commitment.Li
             }
         }
         if (!proposer.isHolding()) {
-            // A session ends by its transaction: while none is proposed, it would be refused before it has ended.
+            // Expire nothing while proposals are held. The session would be rejected before its closeSession could be
+            // proposed.
             if (zab.limits().hasExactSessions() && now.isAtOrAfter(sessions.deadlineNanos())) {
                 touchOwn();
             }

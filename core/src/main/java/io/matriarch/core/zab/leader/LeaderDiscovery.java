@@ -13,8 +13,8 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * The epoch of a leader, and what learners that come are told of it (ZAB-7.2): until a quorum has come, it is one above all that
- * any of them has promised; then each gets LEADERINFO.
+ * Chooses the leader's epoch and offers it to learners (ZAB-7.2). Until a quorum has connected, the epoch is one above the highest
+ * acceptedEpoch reported so far. It is then fixed, and each learner receives LEADERINFO.
  */
 final class LeaderDiscovery {
     private final Membership membership;
@@ -54,7 +54,7 @@ final class LeaderDiscovery {
         return epoch;
     }
 
-    /** FOLLOWERINFO or OBSERVERINFO came, with the epoch that the learner promised last. */
+    /** Handles FOLLOWERINFO or OBSERVERINFO, which carries the learner's acceptedEpoch. */
     void greeted(LearnerLink link, QuorumPacket packet) {
         if (packet.type() != PacketType.FOLLOWERINFO && packet.type() != PacketType.OBSERVERINFO) {
             throw new MalformedException(PacketType.name(packet.type()) + " instead of FOLLOWERINFO or OBSERVERINFO");
@@ -76,14 +76,15 @@ final class LeaderDiscovery {
             epoch = Math.max(epoch, promised + 1);
             support.addIfVoter(link);
         } else if (support.isVoter(link) && promised > (isPostponed ? epoch + 1 : epoch)) {
-            // ZAB-R4: it can never join this epoch. An election costs less than being one server short for good.
+            // ZAB-R4: this voter can never join the current epoch. An election costs less than permanently losing a
+            // voter.
             exit.because(link.who() + " has acceptedEpoch " + promised + ", above the leader's epoch " + epoch);
         } else {
             offerWhenStored(List.of(link));
         }
     }
 
-    /** A quorum has come: the epoch is promised here too, and offered to all once that is durable (ZAB-R1). */
+    /** Fixes the epoch once a quorum has connected. Stores it as acceptedEpoch, and offers it when that is durable (ZAB-R1). */
     void settle() {
         isSettled = true;
         if (!history.identity().id().isKnown() && epochs.current() == 0 && history.isBlank()) {
@@ -93,7 +94,7 @@ final class LeaderDiscovery {
         offerWhenStored(links.all());
     }
 
-    /** The next epoch begins soon: learners that come are told only that one. */
+    /** Withholds LEADERINFO during a rollover, so that new learners are offered only the next epoch. */
     void postpone() {
         isPostponed = true;
     }
@@ -102,7 +103,7 @@ final class LeaderDiscovery {
         return isPostponed;
     }
 
-    /** The leader is in the epoch {@code next}. */
+    /** Completes a rollover and offers the epoch {@code next} to the waiting learners. */
     void enter(long next) {
         epoch = next;
         isPostponed = false;

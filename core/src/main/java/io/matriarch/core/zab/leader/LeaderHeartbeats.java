@@ -10,12 +10,11 @@ import io.matriarch.wire.quorum.PacketType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An established leader's short heartbeats, to learners of ours that asked for them. The {@link LeaderLease} rests on the
- * answers.
+ * Sends an established leader's fast heartbeats to the learners that support them. The responses renew the {@link LeaderLease}.
  *
- * <p>A heartbeat passes through what the leader works with: it is sent when everything logged before it is on disk, and
- * answered when everything logged at the other end is. So a server whose disk hangs is as silent as one that is cut off.
- * Where that takes several slow fsyncs, as for a new log file, the first of them is enough.
+ * <p>Heartbeats also test the disks. The leader sends one when its earlier writes are durable, and the learner responds when its own are. A
+ * server with a stalled disk is therefore as silent as a partitioned one. If the writes need several slow fsyncs, as for a new log file,
+ * the first is enough.
  *
  * <p>The exception is an online restore. Installing its snapshot keeps a healthy disk busy for far longer than followers wait, so
  * heartbeats bypass the disk meanwhile. The leader proposes nothing during that time, and the bypass is bounded.
@@ -112,8 +111,8 @@ public final class LeaderHeartbeats {
     }
 
     /**
-     * A learner is up to date, and its first heartbeat follows at once what was held back until then: if our disk hangs, no
-     * other comes. Only this one does not wait for the disk.
+     * Sends the first heartbeat to a learner that has just become up to date. This one does not wait for the disk, so that the learner's
+     * timeout starts even if the leader's disk is stalled.
      */
     void begin(ActiveLearner learner) {
         if (learner.hasShortHeartbeats) {
@@ -122,7 +121,10 @@ public final class LeaderHeartbeats {
         }
     }
 
-    /** Learners that could not elect another leader wait as long as may be: leaving would only cost their clients service. */
+    /**
+     * Sends a heartbeat. If the followers could not elect another leader, the timeout is syncLimit, because leaving earlier would only
+     * interrupt their clients.
+     */
     private void send(ActiveLearner learner, boolean mayElectAnother) {
         int patienceMillis = mayElectAnother
                 ? Math.min(limits.syncMillis(), learner.heartbeats.patienceMillis() + lateness.allowanceMillis())
@@ -133,7 +135,7 @@ public final class LeaderHeartbeats {
         learner.link.send(PacketType.PING, Heartbeat.zxidOf(number), heartbeat.encode());
     }
 
-    /** A learner answered a short heartbeat. */
+    /** Handles the response to a fast heartbeat. */
     void echoed(ActiveLearner learner, long zxid) {
         if (learner.hasShortHeartbeats) {
             learner.heartbeats.echoed(Heartbeat.numberOf(zxid), clock.now().nanos());
@@ -141,7 +143,7 @@ public final class LeaderHeartbeats {
         }
     }
 
-    /** A round of ordinary pings begins; a learner without short heartbeats is bound by them, for {@code syncLimit}. */
+    /** Called when a regular ping round starts. For a learner without fast heartbeats, pings renew the lease for {@code syncLimit}. */
     void roundBegun(ActiveLearner learner, long round) {
         if (isEnabled() && !learner.hasShortHeartbeats) {
             learner.heartbeats.sent(round, clock.now().nanos(), limits.syncMillis());

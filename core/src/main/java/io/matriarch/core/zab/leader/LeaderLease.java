@@ -13,10 +13,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Until when an established leader may answer its clients, by the answers to its heartbeats ({@link LinkHeartbeats}).
+ * The time until which an established leader may respond to its clients, derived from heartbeat responses ({@link LinkHeartbeats}).
  *
- * <p>As soon as voters that may have left could elect another leader among themselves, this one answers no client any more
- * ({@link ClientService#serveUntil}): it goes on if they turn out to be there, and gives up if not.
+ * <p>The lease expires as soon as the voters that may have left could elect another leader. The leader then stops responding to clients
+ * ({@link ClientService#serveUntil}). It resumes if heartbeat responses arrive, and otherwise steps down.
  */
 final class LeaderLease {
     private final Membership membership;
@@ -49,7 +49,7 @@ final class LeaderLease {
         this.exit = exit;
     }
 
-    /** Something changed that it depends on: who is connected, who answered, who votes. */
+    /** Recomputes the lease after a change in the connections, the heartbeat responses or the voters. */
     void renew() {
         if (limits.heartbeat().isEnabled()) {
             endNanos = endNanos();
@@ -57,7 +57,7 @@ final class LeaderLease {
         }
     }
 
-    /** Transactions took effect. If a configuration is among them, others may be able to elect a leader without us now. */
+    /** Recomputes the lease if a new configuration was committed, because its quorums may not need this server. */
     void committed() {
         long version = membership.committed().version();
         if (version != renewedFor) {
@@ -66,7 +66,7 @@ final class LeaderLease {
         }
     }
 
-    /** The first instant at which voters that need not follow us any more are a quorum; Long.MAX_VALUE if there is none. */
+    /** The earliest time at which the voters that may have left are a quorum; Long.MAX_VALUE if that cannot happen. */
     private long endNanos() {
         if (isQuorumFreeAt(null)) {
             return clock.now().nanos();
@@ -82,7 +82,7 @@ final class LeaderLease {
         return end;
     }
 
-    /** Whether without us those voters are a quorum that are not bound, or no longer than {@code last} is. */
+    /** Whether a quorum of other voters is free to leave when the guarantee of {@code last} ends, or now if it is null. */
     private boolean isQuorumFreeAt(@Nullable LinkHeartbeats last) {
         return canElect(sid -> !sid.equals(membership.self()) && isFreeAt(sid, last));
     }
@@ -94,15 +94,12 @@ final class LeaderLease {
                 || (last != null && follower.heartbeats.boundNanos() - last.boundNanos() <= 0);
     }
 
-    /**
-     * Whether these could elect a leader among themselves. A configuration that is only proposed may not have come to any of
-     * them, so that they need no quorum of it.
-     */
+    /** Whether these voters could elect a leader. A pending configuration is ignored, because they may not have received it. */
     private boolean canElect(Predicate<ServerId> others) {
         return membership.ofCommitted().isQuorum(others);
     }
 
-    /** Whether the followers that get short heartbeats could elect a leader among themselves. */
+    /** Whether the followers that receive fast heartbeats could elect a leader without this server. */
     boolean mayElectAnother() {
         return canElect(sid -> {
             ActiveLearner follower = links.follower(sid);
@@ -111,8 +108,8 @@ final class LeaderLease {
     }
 
     /**
-     * Nobody may be left to lead: after a while of our own running time we look for a leader too. While our own disk does
-     * not answer, no heartbeat is sent, and their silence says nothing, unless their links are gone ({@link DiskWatch}).
+     * Steps down if the lease has been expired for a while, measured from when this process noticed the expiration. While the leader waits
+     * for its own disk it sends no heartbeats, so only closed connections count as evidence ({@link DiskWatch}).
      */
     void giveUpIfUnheard(Now now, boolean isAwaitingDisk) {
         if (!now.isAtOrAfter(endNanos)) {
@@ -127,7 +124,7 @@ final class LeaderLease {
         long millis = now.millisSince(expiredNanos);
         HeartbeatConfig heartbeat = limits.heartbeat();
         long allowanceMillis = lateness.allowanceMillis();
-        // The others stay for longer than the lease lasts, while our machine answers them.
+        // Followers stay beyond the end of the lease as long as the leader's machine responds to their probes.
         long mostMillis = Math.max(heartbeat.maxMillis() + allowanceMillis, usualPatienceMillis()) + allowanceMillis;
         boolean isQuorumThere = links.isQuorumConnected();
         if (!isQuorumThere && millis >= heartbeat.minMillis()) {
@@ -139,7 +136,7 @@ final class LeaderLease {
         }
     }
 
-    /** Followers may be slow where we are not. */
+    /** The longest timeout that any learner's typical latency calls for. A learner may be slow even if the leader is not. */
     private int usualPatienceMillis() {
         int most = 0;
         for (ActiveLearner learner : links.active()) {

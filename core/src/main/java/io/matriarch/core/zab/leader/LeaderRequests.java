@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What clients ask an established leader, its own and through learners: writes, syncs, and whether a session may go on
+ * Handles the client requests that reach an established leader, directly or through learners: writes, syncs and session revalidations
  * (ZAB-10.1, ZAB-12, ZAB-13).
  */
 final class LeaderRequests implements Upstream {
@@ -67,7 +67,7 @@ final class LeaderRequests implements Upstream {
         return true;
     }
 
-    /** What we proposed ourselves is in our log and applied by now, and another leader's epoch is over. */
+    /** Always false. This server's own earlier proposals are logged and applied by now, and any other leader's epoch has ended. */
     @Override
     public boolean mayYetPropose(Upstream before) {
         return false;
@@ -79,7 +79,8 @@ final class LeaderRequests implements Upstream {
             proposer.inTurn(learner.link, () -> sync(learner));
             return;
         }
-        // Compat: Apache's learners send createSession, and the close of a session without connection, with null here.
+        // Compat: ZooKeeper learners send null with createSession, and with closeSession for a session that has no
+        // connection.
         List<Id> identities = packet.auth() == null ? List.of() : packet.auth();
         proposer.propose(
                 new WriteRequest(request.sessionId(), request.cxid(), request.opcode(), request.body(), identities),
@@ -110,11 +111,11 @@ final class LeaderRequests implements Upstream {
     }
 
     /**
-     * Answers whether a session may go on at the server {@code through}.
+     * Determines whether a session may resume on the server {@code through}.
      *
-     * <p>A deposed leader must not resume a session that its successor has ended, so this one first proves that it leads. Then
-     * the session belongs to that server, and what comes for it through another is refused. The answer waits until what the
-     * session wrote before is committed.
+     * <p>A deposed leader must not resume a session that its successor has closed, so this leader first confirms its leadership. It then
+     * makes that server the session's owner, and rejects the session's requests from any other server. The response waits until the
+     * session's earlier writes are committed.
      */
     private void revalidate(
             @Nullable LearnerLink link, Revalidation asked, ServerId through, Consumer<Boolean> answer) {

@@ -15,12 +15,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which sessions may write (ZAB-12): those that all servers know, by their clocks and owners, and, if local sessions
- * are enabled, those that only the server knows through which they come.
+ * Decides which sessions may write (ZAB-12). A global session must be alive, and its request must come from its owner. If local sessions
+ * are enabled, an unknown session is accepted as local to the server that forwarded the request.
  *
- * <p>Deviation: with local sessions Apache lets a session that has just ended pass for a local one, if a request of it was on
- * its way here meanwhile. We remember what ended until every learner has answered a heartbeat sent after the end: then it
- * has dropped the session's connection, and nothing sent before is on its way any more (ZAB-18.31).
+ * <p>Deviation: ZooKeeper mistakes a just-closed global session for a local one if one of its requests was still in flight. Matriarch
+ * remembers closed sessions until every learner has answered a ping sent after the close. By then each learner has closed the session's
+ * connection, and no earlier request is in flight (ZAB-18.31).
  */
 final class LeaderSessions {
     private final ServerId self;
@@ -28,10 +28,10 @@ final class LeaderSessions {
     private final boolean hasLocal;
     private final StepClock clock;
 
-    /** Sessions that ended, by the heartbeat round from which on no learner sends anything of them. */
+    /** Recently closed sessions, each with the ping round after which no learner can still send a request for it. */
     private final Map<Long, Long> ended = new HashMap<>();
 
-    /** @param hasLocal whether there are sessions that only one server knows */
+    /** Creates the checker. {@code hasLocal} is true if local sessions are enabled. */
     LeaderSessions(ServerId self, SessionTracker tracker, boolean hasLocal, StepClock clock) {
         this.self = self;
         this.tracker = tracker;
@@ -40,11 +40,11 @@ final class LeaderSessions {
     }
 
     /**
-     * Whether the session may write through {@code origin}: OK, SESSION_EXPIRED, SESSION_MOVED or UNIMPLEMENTED. If so, it was
-     * heard of now.
+     * Checks whether the session may write through {@code origin}, and renews a global session if so.
      *
-     * @param origin of the learner that passed the request on; null for our own clients
-     * @param isLocalHere whether only this server knew the session when the request came
+     * @param origin the learner that forwarded the request; null for this server's own clients
+     * @param isLocalHere whether the session was local to this server when the request arrived
+     * @return OK, SESSION_EXPIRED, SESSION_MOVED or UNIMPLEMENTED
      */
     int admit(WriteRequest request, @Nullable LearnerLink origin, boolean isLocalHere) {
         long id = request.sessionId();
@@ -68,7 +68,7 @@ final class LeaderSessions {
         return refusal;
     }
 
-    /** Whether a session that comes through another server may be one that only that server knows. */
+    /** Whether a session whose request was forwarded may be local to the forwarding server. */
     private boolean mayBeLocalElsewhere(long sessionId) {
         return hasLocal && !SessionIds.isOf(self, sessionId) && !ended.containsKey(sessionId);
     }
@@ -77,7 +77,7 @@ final class LeaderSessions {
         return origin == null ? self : origin.sid;
     }
 
-    /** The session writes {@code txn}, which may be its own beginning. */
+    /** Records a transaction of the session, which may be its createSession. */
     void wrote(long sessionId, Txn txn, Zxid zxid, @Nullable LearnerLink origin) {
         if (txn.body() instanceof CreateSessionTxn created) {
             tracker.track(clock.now(), sessionId, created.timeoutMillis());
@@ -86,7 +86,7 @@ final class LeaderSessions {
         tracker.wrote(sessionId, zxid);
     }
 
-    /** The session's end is committed, before the heartbeat round {@code nextRound}. */
+    /** Records that the session's close was committed before the ping round {@code nextRound}. */
     void ended(long sessionId, long nextRound) {
         tracker.forget(sessionId);
         if (hasLocal) {
@@ -94,7 +94,7 @@ final class LeaderSessions {
         }
     }
 
-    /** Every learner has answered {@code round}. */
+    /** Forgets closed sessions now that every learner has answered {@code round}. */
     void answeredByAll(long round) {
         ended.values().removeIf(since -> since <= round);
     }

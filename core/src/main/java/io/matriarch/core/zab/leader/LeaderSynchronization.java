@@ -23,9 +23,9 @@ import io.matriarch.wire.quorum.PacketType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Brings a learner to the leader's history: DIFF, TRUNC or SNAP, then NEWLEADER, and at last UPTODATE (ZAB-8). */
+/** Synchronizes learners with the leader's history: DIFF, TRUNC or SNAP, then NEWLEADER, and finally UPTODATE (ZAB-8). */
 final class LeaderSynchronization {
-    /** The objects of a decoded transaction at a learner, apart from its payload and its strings. */
+    /** The estimated heap overhead of a decoded transaction on a learner, excluding its payload and strings. */
     private static final int PROPOSAL_BYTES = 300;
 
     private final History history;
@@ -36,7 +36,7 @@ final class LeaderSynchronization {
 
     private long epoch;
     private boolean isEstablished;
-    /** Whether the log could not be read to the end after DIFF was sent: the same would follow another time. */
+    /** Whether a DIFF from the log failed partway in this epoch. A retry would fail too, so SNAP is used instead. */
     private boolean hasLogFailed;
 
     LeaderSynchronization(
@@ -48,18 +48,18 @@ final class LeaderSynchronization {
         this.links = links;
     }
 
-    /** Learners are brought into {@code epoch} from now on. */
+    /** Sets the epoch that learners are synchronized to. */
     void enter(long next) {
         epoch = next;
         hasLogFailed = false;
     }
 
-    /** From now on only what is committed is sent as committed; before, it is all of the leader's history. */
+    /** From now on, only committed entries are sent with a COMMIT. Before establishment, the leader's whole history is. */
     void established() {
         isEstablished = true;
     }
 
-    /** Sends a learner what it lacks. An observer is turned away while too many others take a snapshot, or a DIFF. */
+    /** Starts sending a learner what it lacks. An observer is rejected if too many synchronizations of that kind are running. */
     void begin(LearnerLink link, LearnerState.AwaitingHistory learner) {
         if (link.isOf34 && history.tree().hasNodesAbove34()) {
             links.drop(
@@ -92,8 +92,8 @@ final class LeaderSynchronization {
     }
 
     /**
-     * An observer that votes in the pending configuration: its acknowledgement of NEWLEADER counts. Apache's observers force a
-     * snapshot to disk before that, but log what a DIFF holds only afterwards.
+     * Whether this is a ZooKeeper observer whose ACK of NEWLEADER counts because it is a voter in the pending configuration. It needs SNAP:
+     * it fsyncs a snapshot before that ACK, but logs a DIFF only afterward.
      */
     private boolean isCountedObserverOfApaches(LearnerLink link) {
         return !isEstablished
@@ -102,7 +102,7 @@ final class LeaderSynchronization {
                 && membership.active().isVoter(link.sid);
     }
 
-    /** A server of 3.4 that misses what it could not apply is given the tree after it. */
+    /** Chooses the plan. A ZooKeeper 3.4 learner gets a snapshot if it missed transactions that it cannot apply. */
     private SyncPlan planFor(LearnerLink link, LearnerState.AwaitingHistory learner, Zxid upTo) {
         SyncPlan usual = history.planFor(learner.logEnd(), upTo, canTruncate(link), epoch);
         boolean canFollow = !link.isOf34
@@ -111,12 +111,12 @@ final class LeaderSynchronization {
         return canFollow && !isCountedObserverOfApaches(link) ? usual : new SyncPlan.Snap();
     }
 
-    /** ZAB-R12: one that does not cut its log precisely gets a snapshot instead. */
+    /** ZAB-R12: a learner that cannot truncate its log exactly gets a snapshot instead. */
     private static boolean canTruncate(LearnerLink link) {
         return link.has(Capabilities.CUTS_PRECISELY);
     }
 
-    /** ZAB-15: participants are counted, but only observers are turned away. */
+    /** ZAB-15: participants count toward the limit, but only observers are rejected. */
     private boolean isCrowded(boolean takesSnapshot) {
         long others = links.all().stream()
                 .filter(link -> link.state() instanceof LearnerState.Synchronizing sync
@@ -126,7 +126,7 @@ final class LeaderSynchronization {
         return others >= (takesSnapshot ? observers.maxSnapSyncs() : observers.maxDiffSyncs());
     }
 
-    /** The learner's connection took the last piece of what it is sent. */
+    /** Sends the next snapshot chunk or log batch, now that the connection has written the previous one. */
     void linkWritable(LearnerLink link) {
         if (link.state() instanceof LearnerState.Synchronizing sync) {
             if (sync.snapshot != null) {
@@ -146,7 +146,7 @@ final class LeaderSynchronization {
         }
     }
 
-    /** A piece of the log came that was asked for. */
+    /** Handles a batch of entries read from the log. */
     void logRead(Event.LogRead read) {
         LearnerLink link = links.get(new LinkId(read.readId()));
         if (link != null && link.state() instanceof LearnerState.Synchronizing sync && sync.logPart != null) {
@@ -204,16 +204,18 @@ final class LeaderSynchronization {
         sendPiece(link, sync, snapshot);
     }
 
-    /** ZAB-R8, ZAB-D18: what the learner is told that it was given, and nothing of what follows. */
+    /** ZAB-R8, ZAB-D18: a snapshot contains exactly the transactions up to this zxid. */
     private Zxid lastIn(FrozenTree snapshot) {
         return snapshot.zxid();
     }
 
     /**
-     * ZAB-R13: (epoch, 0) outranks every older record in the learner's directory, so that no stale tail can be replayed. While
-     * entries of older epochs are still to follow the snapshot, only Apache's learners are told so: they apply what follows,
-     * and name the snapshot that they write at NEWLEADER after the label if that is greater. Ours pass over what lies below a
-     * label, and need none, since their older logs end where a snapshot is installed (ZAB-R16).
+     * The zxid for the SNAP packet. ZAB-R13: (epoch, 0) is higher than every older record in the learner's directory, so no stale log tail
+     * can be replayed.
+     *
+     * <p>If entries of older epochs still follow the snapshot, only ZooKeeper learners get that label. They apply those entries anyway, and
+     * name the snapshot that they write at NEWLEADER after the label if it is higher. Matriarch learners would skip entries below the
+     * label. They do not need it, because installing a snapshot invalidates their older logs (ZAB-R16).
      */
     private Zxid label(LearnerLink link, Zxid snapshotZxid) {
         Zxid start = Zxid.of(epoch, 0);
@@ -237,7 +239,7 @@ final class LeaderSynchronization {
 
     // --- NEWLEADER and UPTODATE ----------------------------------------------------------------------------------
 
-    /** What came while the learner took what was long: it is in memory, if not too much came. */
+    /** Sends the entries that arrived during the snapshot or log transfer, provided that they are still in memory. */
     private void finishFromMemory(LearnerLink link, LearnerState.Synchronizing sync, String how) {
         if (!dropIfLost(link, sync)) {
             Zxid upTo = upTo();
@@ -267,12 +269,12 @@ final class LeaderSynchronization {
         return hasLost;
     }
 
-    /** Whether entries that the learner still needs are in memory no more: its history would have a hole (ZAB-R10, ZAB-D8). */
+    /** Whether entries that the learner still needs were evicted from memory, which would leave a gap (ZAB-R10, ZAB-D8). */
     private boolean hasLost(LearnerState.Synchronizing sync) {
         return history.recentCommits().base().isAfter(sync.sentThrough);
     }
 
-    /** Sends the {@code rest} of the history, and NEWLEADER behind it. */
+    /** Sends the {@code rest} of the history, followed by NEWLEADER. */
     private void finish(LearnerLink link, List<LogEntry> rest, Zxid upTo, String how) {
         sendCommitted(link, rest);
         LearnerState.Synchronizing sync = (LearnerState.Synchronizing) link.state();
@@ -282,7 +284,7 @@ final class LeaderSynchronization {
         out.trace(new TraceEvent.LearnerSynced(link.sid, how, upTo));
     }
 
-    /** Sends entries as proposed and committed, so that the learner logs them before it acknowledges NEWLEADER. */
+    /** Sends a PROPOSAL and a COMMIT for each entry, so that the learner logs it before acknowledging NEWLEADER. */
     private void sendCommitted(LearnerLink link, List<LogEntry> entries) {
         for (LogEntry entry : entries) {
             link.send(Proposal.packet(entry));
@@ -295,10 +297,10 @@ final class LeaderSynchronization {
     }
 
     /**
-     * A new leader completes what it saw last; null standalone.
+     * The configuration for NEWLEADER; null in standalone mode. A new leader sends the last seen one, which it thereby commits.
      *
-     * <p>Deviation: Apache's sends what it saw last even while that is only proposed, and a learner takes it for agreed at
-     * UPTODATE. Ours, once it leads, sends what is agreed: the proposal follows with the others.
+     * <p>Deviation: an established ZooKeeper leader also sends the last seen configuration, even if it is only proposed, and the learner
+     * treats it as committed at UPTODATE. An established Matriarch leader sends the committed one. The pending one follows as a proposal.
      */
     private @Nullable Bytes configuration() {
         String text = (isEstablished ? membership.committed() : membership.lastSeen()).text();
@@ -306,9 +308,9 @@ final class LeaderSynchronization {
     }
 
     /**
-     * Ends the synchronization of a learner that acknowledged NEWLEADER.
+     * Completes the synchronization of a learner that acknowledged NEWLEADER.
      *
-     * @return the learner as it is from now on; null if it has to begin anew
+     * @return the learner's new state; null if it was disconnected and must start over
      */
     @Nullable
     ActiveLearner end(LearnerLink link, DeferredCommits deferred) {
@@ -322,7 +324,7 @@ final class LeaderSynchronization {
         return links.activate(link);
     }
 
-    /** ZAB-R6: what was held back between NEWLEADER and UPTODATE follows UPTODATE, in order. */
+    /** ZAB-R6: proposals and commits that were withheld since NEWLEADER follow UPTODATE, in order. */
     private void sendHeldBack(LearnerLink link, LearnerState.Synchronizing sync, DeferredCommits deferred) {
         for (LogEntry entry : history.between(sync.sentThrough, history.lastCommitted())) {
             if (link.isObserver) {
@@ -337,7 +339,7 @@ final class LeaderSynchronization {
         }
     }
 
-    /** Gives back what a synchronization held, at its end or when the link is gone. */
+    /** Releases the resources of a synchronization that has completed or lost its connection. */
     void release(LearnerLink link) {
         if (link.state() instanceof LearnerState.Synchronizing sync) {
             history.recentCommits().unpin();

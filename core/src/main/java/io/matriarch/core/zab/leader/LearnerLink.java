@@ -17,7 +17,7 @@ import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
 import org.jspecify.annotations.Nullable;
 
-/** One learner's connection, at its leader or its observer master: who the learner is, and how far it has come. */
+/** A learner's connection as its leader or observer master sees it, with the learner's identity and protocol state. */
 final class LearnerLink {
     final LinkId id;
     final String address;
@@ -26,10 +26,10 @@ final class LearnerLink {
     long lastHeardNanos;
 
     ServerId sid = new ServerId(-1);
-    /** It came with OBSERVERINFO: it is told what is committed, and only that. */
+    /** Whether the learner sent OBSERVERINFO. An observer receives only committed transactions. */
     boolean isObserver;
 
-    /** A server of ZooKeeper 3.4, which must not be sent what that does not know (ZAB-19). */
+    /** Whether the learner runs ZooKeeper 3.4, which must not be sent newer transaction types (ZAB-19). */
     boolean isOf34;
 
     int capabilities;
@@ -49,10 +49,10 @@ final class LearnerLink {
     }
 
     /**
-     * The learner said who it is.
+     * Records the learner's identity from its FOLLOWERINFO or OBSERVERINFO.
      *
-     * @param ourVersion of our committed configuration; a learner that knows a newer one has heard of what we have not
-     * @throws MalformedException if it cannot be one of this ensemble's learners
+     * @param ourVersion the version of this server's committed configuration
+     * @throws MalformedException if the learner's protocol is too old, or its configuration is newer than this server's
      */
     void introduce(QuorumPacket packet, long ourVersion) {
         LearnerInfo info = LearnerInfo.decode(packet.data());
@@ -98,12 +98,12 @@ final class LearnerLink {
         return next;
     }
 
-    /** Whether nothing was promised to it yet. */
+    /** Whether LEADERINFO has not been sent yet. */
     boolean isNew() {
         return state == LearnerState.Greeting.CONNECTED || state == LearnerState.Greeting.AWAITING_EPOCH;
     }
 
-    /** Whether NEWLEADER was sent, so that pings may be (ZAB-R7). */
+    /** Whether NEWLEADER has been sent, after which the learner receives pings (ZAB-R7). */
     boolean isPinged() {
         return isActive() || (state instanceof LearnerState.Synchronizing sync && sync.newLeader != null);
     }
@@ -112,7 +112,7 @@ final class LearnerLink {
         return state instanceof ActiveLearner;
     }
 
-    /** Why it counts as gone though its link is there (ZAB-10.3); null if it does not. */
+    /** The reason why the learner has timed out although its connection is open (ZAB-10.3); null if it has not. */
     @Nullable
     String whySilent(Now now, Limits limits) {
         int limitMillis = isActive() ? limits.syncMillis() : limits.initMillis() + limits.syncMillis();
@@ -127,7 +127,7 @@ final class LearnerLink {
                 : null;
     }
 
-    /** Whether what this learner acknowledges counts for {@code voter}: it came to follow, under that id. */
+    /** Whether this learner is the follower {@code voter}, so that its acknowledgments count for that voter. */
     boolean isOf(ServerId voter) {
         return !isObserver && sid.equals(voter);
     }
@@ -140,7 +140,7 @@ final class LearnerLink {
         return (capabilities & capability) != 0;
     }
 
-    /** Whether SYNC must come to this learner exactly between the commits where it belongs ({@link SyncOrder}). */
+    /** Whether SYNC must reach this learner at its exact position among the commits ({@link SyncOrder}). */
     boolean keepsOrderOfSyncs() {
         return !has(Capabilities.CUMULATIVE);
     }
@@ -157,7 +157,7 @@ final class LearnerLink {
         packets.send(id, type, zxid, data);
     }
 
-    /** What only ours can do is never mentioned to a peer that did not ask. */
+    /** Sends LEADERINFO with only those capabilities that the learner also announced. */
     void sendLeaderInfo(long epoch, int ourCapabilities, EnsembleId ourEnsemble) {
         if (has(Capabilities.IDENTIFIES) && ourEnsemble.isKnown()) {
             ensemble = ourEnsemble;

@@ -25,7 +25,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The connections of the learners that a leader or an observer master serves, in the order in which they came. */
+/** The learner connections of a leader or an observer master, in the order in which they were accepted. */
 final class LearnerLinks {
     private static final int MAX_LINKS = 1_000;
 
@@ -41,26 +41,26 @@ final class LearnerLinks {
     private long nextPingNanos;
     private boolean hasMet34;
 
-    /** Answers learners: a leader until it is established, then its broadcast, or an observer master. */
+    /** Handles learners' packets. Implemented by the leader before establishment, by its broadcast, and by an observer master. */
     interface Server {
-        /** FOLLOWERINFO or OBSERVERINFO came, or what should be one of them. */
+        /** Handles the first packet of a connection, which should be FOLLOWERINFO or OBSERVERINFO. */
         void greeted(LearnerLink link, QuorumPacket packet);
 
-        /** ACKEPOCH came, with the {@code epoch} whose history the learner has, or {@link AckEpoch#DO_NOT_COUNT}. */
+        /** Handles ACKEPOCH. {@code epoch} is the learner's currentEpoch, or {@link AckEpoch#DO_NOT_COUNT}. */
         void promised(LearnerLink link, LearnerState.AwaitingHistory learner, int epoch);
 
-        /** TREELIMIT came, or a learner without that capability has introduced itself and so has no limit. */
+        /** Handles TREELIMIT. Also called, with no limit, for a learner that lacks that capability. */
         void treeLimitReported(TreeLimit limit);
 
-        /** The learner acknowledged NEWLEADER. */
+        /** Handles the ACK of NEWLEADER. */
         void acknowledgedNewLeader(LearnerLink link);
 
         void received(ActiveLearner learner, QuorumPacket packet);
 
-        /** Sends a PING to every learner that may get one. */
+        /** Sends a PING to every learner that has been sent NEWLEADER. */
         void ping();
 
-        /** The link has ended: what was held for it is given back. */
+        /** Releases the resources of a closed connection. */
         void gone(LearnerLink link);
     }
 
@@ -81,14 +81,14 @@ final class LearnerLinks {
         pingAfter(limits.tickMillis() / 2);
     }
 
-    /** {@code next} answers learners from now on. */
+    /** Replaces the packet handler. */
     void serveBy(Server next) {
         server = next;
     }
 
-    // --- who is there --------------------------------------------------------------------------------------------
+    // --- queries -------------------------------------------------------------------------------------------------
 
-    /** Null if it is not here any more. */
+    /** The connection with this ID; null if it is closed. */
     @Nullable
     LearnerLink get(LinkId id) {
         return links.get(id);
@@ -98,12 +98,12 @@ final class LearnerLinks {
         return links.containsKey(link.id);
     }
 
-    /** All of them; a view. */
+    /** A live view of all connections. */
     Collection<LearnerLink> all() {
         return links.values();
     }
 
-    /** Whether {@code test} holds for one of them; without a stream, since it is asked at every step. */
+    /** Whether any connection passes {@code test}. It avoids a stream because it runs in every step. */
     boolean hasAny(Predicate<LearnerLink> test) {
         for (LearnerLink link : links.values()) {
             if (test.test(link)) {
@@ -113,17 +113,17 @@ final class LearnerLinks {
         return false;
     }
 
-    /** All that are here now, for a caller that may drop some on the way. */
+    /** A copy of all connections, for callers that may close some while iterating. */
     List<LearnerLink> copy() {
         return List.copyOf(links.values());
     }
 
-    /** Those that are up to date now. */
+    /** The up-to-date learners. */
     List<ActiveLearner> active() {
         return active;
     }
 
-    /** The observers among them. */
+    /** The up-to-date observers. */
     List<ObserverLink> observers() {
         return active.stream()
                 .filter(learner -> learner.link.isObserver)
@@ -131,7 +131,7 @@ final class LearnerLinks {
                 .toList();
     }
 
-    /** The follower {@code sid} if it is up to date, else null. */
+    /** The follower {@code sid} if it is up to date; otherwise null. */
     @Nullable
     ActiveLearner follower(ServerId sid) {
         for (ActiveLearner learner : active) {
@@ -142,7 +142,7 @@ final class LearnerLinks {
         return null;
     }
 
-    /** Whether this server and the followers that are up to date and pass {@code test} are a quorum. */
+    /** Whether this server and the up-to-date followers that pass {@code test} are a quorum. */
     boolean isQuorumWith(Predicate<ActiveLearner> test) {
         return membership.active().isQuorum(sid -> {
             ActiveLearner follower = follower(sid);
@@ -150,7 +150,7 @@ final class LearnerLinks {
         });
     }
 
-    /** Whether this server and all that came to follow, up to date or not, are a quorum. */
+    /** Whether this server and all connected followers, up to date or not, are a quorum. */
     boolean isQuorumConnected() {
         return membership
                 .active()
@@ -158,7 +158,7 @@ final class LearnerLinks {
                         sid.equals(membership.self()) || links.values().stream().anyMatch(link -> link.isOf(sid)));
     }
 
-    // --- links that come and go ----------------------------------------------------------------------------------
+    // --- opening and closing connections -------------------------------------------------------------------------
 
     void up(LinkId id, String address) {
         if (links.size() >= MAX_LINKS) {
@@ -168,7 +168,7 @@ final class LearnerLinks {
         links.put(id, new LearnerLink(id, address, packets, clock.now()));
     }
 
-    /** A link ended by itself. */
+    /** Handles a connection that failed or was closed by the learner. */
     void down(LinkId id, String reason) {
         LearnerLink link = links.remove(id);
         if (link != null) {
@@ -177,7 +177,7 @@ final class LearnerLinks {
         }
     }
 
-    /** Ends a link. */
+    /** Closes a connection. */
     void drop(LearnerLink link, String reason) {
         if (links.remove(link.id) != null) {
             packets.close(link.id, reason);
@@ -189,7 +189,7 @@ final class LearnerLinks {
         copy().stream().filter(stays.negate()).forEach(link -> drop(link, reason));
     }
 
-    /** Every half tick: ends the links of learners that are silent, and pings the others. */
+    /** Every half tick, disconnects the learners that have timed out and pings the others. */
     void timePassed(Now now) {
         if (!now.isAtOrAfter(nextPingNanos)) {
             return;
@@ -213,22 +213,22 @@ final class LearnerLinks {
         return nextPingNanos;
     }
 
-    /** Whether a learner that said who it is may go on; if not, it is gone, or its {@code greeting} is heard again later. */
+    /** Whether a learner that has identified itself may proceed. If not, it was disconnected or its {@code greeting} is deferred. */
     boolean mayEnter(LearnerLink link, QuorumPacket greeting) {
         hasMet34 |= link.isOf34;
         return !namesakes.mustWait(link, greeting, clock.now()) && isNewest(link);
     }
 
-    /** Whether a learner of ZooKeeper 3.4 has come: it may come again, and is to find nothing that it does not know. */
+    /** Whether a ZooKeeper 3.4 learner has ever connected. It may return, so only transactions that it supports may be proposed. */
     boolean hasMet34() {
         return hasMet34;
     }
 
     /**
-     * An id is not authenticated and not unique: the newer connection counts (ZAB-4), also when the first packet of one
-     * that the learner has given up comes late.
+     * Keeps only the newest connection with this learner's server id, which is neither authenticated nor unique (ZAB-4). Connections are
+     * ordered by when they were accepted, because the first packet of an abandoned connection may arrive late.
      *
-     * @return false if there is a newer one, so that {@code link} is dropped
+     * @return false if {@code link} was closed because a newer connection exists
      */
     boolean isNewest(LearnerLink link) {
         for (LearnerLink other : copy()) {
@@ -250,7 +250,7 @@ final class LearnerLinks {
         server.gone(link);
     }
 
-    /** The learner gets live traffic from now on. */
+    /** Marks the learner as up to date, so that it receives the broadcast. */
     ActiveLearner activate(LearnerLink link) {
         ActiveLearner learner = link.becomeActive(limits, clock.now());
         findActive();
@@ -266,7 +266,7 @@ final class LearnerLinks {
 
     // --- from learners -------------------------------------------------------------------------------------------
 
-    /** A learner sent something, or took what it was sent: it is not silent. Answers its link; null if that is gone. */
+    /** Records activity from a learner, which sent or consumed data. Returns its connection; null if that is closed. */
     @Nullable
     LearnerLink heard(LinkId id) {
         LearnerLink link = links.get(id);
@@ -311,11 +311,11 @@ final class LearnerLinks {
 
     private void newLeaderAck(LearnerLink link, LearnerState.Synchronizing sync, QuorumPacket packet) {
         if (sync.isAcked) {
-            return; // nothing but answers to pings can come
+            return; // only ping responses can arrive now
         }
         require(PacketType.ACK, packet);
         boolean isOfNewLeader = new Zxid(packet.zxid()).equals(sync.newLeader);
-        if (isOfNewLeader) { // ZAB-R5: an older Apache follower acknowledges proposals first
+        if (isOfNewLeader) { // ZAB-R5: an older ZooKeeper follower acknowledges proposals first
             sync.isAcked = true;
             server.acknowledgedNewLeader(link);
         }
@@ -329,7 +329,7 @@ final class LearnerLinks {
 
     // --- to learners ---------------------------------------------------------------------------------------------
 
-    /** ZAB-R6: what is proposed goes to followers that are up to date. */
+    /** ZAB-R6: sends a proposal to the up-to-date followers only. */
     void propose(QuorumPacket proposal) {
         for (ActiveLearner learner : active) {
             if (!learner.link.isObserver) {
@@ -341,7 +341,7 @@ final class LearnerLinks {
         }
     }
 
-    /** Says what is committed to those that are up to date, each behind the syncs before it. */
+    /** Sends a commit to the up-to-date learners that pass {@code to}, in order with their SYNC responses. */
     void committed(QuorumPacket packet, Predicate<LearnerLink> to) {
         for (ActiveLearner learner : active) {
             if (to.test(learner.link)) {
@@ -350,7 +350,7 @@ final class LearnerLinks {
         }
     }
 
-    /** Sends a PING that belongs to no round ({@link PingRounds}). */
+    /** Sends a PING that is not part of a numbered round ({@link PingRounds}). */
     void ping(Zxid lastLogged) {
         for (LearnerLink link : links.values()) {
             if (link.isPinged()) {

@@ -5,44 +5,44 @@ import io.matriarch.wire.Zxid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far a learner has come on its way to live traffic, with what is known of it then. A {@link LearnerLink} goes through
- * {@link Greeting}, {@link AwaitingHistory} and {@link Synchronizing} to {@link ActiveLearner}.
+ * A learner's protocol state, with the data that is valid in that state. A {@link LearnerLink} moves through {@link Greeting}, {@link
+ * AwaitingHistory}, {@link Synchronizing} and {@link ActiveLearner}, in that order.
  */
 sealed interface LearnerState
         permits LearnerState.Greeting, LearnerState.AwaitingHistory, LearnerState.Synchronizing, ActiveLearner {
     enum Greeting implements LearnerState {
-        /** Nothing was heard yet. */
+        /** No packet has been accepted yet. */
         CONNECTED,
-        /** FOLLOWERINFO or OBSERVERINFO came; the epoch is not settled, or not durable here. */
+        /** FOLLOWERINFO or OBSERVERINFO was received. The epoch is not yet chosen or not yet durable. */
         AWAITING_EPOCH,
         /** LEADERINFO was sent. */
         AWAITING_ACKEPOCH
     }
 
     /**
-     * ACKEPOCH came; the history that the learner is to take over is not final yet.
+     * ACKEPOCH was received. The history to send is not final yet.
      *
-     * @param logEnd the last entry in the learner's log
-     * @param heardNanos when ACKEPOCH came
+     * @param logEnd the last zxid in the learner's log
+     * @param heardNanos the time at which ACKEPOCH arrived
      */
     record AwaitingHistory(Zxid logEnd, long heardNanos) implements LearnerState {}
 
-    /** It is sent what it lacks, then NEWLEADER; what is committed meanwhile is kept in memory for it. */
+    /** The learner is being sent what it lacks, followed by NEWLEADER. Transactions committed meanwhile stay pinned in memory. */
     final class Synchronizing implements LearnerState {
         final long heardNanos;
-        /** Whether it is sent the whole tree, and not what it lacks. */
+        /** Whether the learner is sent a snapshot instead of a DIFF. */
         boolean takesSnapshot;
-        /** How many bytes of transactions had been applied when this began. */
+        /** The value of {@code History.appliedBytes()} when the synchronization started. */
         final long appliedBytesBefore;
-        /** It has everything up to here, or will have it when it has read what was sent. */
+        /** The last zxid that the learner has, or will have once it has read everything sent so far. */
         Zxid sentThrough;
-        /** The part of the log that is being read from disk for it; null if none is. */
+        /** The part of the log that is being read from disk for the learner; null if there is none. */
         @Nullable
         LogPart logPart;
-        /** The tree that is being sent; null if none is. */
+        /** The snapshot that is being sent; null if there is none. */
         @Nullable
         FrozenTree snapshot;
-        /** The zxid of NEWLEADER once that was sent. */
+        /** The zxid of NEWLEADER; null until it is sent. */
         @Nullable
         Zxid newLeader;
 
@@ -56,7 +56,7 @@ sealed interface LearnerState
         }
     }
 
-    /** The entries up to {@code upTo}. Once DIFF was sent, nothing but a DIFF can follow. */
+    /** A read of the log up to {@code upTo}. Once DIFF has been sent, the synchronization cannot fall back to SNAP. */
     final class LogPart {
         final Zxid upTo;
         boolean isDiffSent;

@@ -7,20 +7,20 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * The heartbeats of one link as the leader sees them: how long they take, and until when the server at the other end stays
- * with this leader whatever happens to the network.
+ * Tracks the heartbeats of one connection on the leader: their latency, and the time until which the learner is guaranteed to keep
+ * following, whatever the network does.
  *
- * <p>With each heartbeat goes the time that its receiver waits for another: its <em>patience</em>. It counts from when the
- * heartbeat arrives; the leader counts less, and from when it was sent. So the leader's count is over before the
- * receiver's, as long as their clocks do not differ in pace by a quarter.
+ * <p>Each heartbeat carries the timeout after which the learner may leave. The learner measures it from the heartbeat's arrival. The leader
+ * measures three quarters of it from the time of sending. The leader's timer therefore expires first, provided that the clock rates differ
+ * by less than 25%.
  */
 public final class LinkHeartbeats {
     private static final long NANOS_PER_MILLI = 1_000_000;
-    /** More unanswered heartbeats than this, and the link counts as lost until one that is sent later is answered. */
+    /** With more unanswered heartbeats than this, the guarantee is void until a later heartbeat is answered. */
     private static final int MAX_OUTSTANDING = 64;
-    /** After each heartbeat the memory of the worst delay fades by this part: to half in 177 of them, some 18 s. */
+    /** The peak latency decays by 1/256 per heartbeat. Its half-life is 177 heartbeats, about 18 s. */
     private static final int FADING = 256;
-    /** A bound is so many times the worst delay that is remembered. */
+    /** The timeout allows for this multiple of the peak latency. */
     private static final int MARGIN = 4;
 
     private final Limits limits;
@@ -32,19 +32,19 @@ public final class LinkHeartbeats {
 
     private record Beat(long number, long sentNanos, long boundNanos) {}
 
-    /** As long as nothing is known, every delay is possible: the bound begins at the greatest. */
+    /** The timeout starts at its maximum, because no latency has been measured yet. */
     LinkHeartbeats(Limits limits) {
         this.limits = limits;
         this.worstDelayNanos = limits.heartbeat().maxMillis() * NANOS_PER_MILLI / MARGIN;
     }
 
-    /** How often heartbeats are sent: several times in the shortest time that a server waits for one. */
+    /** The heartbeat interval, a fraction of the minimum timeout. */
     static long intervalMillis(Limits limits) {
         int shortest = Math.min(limits.heartbeat().minMillis(), limits.syncMillis());
         return Math.max(1, shortest / HeartbeatConfig.BEATS);
     }
 
-    /** How long the other end is to wait for a heartbeat, by the delays seen so far; never beyond {@code syncLimit}. */
+    /** The learner's timeout, derived from the peak latency. It never exceeds {@code syncLimit}. */
     int patienceMillis() {
         long wanted = 2 * intervalMillis(limits) + MARGIN * worstDelayNanos / NANOS_PER_MILLI;
         HeartbeatConfig heartbeat = limits.heartbeat();
@@ -53,36 +53,36 @@ public final class LinkHeartbeats {
     }
 
     /**
-     * How long the other end waits even if our machine does not answer it (ZAB-R29): clients are answered only as long as the others
-     * are known to stay, so no shorter than heartbeats usually take.
+     * The time for which the learner stays even if the leader's machine does not respond to probes (ZAB-R29). The lease is based on this
+     * value, so it must not be shorter than the typical heartbeat latency.
      */
     int leastPatienceMillis(int patienceMillis) {
         long usualMillis = usualDelay.nanos() / NANOS_PER_MILLI;
         return (int) Math.min(patienceMillis, Math.max(patienceMillis(), usualMillis + usualMillis / 2));
     }
 
-    /** The longest way there and back that is remembered, the disk at the other end included. */
+    /** The decaying peak round-trip time, including the learner's disk latency. */
     long worstDelayNanos() {
         return worstDelayNanos;
     }
 
-    /** How long an answer may take where they usually take long, whatever the greatest bound is; at most {@code syncLimit}. */
+    /** The timeout that the typical latency calls for, ignoring the configured maximum. It never exceeds {@code syncLimit}. */
     int usualPatienceMillis() {
         return (int) Math.min(limits.syncMillis(), 2 * MARGIN * usualDelay.nanos() / NANOS_PER_MILLI);
     }
 
-    /** Something of the way took so long, here or there. */
+    /** Records a delay that occurred on either side. */
     void delayed(long nanos) {
         worstDelayNanos = Math.max(worstDelayNanos, nanos);
     }
 
-    /** The other end said something that it can only have said after it had heard what was sent at {@code sentNanos}. */
+    /** Records that the learner has provably received a packet that was sent at or after {@code sentNanos}. */
     void heardSince(long sentNanos) {
         isBound = true;
         boundNanos = boundAfter(sentNanos, limits.syncMillis());
     }
 
-    /** A heartbeat is sent. It may arrive at once, and nothing after it, so a shorter patience holds from now on. */
+    /** Records a sent heartbeat. It might arrive immediately and be the last, so a shorter timeout takes effect now. */
     void sent(long number, long nowNanos, int patienceMillis) {
         if (outstanding.size() == MAX_OUTSTANDING) {
             outstanding.clear();
@@ -95,7 +95,7 @@ public final class LinkHeartbeats {
         }
     }
 
-    /** The other end answered this heartbeat, and with it all before it. */
+    /** Records the response to a heartbeat, which also acknowledges all earlier ones. */
     void echoed(long number, long nowNanos) {
         Beat first = outstanding.peekFirst();
         if (first == null || number < first.number || number > outstanding.getLast().number) {
@@ -107,7 +107,7 @@ public final class LinkHeartbeats {
         while (!outstanding.isEmpty() && outstanding.getFirst().number < number) {
             outstanding.removeFirst();
         }
-        // It has heard this one, and perhaps any after it.
+        // The learner may also have received any later heartbeat, so the earliest deadline applies.
         boundNanos = outstanding.getFirst().boundNanos;
         for (Beat beat : outstanding) {
             boundNanos = beat.boundNanos - boundNanos < 0 ? beat.boundNanos : boundNanos;
@@ -116,12 +116,12 @@ public final class LinkHeartbeats {
         outstanding.removeFirst();
     }
 
-    /** Whether it is known how long the other end stays at least. */
+    /** Whether {@link #boundNanos} is valid. */
     boolean isBound() {
         return isBound;
     }
 
-    /** Up to this instant it stays, if its link does; only if {@link #isBound}. */
+    /** The time until which the learner keeps following, unless its connection closes. Valid only if {@link #isBound}. */
     long boundNanos() {
         return boundNanos;
     }

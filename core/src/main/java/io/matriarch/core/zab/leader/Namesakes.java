@@ -12,10 +12,10 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Learners that come under the id of one that is here and speaks (ZAB-R30). They are not answered until that one is gone or silent:
- * where two servers have one id by mistake, each would otherwise drive out the other, for ever.
+ * Defers learners that connect with the server id of an active, responsive learner (ZAB-R30). They get no response until that learner
+ * disconnects or becomes silent. Otherwise two servers that share an id by mistake would evict each other forever.
  *
- * <p>A server that really comes again has closed its former link, or has been silent there.
+ * <p>A real reconnect is not blocked, because the server has closed its old connection or stopped sending on it.
  */
 final class Namesakes {
     private static final int WARNING_INTERVAL_MILLIS = 60_000;
@@ -31,7 +31,7 @@ final class Namesakes {
         this.mayWarnNanos = now.nanos();
     }
 
-    /** Whether {@code link}, which has just said {@code words}, has to wait. */
+    /** Whether {@code link} must wait. If so, its first packet, {@code words}, is kept for later. */
     boolean mustWait(LearnerLink link, QuorumPacket words, Now now) {
         boolean isTaken = speaker(link, now) != null;
         if (isTaken) {
@@ -40,7 +40,7 @@ final class Namesakes {
         return isTaken;
     }
 
-    /** The learner that speaks under the id of {@code link}; null if there is none. */
+    /** The responsive learner with the same server id as {@code link}; null if there is none. */
     private @Nullable LearnerLink speaker(LearnerLink link, Now now) {
         return links.all().stream()
                 .filter(other -> other != link && other.sid.equals(link.sid) && isSpeaking(other, now))
@@ -48,7 +48,10 @@ final class Namesakes {
                 .orElse(null);
     }
 
-    /** A link has ended. One that waited in vain is another server's: a warning, from time to time; else null. */
+    /**
+     * Handles a closed connection. If it was still waiting, it belonged to a second server with the same id, and a rate-limited warning is
+     * returned. Otherwise returns null.
+     */
     @Nullable
     String ended(LearnerLink link, Now now) {
         LearnerLink first = waiting.remove(link.id) == null ? null : speaker(link, now);
@@ -60,7 +63,7 @@ final class Namesakes {
                 + link.address + "; stop the misconfigured one and give it a unique server id in dataDir/myid";
     }
 
-    /** Something changed: what they said is heard again. */
+    /** Redelivers the first packet of each waiting connection. */
     void settle(BiConsumer<LinkId, QuorumPacket> heard) {
         for (LinkId id : List.copyOf(waiting.keySet())) {
             QuorumPacket words = waiting.remove(id);
@@ -73,7 +76,7 @@ final class Namesakes {
         }
     }
 
-    /** Who follows a leader of ours says something with each heartbeat, and leaves after several without one. */
+    /** A live follower responds to every heartbeat, and leaves after missing several. */
     private boolean isSpeaking(LearnerLink link, Now now) {
         boolean hasHeartbeats = limits.heartbeat().isEnabled() && link.has(Capabilities.HEARTBEATS);
         int usualMillis = hasHeartbeats ? limits.heartbeat().maxMillis() : limits.tickMillis();

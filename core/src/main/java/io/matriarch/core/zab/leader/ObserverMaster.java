@@ -29,11 +29,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The observers of a follower (ZAB-15). They get from it what its leader would give them: its history up to what is
- * committed, then every transaction that is. What they ask goes to the leader, and the answers come back through here.
+ * Serves observers on a follower (ZAB-15). It sends them what the leader would: the committed history, and then each newly committed
+ * transaction. It forwards their requests to the leader and relays the responses.
  *
- * <p>Nothing here decides: an observer is counted nowhere, and a follower tells it only what its leader told it to be
- * committed. It lives from the follower's UPTODATE until the follower leaves its leader, and all links end with it.
+ * <p>An observer master decides nothing. Observers count toward no quorum, and receive only what the leader has committed. The observer
+ * master exists from the follower's UPTODATE until the follower leaves its leader, which closes all observer connections.
  */
 public final class ObserverMaster implements LinkOwner, LearnerLinks.Server {
     private final ZabContext zab;
@@ -60,7 +60,7 @@ public final class ObserverMaster implements LinkOwner, LearnerLinks.Server {
         zab.out().emit(new Effect.ListenForObservers());
     }
 
-    /** Observers that get everything as it is committed. */
+    /** The up-to-date observers. */
     public List<ObserverLink> observerLinks() {
         return links.observers();
     }
@@ -84,7 +84,7 @@ public final class ObserverMaster implements LinkOwner, LearnerLinks.Server {
         }
     }
 
-    /** A piece of the log that an observer's synchronization asked for. */
+    /** Handles log entries that were read for an observer's synchronization. */
     public void logRead(Event.LogRead read) {
         synchronization.logRead(read);
     }
@@ -94,7 +94,7 @@ public final class ObserverMaster implements LinkOwner, LearnerLinks.Server {
         links.received(id, packet);
     }
 
-    /** The follower leaves its leader: what it knows to be committed is not the newest any more. */
+    /** Disconnects all observers, because this follower is leaving its leader and will no longer learn of commits. */
     public void leave(String reason) {
         zab.out().emit(new Effect.StopListeningForObservers());
         links.dropAllBut(link -> false, reason);
@@ -108,7 +108,7 @@ public final class ObserverMaster implements LinkOwner, LearnerLinks.Server {
 
     // --- from OBSERVERINFO to UPTODATE ---------------------------------------------------------------------------
 
-    /** Our own epoch, and without waiting: the quorum that it takes has been found (ZAB-15). */
+    /** Offers this follower's epoch immediately, because a quorum has already established it (ZAB-15). */
     @Override
     public void greeted(LearnerLink link, QuorumPacket packet) {
         if (packet.type() != PacketType.OBSERVERINFO) {
@@ -129,8 +129,8 @@ public final class ObserverMaster implements LinkOwner, LearnerLinks.Server {
     }
 
     /**
-     * An observer that was elsewhere may know what we have not heard of yet. What it has of this epoch is committed or
-     * will be, if our leader lives; we wait for it, rather than have its clients go back in time.
+     * Starts the synchronization once this follower has caught up with the observer, which may come from a server that is ahead. Its
+     * entries of this epoch will be committed here too if the leader survives. Waiting keeps its clients from going back in time.
      */
     private void beginIfReached(LearnerLink link, LearnerState.AwaitingHistory learner) {
         Zxid logEnd = learner.logEnd();
@@ -150,12 +150,12 @@ public final class ObserverMaster implements LinkOwner, LearnerLinks.Server {
         synchronization.end(link, new DeferredCommits(zab.membership(), zab.configurations(), leader, null));
     }
 
-    // --- what the leader commits ---------------------------------------------------------------------------------
+    // --- commits from the leader ---------------------------------------------------------------------------------
 
     /**
-     * Everything logged up to {@code upTo} is committed now. Called right before it is applied.
+     * Sends the newly committed entries up to {@code upTo} to the observers. Called just before they are applied.
      *
-     * @param designated who leads from now on, if {@code upTo} is a reconfiguration
+     * @param designated the designated leader, if {@code upTo} is a reconfiguration
      */
     public void inform(Zxid upTo, @Nullable ServerId designated) {
         for (Proposal proposal : zab.history().pending()) {
@@ -172,7 +172,7 @@ public final class ObserverMaster implements LinkOwner, LearnerLinks.Server {
         }
     }
 
-    /** What {@link #inform} told of is applied. */
+    /** Called after the entries passed to {@link #inform} have been applied. */
     public void committed() {
         synchronization.dropOvertaken();
         for (LearnerLink link : links.copy()) {
@@ -188,7 +188,7 @@ public final class ObserverMaster implements LinkOwner, LearnerLinks.Server {
         }
     }
 
-    // --- what observers ask --------------------------------------------------------------------------------------
+    // --- requests from observers ---------------------------------------------------------------------------------
 
     @Override
     public void received(ActiveLearner learner, QuorumPacket packet) {
@@ -215,13 +215,14 @@ public final class ObserverMaster implements LinkOwner, LearnerLinks.Server {
             return;
         }
         if (routes.hasEnded(request.sessionId())) {
-            return; // the observer hears of the end too, and closes that connection
+            return; // the observer also receives the closeSession and closes the client's connection
         }
         if (request.opcode() == OpCode.CREATE_SESSION) {
             routes.lead(request.sessionId(), link);
         } else if (!routes.mayPass(request.sessionId(), link)) {
-            // The leader sees one link for all of us, so it cannot refuse what comes too late (CLIENT-3.2); and
-            // without any answer the client would wait for ever. Rare: the client has left that observer.
+            // The leader sees one connection for all observers here, so it cannot reject this stale request
+            // (CLIENT-3.2). Dropping the request alone would leave its client waiting forever. This is rare: the client
+            // has moved to another server.
             links.drop(
                     link,
                     link.who() + " writes for session 0x" + Long.toHexString(request.sessionId())
@@ -231,7 +232,7 @@ public final class ObserverMaster implements LinkOwner, LearnerLinks.Server {
         forwarding.relay(packet);
     }
 
-    /** A leader of ours says what its SYNC follows; one of Apache's sends it right there. */
+    /** A Matriarch leader's SYNC names the zxid that it follows. A ZooKeeper leader sends SYNC at exactly that position. */
     private void relaySync(ActiveLearner learner, QuorumPacket packet) {
         LearnerLink link = learner.link;
         if (!link.keepsOrderOfSyncs()) {
@@ -250,14 +251,15 @@ public final class ObserverMaster implements LinkOwner, LearnerLinks.Server {
     private void revalidate(LearnerLink link, QuorumPacket packet) {
         Revalidation question = Revalidation.decode(packet.data());
         if (hasRoomFor(link)) {
-            // From here on: whatever is behind it on our link to the leader belongs to the session's new place.
+            // Switch the route now. The leader attributes all later requests on this connection to the session's new
+            // owner.
             routes.lead(question.sessionId(), link);
             zab.clientService().moved(question.sessionId());
             forwarding.relayRevalidation(question, packet, answer -> answer(link, answer));
         }
     }
 
-    /** A client came to this server itself, with a session that may have been an observer's. */
+    /** Records that a session, which may have been on an observer, has moved to this server. */
     public void revalidatedHere(long sessionId) {
         routes.lead(sessionId, null);
     }
@@ -284,7 +286,7 @@ public final class ObserverMaster implements LinkOwner, LearnerLinks.Server {
         }
     }
 
-    /** The sessions that observers heard of since the last call: the leader must hear of them too. */
+    /** Returns and clears the session activity that observers have reported, for forwarding to the leader. */
     public List<SessionTouch> touches() {
         List<SessionTouch> touches = new ArrayList<>(touched.size());
         touched.forEach((sessionId, timeoutMillis) -> touches.add(new SessionTouch(sessionId, timeoutMillis)));

@@ -3,8 +3,8 @@ package io.matriarch.core.zab.leader;
 import io.matriarch.wire.quorum.PacketType;
 
 /**
- * Numbered rounds of PING. A round is complete when a quorum answered it; each answer proves that the server still
- * followed this leader when it answered, so at the beginning of a complete round there was no other leader (ZAB-R22).
+ * Confirms leadership with numbered rounds of PING. A round is complete when a quorum has answered it. Each answer proves that its sender
+ * still followed this leader, so no other leader existed when a completed round started (ZAB-R22).
  */
 public final class PingRounds {
     private final LearnerLinks links;
@@ -18,7 +18,7 @@ public final class PingRounds {
         this.heartbeats = heartbeats;
     }
 
-    /** Begins a round: one PING to every learner, its number in the place of the zxid, which learners only echo. */
+    /** Starts a round by pinging every learner. The round number goes in the zxid field, which learners echo unchanged. */
     void begin() {
         started++;
         isNextWanted = false;
@@ -33,7 +33,7 @@ public final class PingRounds {
         complete();
     }
 
-    /** The number of a round that begins now or later; one is begun soon enough. */
+    /** Returns the number of a round that starts no earlier than now, and ensures that it will be started. */
     long requestRound() {
         if (completed == started) {
             begin();
@@ -54,17 +54,17 @@ public final class PingRounds {
         }
     }
 
-    /** The newest round that a quorum answered, ourselves included. */
+    /** The highest round that a quorum, including this server, has answered. */
     long completed() {
         return completed;
     }
 
-    /** The number of the round that begins next. */
+    /** The number of the next round to start. */
     long nextRound() {
         return started + 1;
     }
 
-    /** The newest round that every learner has answered; 0 while one is there that is still synchronized. */
+    /** The highest round that every learner has answered; 0 while any learner is not yet up to date. */
     long answeredByAll() {
         if (links.active().size() < links.all().size()) {
             return 0;

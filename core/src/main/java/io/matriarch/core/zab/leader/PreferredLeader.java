@@ -6,13 +6,13 @@ import io.matriarch.wire.ServerId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a server that should lead in place of this one: it has a greater {@link Standing}, is up to date and has stayed for a
- * while. To pass the lead on costs a {@link HandOver}, and no election.
+ * Finds a server that should replace this leader: one with a higher {@link Standing} that has been up to date for a while. The replacement
+ * uses a {@link HandOver}, not an election.
  */
 public final class PreferredLeader {
-    /** So long a preferred server must have followed: one that comes and goes would take the lead along each time. */
+    /** How long a preferred server must have been up to date, so that a flapping server does not repeatedly take over. */
     public static final int STABLE_TICKS = 10;
-    /** After a hand-over that did not succeed. */
+    /** The backoff after a failed transfer. */
     private static final int PAUSE_TICKS = 60;
 
     private final Standing standing;
@@ -27,14 +27,14 @@ public final class PreferredLeader {
         this.nextNanos = now.plusMillis(tickMillis);
     }
 
-    /** The server to hand over to now; null if there is none. Looks once a tick. */
+    /** The server to transfer leadership to now; null if there is none. The check runs once per tick. */
     @Nullable
     ServerId due(Now now) {
         if (!now.isAtOrAfter(nextNanos)) {
             return null;
         }
         nextNanos = now.plusMillis(tickMillis);
-        // A server that does not stand waits for nobody longer than needed.
+        // A leader that is configured not to lead transfers as soon as possible.
         long stableMillis = standing.stands() ? (long) STABLE_TICKS * tickMillis : 0;
         return successors
                 .ableToLead(null)
@@ -45,7 +45,7 @@ public final class PreferredLeader {
                 .orElse(null);
     }
 
-    /** The server that was due could not take the lead. */
+    /** Backs off after a failed transfer. */
     void pause(Now now) {
         nextNanos = now.plusMillis((long) PAUSE_TICKS * tickMillis);
     }

@@ -16,11 +16,11 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes transactions of what an established leader is asked to write, one of each request, in the order in which they came
- * (ZAB-10.1, ZAB-13). While the lead or the epoch is about to change, requests wait here.
+ * Turns each write request into exactly one transaction, in arrival order (ZAB-10.1, ZAB-13). Holds requests during a leadership transfer
+ * or an epoch rollover.
  */
 final class Proposer {
-    /** Requests that may wait while the leader goes into the next epoch; that takes a few milliseconds. */
+    /** The maximum number of held requests. A rollover normally takes a few milliseconds. */
     private static final int MAX_HELD = 100_000;
 
     private final TxnPreparation preparation;
@@ -35,10 +35,10 @@ final class Proposer {
     private boolean isHolding;
     private Zxid lastProposed;
 
-    /** A request that came over {@code origin}, null for our own clients, while nothing was proposed. */
+    /** A held request. {@code origin} is the learner that forwarded it, or null for this server's own clients. */
     private record Held(@Nullable LearnerLink origin, Runnable request) {}
 
-    /** @param start the first transaction comes right after it */
+    /** Creates a proposer whose first transaction directly follows {@code start}. */
     Proposer(
             TxnPreparation preparation,
             History history,
@@ -62,18 +62,18 @@ final class Proposer {
         return lastProposed;
     }
 
-    /** Whether the epoch has few transaction ids left. */
+    /** Whether the epoch has reached the rollover threshold. */
     boolean isNearLastId() {
         return lastProposed.counter() >= history.config().rollOverAt();
     }
 
-    /** Whether the next epoch may wait for something: half of the ids that are kept for its beginning are left. */
+    /** Whether the rollover can still be postponed: more than half of the reserved zxids remain. */
     boolean hasIdsToWait() {
         ReplicationConfig config = history.config();
         return lastProposed.counter() < config.rollOverAt() + (config.lastCounter() - config.rollOverAt()) / 2;
     }
 
-    /** Proposes nothing until {@link #resume}; requests wait. */
+    /** Holds all requests until {@link #resume} is called. */
     void hold() {
         isHolding = true;
     }
@@ -82,7 +82,7 @@ final class Proposer {
         return isHolding;
     }
 
-    /** Goes on; the next transaction comes right after {@code start}. */
+    /** Proposes the held requests. The next transaction directly follows {@code start}. */
     void resume(Zxid start) {
         isHolding = false;
         lastProposed = start;
@@ -91,7 +91,7 @@ final class Proposer {
         }
     }
 
-    /** Runs {@code request} behind every write that came before, also one that is held. */
+    /** Runs {@code request} after all earlier requests, including held ones. */
     void inTurn(@Nullable LearnerLink origin, Runnable request) {
         if (!isHolding) {
             request.run();
@@ -102,16 +102,16 @@ final class Proposer {
         }
     }
 
-    /** What came over a link that has ended, and waits, is asked again elsewhere. */
+    /** Discards the held requests of a closed connection. They will be retried elsewhere. */
     void forget(LearnerLink link) {
         held.removeIf(request -> request.origin == link);
     }
 
     /**
-     * Proposes what a client asks for.
+     * Proposes a client's request.
      *
-     * @param origin of the learner that passed it on; null for our own clients
-     * @param isLocalHere whether its session was known here and nowhere else when it came; it may be held since
+     * @param origin the learner that forwarded it; null for this server's own clients
+     * @param isLocalHere whether the session was local to this server when the request arrived, before any time spent held
      */
     void propose(WriteRequest request, @Nullable LearnerLink origin, boolean isLocalHere) {
         inTurn(origin, () -> {
@@ -126,17 +126,17 @@ final class Proposer {
         });
     }
 
-    /** What the leader itself decides. */
+    /** Proposes a request that the leader itself generated, without checking the session. */
     void proposeUnchecked(WriteRequest request) {
         inTurn(null, () -> proposeOrRefuse(request, ErrorCode.OK, null));
     }
 
-    /** ZAB-D19: it is left before anything else is proposed. */
+    /** ZAB-D19: the leader steps down instead of overflowing the counter. */
     private boolean isEpochUsedUp() {
         return lastProposed.counter() >= history.config().lastCounter();
     }
 
-    /** A request that fails becomes an error transaction, which has an id of its own like any other (ZAB-D1). */
+    /** A failed request becomes an error transaction, which has its own zxid like any other (ZAB-D1). */
     private void proposeOrRefuse(WriteRequest request, int refusal, @Nullable LearnerLink origin) {
         if (exit.isDue() || commitment.successor() != null) {
             return;
@@ -155,7 +155,7 @@ final class Proposer {
         commitment.propose(Proposal.of(txn));
     }
 
-    /** Everything up to {@code newest} is in the tree. */
+    /** Called when everything up to {@code newest} has been applied to the tree. */
     void applied(Zxid newest) {
         preparation.applied(newest);
     }

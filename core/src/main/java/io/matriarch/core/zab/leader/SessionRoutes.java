@@ -7,23 +7,24 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Through which observer, or through this follower itself, the requests of a session come. The leader knows only that they
- * come through this follower, so it cannot tell a request that comes too late over a session's former way (ZAB-12).
+ * Tracks, on an observer master, which observer (or the follower itself) owns each session. The leader sees only the follower, so it cannot
+ * recognize a stale request from a session's previous owner (ZAB-12).
  *
- * <p>Nor can it tell when an observer has heard of the end of a session: where there are local sessions it would take a request
- * that was on its way for one of those ({@link LeaderSessions}). So the end is remembered here too.
+ * <p>The leader also cannot know when an observer has learned that a session is closed. With local sessions enabled, it would mistake an
+ * in-flight request for that of a local session ({@link LeaderSessions}). Closed sessions are therefore remembered here too.
  */
 public final class SessionRoutes {
-    /** Sessions that are not in the tree: being created, refused, or ended. The oldest are forgotten first. */
+    /** The limit on tracked sessions that are not in the tree (being created, rejected or closed). The oldest are evicted first. */
     public static final int MAX_UNKNOWN = 10_000;
 
     private final History history;
     private final LongTable<Way> ways = new LongTable<>();
 
     /**
-     * {@code link} is null for this server's own clients.
+     * The route of a session.
      *
-     * @param hasEnded whether there is no way any more; that stays so, because ids of sessions are used once
+     * @param link the owning observer; null for this server's own clients
+     * @param hasEnded whether the session is closed; this is permanent, because session ids are never reused
      */
     private record Way(@Nullable LearnerLink link, boolean hasEnded) {
         static final Way OWN = new Way(null, false);
@@ -34,7 +35,7 @@ public final class SessionRoutes {
         this.history = history;
     }
 
-    /** From now on the session's requests come over {@code link}, or with null through this server's own port. */
+    /** Makes {@code link} the session's owner, or this server if it is null. */
     public void lead(long sessionId, @Nullable LearnerLink link) {
         if (!hasEnded(sessionId)) {
             put(sessionId, link == null ? Way.OWN : new Way(link, false));
@@ -56,7 +57,7 @@ public final class SessionRoutes {
         }
     }
 
-    /** Whether a request may come over {@code link}. The first one makes its link the way, as at a leader. */
+    /** Whether {@code link} owns the session. As on a leader, the first request of an unowned session sets the owner. */
     boolean mayPass(long sessionId, LearnerLink link) {
         Way way = ways.get(sessionId);
         if (way == null) {
@@ -66,9 +67,9 @@ public final class SessionRoutes {
         return way.link == link;
     }
 
-    /** The session has ended. */
+    /** Marks the session as closed. */
     public void end(long sessionId) {
-        ways.remove(sessionId); // it is young among those that have ended
+        ways.remove(sessionId); // reinsert it as the newest entry, which is evicted last
         put(sessionId, Way.ENDED);
     }
 
@@ -77,7 +78,7 @@ public final class SessionRoutes {
         return way != null && way.hasEnded;
     }
 
-    /** The link is gone: its sessions go on wherever they are heard of next. */
+    /** Forgets the sessions of a closed connection. Each is assigned to the next connection that uses it. */
     void forget(LearnerLink link) {
         for (Map.Entry<Long, Way> each : List.copyOf(ways.entrySet())) {
             if (each.getValue().link == link) {

@@ -11,8 +11,8 @@ import io.matriarch.wire.quorum.QuorumPacket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the lead passes from an established leader to another server without an election: an operator asks for it, a preferred
- * server is there ({@link PreferredLeader}), or a new configuration names another leader (ZAB-14).
+ * Coordinates leader changes that need no election. The triggers are an operator's request, a preferred server ({@link PreferredLeader}),
+ * and a reconfiguration that designates another leader (ZAB-14).
  */
 final class Succession {
     private final ZabContext zab;
@@ -24,7 +24,7 @@ final class Succession {
     private final PreferredLeader preferred;
 
     private @Nullable HandOver handOver;
-    /** When this server leaves at the latest because a configuration names another leader. */
+    /** The deadline for stepping down after a reconfiguration has designated another leader. */
     private long leaveNanos = Long.MAX_VALUE;
 
     Succession(ZabContext zab, LearnerLinks links, Proposer proposer, Commitment commitment, RoleExit exit) {
@@ -37,7 +37,7 @@ final class Succession {
         this.preferred = new PreferredLeader(zab.standing(), zab.limits().tickMillis(), successors, zab.now());
     }
 
-    /** Has another server lead; the requester is told what becomes of it, at once if it cannot be. */
+    /** Starts a leadership transfer. If that is not possible, the requester is notified immediately. */
     void transfer(HandOver.Wish wish) {
         String refusal = proposer.isHolding() || handOver != null || commitment.successor() != null
                 ? "a leadership transfer is already in progress"
@@ -49,7 +49,7 @@ final class Succession {
         }
     }
 
-    /** A learner passes on what an operator asks for, or is ready for the next leader. */
+    /** Handles TRANSFER from a learner: a forwarded operator request, or the report that it is prepared. */
     void received(LearnerLink link, QuorumPacket packet) {
         LeadTransfer transfer = LeadTransfer.decode(packet.data());
         ServerId server = transfer.server();
@@ -74,7 +74,7 @@ final class Succession {
         }
     }
 
-    /** Goes on as far as it can; called at the end of each step. */
+    /** Advances a running transfer. Called at the end of each step. */
     void advance() {
         if (handOver != null) {
             handOver.advance();
@@ -88,7 +88,7 @@ final class Succession {
         return handOver == null ? null : handOver.announced();
     }
 
-    /** {@code server} can turn to {@code next} at once. */
+    /** Records that {@code server} is ready to switch to {@code next}. */
     void prepared(ServerId server, ServerId next) {
         if (handOver != null) {
             handOver.prepared(server, next);
@@ -99,14 +99,14 @@ final class Succession {
         return handOver != null;
     }
 
-    /** Whether another server was told to lead: it does everything from now on. */
+    /** Whether "go" has been sent, so that this server no longer acts as the leader. */
     boolean isTold() {
         return handOver != null && handOver.isTold();
     }
 
     /**
-     * A configuration may have been committed that names another leader. The learners close their links when they have read
-     * that; closing ours at once could take the packet from them: a reset overtakes what was sent.
+     * Starts stepping down if a committed reconfiguration designates another leader. The learners close their connections first, because a
+     * TCP reset from this side could discard the commit before they read it.
      */
     void committed() {
         if (commitment.successor() != null && leaveNanos == Long.MAX_VALUE) {
@@ -115,7 +115,7 @@ final class Succession {
         }
     }
 
-    /** Leaves if a configuration named another leader, and every voter has left or it is late. */
+    /** Steps down for a designated leader once every voter has disconnected or the deadline has passed. */
     void leaveIfFollowed() {
         ServerId successor = commitment.successor();
         boolean isFollowed =
@@ -125,7 +125,7 @@ final class Succession {
         }
     }
 
-    /** {@code servingNanos} is when something is due while this server leads. */
+    /** The next deadline. {@code servingNanos} is the leader's own, which applies only until a successor is named. */
     long deadlineNanos(long servingNanos) {
         long own = commitment.successor() != null ? leaveNanos : Math.min(servingNanos, preferred.deadlineNanos());
         if (handOver == null) {

@@ -10,14 +10,14 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Which learners could lead in place of an established leader, and which would follow without an election. */
+/** Determines which learners could replace an established leader, and which would switch to that successor without an election. */
 record Successors(Membership membership, LearnerLinks links) {
-    /** Worst first. */
+    /** Orders learners by leadership preference, then by server id. The best is the maximum. */
     static final Comparator<ActiveLearner> BEST = Comparator.<ActiveLearner>comparingInt(
                     learner -> learner.link.standing().rank())
             .thenComparing(learner -> learner.link.sid);
 
-    /** Those that can lead: {@code wanted} alone, or with null all. */
+    /** The learners that are eligible to lead, restricted to {@code wanted} unless it is null. */
     Stream<ActiveLearner> ableToLead(@Nullable ServerId wanted) {
         return links.active().stream()
                 .filter(learner -> learner.link.isOf(wanted == null ? learner.link.sid : wanted))
@@ -25,17 +25,17 @@ record Successors(Membership membership, LearnerLinks links) {
                 .filter(learner -> learner.link.standing().stands());
     }
 
-    /** Whether it follows the server that its leader names. */
+    /** Whether the learner supports leadership transfer. */
     static boolean follows(ActiveLearner learner) {
         return learner.link.has(Capabilities.TRANSFERS);
     }
 
-    /** The voters that follow the server that their leader names. */
+    /** The up-to-date voters that support leadership transfer. */
     Stream<ActiveLearner> followingVoters() {
         return links.active().stream().filter(learner -> follows(learner) && isVoter(learner));
     }
 
-    /** Whether it is a voter that connects to the next leader before that is to lead. */
+    /** Whether the learner is a voter that connects to the next leader in advance. */
     boolean prepares(ActiveLearner learner) {
         return follows(learner) && learner.link.has(Capabilities.PREPARES) && isVoter(learner);
     }
@@ -45,10 +45,10 @@ record Successors(Membership membership, LearnerLinks links) {
     }
 
     /**
-     * Why the lead cannot be passed on now; null if it can.
+     * Returns the reason why leadership cannot be transferred now; null if it can.
      *
-     * @param server who is to lead; null for any that can
-     * @param isLeaving whether this server will not follow it
+     * @param server the target; null for any eligible server
+     * @param isLeaving whether this server will not follow the new leader
      */
     @Nullable
     String refusal(@Nullable ServerId server, boolean isLeaving) {
@@ -78,7 +78,7 @@ record Successors(Membership membership, LearnerLinks links) {
         return isQuorum ? null : "the followers that support leadership transfer would not form a quorum";
     }
 
-    /** Tells {@code first}, and then the {@code others}: its port is to be open when they come. */
+    /** Sends the packet to {@code first} before the {@code others}, so that its quorum port is open when they connect. */
     void tell(ServerId first, LeadTransfer packet, Predicate<ActiveLearner> others) {
         links.active().stream().filter(to -> to.link.isOf(first)).forEach(to -> send(to, packet));
         links.active().stream()

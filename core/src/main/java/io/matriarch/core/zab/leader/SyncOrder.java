@@ -8,21 +8,21 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The order of SYNC among what is committed, on a link to a learner of Apache's: SYNC comes right behind the commit of what
- * was proposed last when it was asked for (ZAB-13).
+ * Orders SYNC responses among the commits sent to a ZooKeeper learner. Each SYNC directly follows the commit of the last proposal made
+ * before the sync request arrived (ZAB-13).
  *
- * <p>Compat: Apache's servers match what is committed with their clients' requests, syncs included, in the order in which
- * these were passed on. A commit that overtakes a SYNC is applied and its client never answered; so when the SYNC has to
- * wait for the proof that we still lead (ZAB-R27), the commits behind it wait with it. Ours match each request by itself.
+ * <p>Compat: ZooKeeper matches commits and SYNCs to its clients' requests in the order in which it forwarded them. If a commit overtakes a
+ * SYNC, it is applied but its client never gets a response. So while a SYNC waits for leadership to be confirmed (ZAB-R27), later commits
+ * wait too. Matriarch learners match each request individually and do not need this.
  */
 final class SyncOrder {
     private final LearnerLink link;
     private final Deque<Sync> syncs = new ArrayDeque<>();
     private final Deque<QuorumPacket> waiting = new ArrayDeque<>();
 
-    /** A SYNC that is asked for and not sent yet. */
+    /** A SYNC that was requested and has not been sent yet. */
     final class Sync {
-        /** What it follows; null while only the leader knows that, so that everything waits. */
+        /** The zxid that the SYNC follows; null while only the leader knows it, in which case all commits wait. */
         private @Nullable Zxid after;
 
         private boolean isAnswered;
@@ -31,7 +31,7 @@ final class SyncOrder {
             this.after = after;
         }
 
-        /** It may be sent, behind {@code last}: everything up to there has been given to {@link #committed}. */
+        /** Releases the SYNC after {@code last}. All commits up to that zxid must have been passed to {@link #committed}. */
         void answered(Zxid last) {
             after = last;
             isAnswered = true;
@@ -44,9 +44,9 @@ final class SyncOrder {
     }
 
     /**
-     * A SYNC is asked for; what is committed behind it waits until it is answered.
+     * Registers a sync request. Later commits wait until it is answered.
      *
-     * @param after what was proposed last; null if that is not known here
+     * @param after the last proposed zxid; null if this server does not know it
      */
     Sync asked(@Nullable Zxid after) {
         Sync sync = new Sync(after);
@@ -54,7 +54,7 @@ final class SyncOrder {
         return sync;
     }
 
-    /** Sends COMMIT, INFORM or their likes in its turn. */
+    /** Sends a COMMIT, an INFORM or their activating variants, after any SYNC that must precede it. */
     void committed(QuorumPacket packet) {
         if (syncs.isEmpty()) {
             link.send(packet);

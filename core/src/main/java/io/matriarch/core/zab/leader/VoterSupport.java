@@ -8,24 +8,26 @@ import io.matriarch.wire.quorum.AckEpoch;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Which voters stand behind a new leader, phase by phase, and which are lost to it (ZAB-7.2, ZAB-8.2; ELECTION-F7). */
+/** Tracks which voters support a new leader in each phase, and which will not join it (ZAB-7.2, ZAB-8.2; ELECTION-F7). */
 final class VoterSupport {
     static final long NOBODY_EXPECTED = Long.MAX_VALUE;
 
     private final Membership membership;
     private final long historyEpoch;
     private final Zxid historyEnd;
-    /** Voters whose promise, epoch acknowledgement or NEWLEADER acknowledgement came, by phase. */
+    /** The voters that have completed the current phase, with FOLLOWERINFO, ACKEPOCH or the ACK of NEWLEADER. */
     private final Set<ServerId> supporters = new TreeSet<>();
-    /** Voters that were last heard to vote for another server, or are known to be down (ELECTION-F7). */
+    /** The voters that last voted for another server or are known to be down (ELECTION-F7). */
     private final Set<ServerId> lost = new TreeSet<>();
 
     private long expectedUntilNanos;
     private boolean isOutdone;
 
     /**
-     * @param historyEpoch the epoch of the leader's history, which ends at {@code historyEnd}
-     * @param expectedUntilNanos until when voters are expected to come; {@link #NOBODY_EXPECTED} if none is
+     * Creates the tracker.
+     *
+     * @param historyEpoch the leader's currentEpoch; its history ends at {@code historyEnd}
+     * @param expectedUntilNanos the time until which voters are expected to connect, or {@link #NOBODY_EXPECTED}
      */
     VoterSupport(Membership membership, long historyEpoch, Zxid historyEnd, long expectedUntilNanos) {
         this.membership = membership;
@@ -34,7 +36,7 @@ final class VoterSupport {
         this.expectedUntilNanos = expectedUntilNanos;
     }
 
-    /** The next phase begins, in which nobody has said anything yet. */
+    /** Starts the next phase, with no supporters. */
     void begin() {
         supporters.clear();
     }
@@ -54,8 +56,8 @@ final class VoterSupport {
     }
 
     /**
-     * Whether what this learner acknowledges is counted: it is a voter that came to follow, or an observer that votes only in the
-     * pending configuration, does not know that yet, and keeps the same promises.
+     * Whether this learner's acknowledgments count. It must be a voting follower, or an observer that is a voter in the pending
+     * configuration. Such an observer does not know of its promotion yet, but gives the same durability guarantees.
      */
     boolean isVoter(LearnerLink link) {
         boolean isPromoted = !membership.committed().isParticipant(link.sid);
@@ -63,9 +65,9 @@ final class VoterSupport {
     }
 
     /**
-     * Adds a voter that acknowledged the epoch, with the history that it has.
+     * Counts a voter's ACKEPOCH, which reports its history.
      *
-     * @return false if that is newer than the leader's, so that it cannot follow
+     * @return false if that history is newer than the leader's, so that the voter cannot follow
      */
     boolean addIfNotAhead(LearnerLink link, Zxid logEnd, int reportedEpoch) {
         if (reportedEpoch == AckEpoch.DO_NOT_COUNT) {
@@ -81,7 +83,7 @@ final class VoterSupport {
         return true;
     }
 
-    /** Whether a voter came that has a newer history than the leader. */
+    /** Whether a voter has reported a newer history than the leader's. */
     boolean isOutdone() {
         return isOutdone;
     }
@@ -91,8 +93,8 @@ final class VoterSupport {
     }
 
     /**
-     * Whether what the learner has logged beyond our history was never committed, if no member has it either: that of a server
-     * which votes only in the pending configuration, of the epoch that we are in (ADR 7).
+     * Whether the learner's extra entries may be truncated. That holds for entries of the leader's currentEpoch on a server that is a voter
+     * only in the pending configuration. Unless a committed member also has them, they were never committed (ADR 7).
      */
     private boolean mayBeCut(LearnerLink link, long reportedEpoch) {
         return reportedEpoch == historyEpoch
@@ -109,7 +111,7 @@ final class VoterSupport {
         lost.remove(voter);
     }
 
-    /** A server has come, as a voter or not. */
+    /** Records that a learner has connected, whether or not it is a voter. */
     void came(LearnerLink link) {
         lost.remove(link.sid);
         expectedUntilNanos = isVoter(link) ? NOBODY_EXPECTED : expectedUntilNanos;
@@ -119,12 +121,12 @@ final class VoterSupport {
         return !membership.active().isQuorum(voter -> !lost.contains(voter));
     }
 
-    /** What to say when there will be no quorum. */
+    /** The reason for stepping down when no quorum is possible. */
     String whyHopeless() {
         return "voters " + lost + " support another server or are down; the remaining voters are not a quorum";
     }
 
-    /** Whether some voter is on its way, as far as we know. */
+    /** Whether a voter is still expected to connect. */
     boolean isExpecting() {
         return expectedUntilNanos != NOBODY_EXPECTED;
     }
@@ -135,7 +137,7 @@ final class VoterSupport {
         }
     }
 
-    /** When voters that were expected will not be any more; {@link #NOBODY_EXPECTED} if none is. */
+    /** The time after which no voter is expected anymore; {@link #NOBODY_EXPECTED} if none is expected. */
     long deadlineNanos() {
         return expectedUntilNanos;
     }

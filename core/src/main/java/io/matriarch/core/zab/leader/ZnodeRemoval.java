@@ -16,9 +16,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A leader's removal of znodes that nobody needs any more: containers whose children are gone, and childless znodes whose
- * time to live has passed (CLIENT-9.5). It looks for them at intervals and proposes the deletion of one after another,
- * with a pause; whether that may still be is asked again when it becomes a transaction.
+ * Deletes empty container znodes and expired, childless TTL znodes on the leader (CLIENT-9.5). It scans periodically and proposes the
+ * deletions one at a time, with a pause between them. Each condition is checked again when the transaction is prepared.
  */
 final class ZnodeRemoval {
     private final History history;
@@ -28,7 +27,7 @@ final class ZnodeRemoval {
     private long nextCheckNanos;
     private long nextRemovalNanos;
 
-    /** @param proposer proposes what the leader itself decides */
+    /** Creates the remover. {@code proposer} proposes requests that the leader itself generates. */
     ZnodeRemoval(StepClock clock, History history, ClientService clientService, Consumer<WriteRequest> proposer) {
         this.history = history;
         this.proposer = proposer;
@@ -50,7 +49,7 @@ final class ZnodeRemoval {
         }
     }
 
-    /** The rest of what is found is removed before this server looks again. */
+    /** Scans for znodes to delete. Runs only after the results of the previous scan have been processed. */
     private void look(Now now) {
         DataTree tree = history.tree();
         found.addAll(tree.emptyContainers());

@@ -7,14 +7,14 @@ import io.matriarch.core.port.Now;
 import io.matriarch.core.zab.role.TimerLateness;
 
 /**
- * Whether the machine of a silent leader answers (ZAB-R29). A leader that waits for a processor is silent, and so is one that is
- * cut off or has lost its power; but the machine of the first accepts connections all the same.
+ * Probes whether the machine of a silent leader is reachable (ZAB-R29). A CPU-starved leader is as silent as one that is partitioned or
+ * powered off, but its machine still accepts TCP connections.
  *
- * <p>It is asked as long as the leader is silent, with a pause behind each answer. Two questions without an answer, and it counts as
- * gone: one may get lost.
+ * <p>Probing continues while the leader is silent, with a pause after each response. One probe may be lost, so the machine is considered
+ * down after two consecutive probes fail.
  */
 final class LeaderMachine {
-    /** An answer needs one way there and back, and no process at the other end. */
+    /** The probe timeout. A probe needs one network round trip and no help from the leader's process. */
     private static final int ANSWER_MILLIS = 200;
 
     private static final int PAUSE_MILLIS = 500;
@@ -33,13 +33,13 @@ final class LeaderMachine {
         this.out = out;
     }
 
-    /** Forgets what was asked, and asks from {@code nanos} on; not at all if that is Long.MAX_VALUE. */
+    /** Discards outstanding probes and starts probing at {@code nanos}. Long.MAX_VALUE disables probing. */
     void askFrom(long nanos) {
         unanswered = 0;
         deadlineNanos = nanos;
     }
 
-    /** It is there; says whether that is an answer to what is being asked. */
+    /** Records a response. Returns whether a probe was outstanding. */
     boolean isAnswer(Now now) {
         boolean isAsked = unanswered > 0;
         if (isAsked) {
@@ -48,7 +48,7 @@ final class LeaderMachine {
         return isAsked;
     }
 
-    /** Asks if it is time to; says whether the machine counts as gone. */
+    /** Sends a probe if one is due. Returns whether the machine is considered down. */
     boolean isGone(Now now) {
         if (!now.isAtOrAfter(deadlineNanos)) {
             return false;

@@ -16,14 +16,14 @@ import io.matriarch.wire.quorum.QuorumPacket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A learner's side of short heartbeats ({@link LeaderHeartbeats}): it answers each, and when none has come for as long as the last one
- * said, the leader is lost, as if its link had broken.
+ * The learner's side of fast heartbeats ({@link LeaderHeartbeats}). It responds to each heartbeat, and leaves the leader if none arrives
+ * within the timeout that the last one specified.
  *
- * <p>Nobody else is blamed for one's own stall: who was away itself looks first whether a heartbeat has come meanwhile, and
- * whose own disk does not answer goes on waiting, up to {@code syncLimit}. Waiting longer is always safe.
+ * <p>A learner does not blame the leader for its own stalls. After a process pause, it first checks for heartbeats that arrived meanwhile.
+ * While its own disk is stalled, it keeps waiting, up to {@code syncLimit}. Waiting longer is always safe.
  *
- * <p>Where servers wait for processors, the bound is long. Meanwhile the leader's machine is asked whether it is there ({@link
- * LeaderMachine}), from when on the leader does not count on us any more.
+ * <p>Under CPU starvation the timeout is long. The learner then probes the leader's machine ({@link LeaderMachine}), starting when the
+ * leader's lease no longer depends on this learner.
  */
 public final class LeaderTimeout {
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -54,7 +54,7 @@ public final class LeaderTimeout {
         lateness.begin();
     }
 
-    /** A short heartbeat came. It is answered when what came before it is on our disk, or an fsync has completed. */
+    /** Handles a fast heartbeat. The response is sent once earlier writes are durable or an fsync has completed. */
     void heard(QuorumPacket ping) {
         heard++;
         heardNanos = clock.now().nanos();
@@ -74,7 +74,7 @@ public final class LeaderTimeout {
         return heardNanos + boundMillis() * NANOS_PER_MILLI;
     }
 
-    /** How long the leader may be silent: as long as it said, and while our own timers come late no less than they ask for. */
+    /** The effective timeout: the leader's value, extended while this server's own timers fire late. */
     private int boundMillis() {
         int allowanceMillis = lateness.allowanceMillis();
         int ownMillis = allowanceMillis == 0 ? 0 : limits.heartbeat().maxMillis() + allowanceMillis;
@@ -114,14 +114,14 @@ public final class LeaderTimeout {
         judge("exceeding the timeout of " + boundMillis() + " ms", exit);
     }
 
-    /** The leader's machine was asked and is there; {@code isRefused} says that the leader is not. */
+    /** Handles a probe response. {@code isRefused} means that the machine is up but the leader's process is not listening. */
     void machineAnswered(boolean isRefused, RoleExit exit) {
         if (machine.isAnswer(clock.now()) && isRefused && !isJudging) {
             judge("and no process listens on its quorum port", exit);
         }
     }
 
-    /** The leader is lost, unless it is heard before our own disk answers. */
+    /** Leaves the leader once this server's pending writes are durable, unless a heartbeat arrives first. */
     private void judge(String why, RoleExit exit) {
         isJudging = true;
         long heardBefore = heard;
@@ -133,13 +133,13 @@ public final class LeaderTimeout {
         });
     }
 
-    /** When {@link #timePassed} has something to do; Long.MAX_VALUE without short heartbeats. */
+    /** The next time at which {@link #timePassed} must be called; Long.MAX_VALUE without fast heartbeats. */
     long deadlineNanos() {
         long ownNanos = isJudging ? Long.MAX_VALUE : Math.min(deadlineNanos, machine.deadlineNanos());
         return Math.min(ownNanos, lateness.deadlineNanos());
     }
 
-    /** Whether this is a short heartbeat; the leader sends them to those only that asked. */
+    /** Whether a PING is a fast heartbeat. The leader sends them only to learners that announced the capability. */
     static boolean isHeartbeat(QuorumPacket packet) {
         @Nullable Bytes data = packet.data();
         return packet.zxid() < 0 && data != null;

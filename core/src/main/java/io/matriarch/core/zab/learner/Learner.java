@@ -34,11 +34,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A follower's or observer's side of one link to its leader, from LEADERINFO to the end of the link. Up to UPTODATE, in
- * {@link LearnerSynchronization}, the two differ in nothing; what follows is in {@link LearnerBroadcast}.
+ * A follower's or observer's side of one connection to its leader, from LEADERINFO until it closes. {@link LearnerSynchronization} handles
+ * everything up to UPTODATE, identically for both roles, and {@link LearnerBroadcast} handles the rest.
  */
 public final class Learner implements ZabRole {
-    /** Packets kept while the tree is rebuilt from disk. More than a leader of ours sends before UPTODATE. */
+    /** The limit on packets buffered while the tree is reloaded. A Matriarch leader sends fewer before UPTODATE. */
     private static final int MAX_PACKETS_DURING_RELOAD = 100_000;
 
     private final ZabContext zab;
@@ -54,7 +54,7 @@ public final class Learner implements ZabRole {
     private final Deque<QuorumPacket> heldPackets = new ArrayDeque<>();
 
     private final LearnerSynchronization synchronization;
-    /** From UPTODATE on. */
+    /** Null until UPTODATE. */
     private @Nullable LearnerBroadcast broadcast;
 
     private long heldBytes;
@@ -65,8 +65,10 @@ public final class Learner implements ZabRole {
     private final TransferForwarding transfers;
 
     /**
-     * @param leader who leads
-     * @param master the server at the other end: the leader, or a follower that serves observers
+     * Creates a learner on an open connection.
+     *
+     * @param leader the leader
+     * @param master the server at the other end: the leader or an observer master
      */
     public Learner(ZabContext zab, LinkId link, ServerId leader, ServerId master) {
         this.zab = zab;
@@ -86,7 +88,7 @@ public final class Learner implements ZabRole {
         this.watch = new LeaderTimeout(zab, link, echoes);
     }
 
-    /** What a learner of {@code leader} says first: its promise and its id (ZAB-7.1). */
+    /** Builds FOLLOWERINFO or OBSERVERINFO for {@code leader}, with this server's acceptedEpoch and id (ZAB-7.1). */
     public static QuorumPacket learnerInfo(ZabContext zab, ServerId leader) {
         long configVersion = zab.membership().committed().version();
         EnsembleId ensemble = zab.history().isBlank()
@@ -103,12 +105,12 @@ public final class Learner implements ZabRole {
         return link;
     }
 
-    /** The server at the other end: the leader, or a follower that serves observers. */
+    /** The server at the other end: the leader or an observer master. */
     public ServerId learnerMaster() {
         return end.sid();
     }
 
-    /** The observers that are served here; null unless this is a follower that may, and is up to date. */
+    /** This server's observer master; null unless it is an up-to-date follower with that feature enabled. */
     public @Nullable ObserverMaster observers() {
         return broadcast == null ? null : broadcast.observers();
     }
@@ -119,12 +121,12 @@ public final class Learner implements ZabRole {
         return observers == null ? List.of() : observers.observerLinks();
     }
 
-    /** The leader's epoch, from LEADERINFO on. */
+    /** The leader's epoch. Valid from LEADERINFO on. */
     public long epoch() {
         return broadcast == null ? synchronization.epoch() : broadcast.epoch();
     }
 
-    /** Whether clients are served: up to date, and the tree is not ahead of what is known to be committed. */
+    /** Whether this server is serving clients: it is up to date, and its tree holds only transactions known to be committed. */
     @Override
     public boolean isServing() {
         return broadcast != null && broadcast.isServing();
@@ -138,22 +140,22 @@ public final class Learner implements ZabRole {
         return isServing() ? "broadcast" : "synchronization";
     }
 
-    /** Why this server must look for a leader again; null while it need not. */
+    /** The reason why this role must end; null if there is none. */
     public @Nullable String exitReason() {
         return exit.reason();
     }
 
-    /** Whom the leader named in its place, or itself if only our role changed; null if somebody has to be elected. */
+    /** The designated leader, which is unchanged if only this server's role changed; null if an election is needed. */
     public @Nullable ServerId successor() {
         return exit.successor();
     }
 
-    /** Whether the leader named another one, and will propose nothing more. */
+    /** Whether the leader has transferred leadership and will propose nothing more. */
     public boolean isHandedOver() {
         return exit.isHandOver();
     }
 
-    /** Asks the leader to let {@code server} lead. */
+    /** Asks the leader to transfer leadership to {@code server}. */
     @Override
     public void transfer(@Nullable ServerId server, boolean isLeaving, TransferRequester requester) {
         if (server == null) {
@@ -166,19 +168,19 @@ public final class Learner implements ZabRole {
         }
     }
 
-    /** Who is to lead soon, as the leader announced it last; null if it announced nobody. */
+    /** The next leader, as last announced; null if none was announced. */
     @Override
     public @Nullable NextLeader announced() {
         return transfers.announced();
     }
 
-    /** This server can turn to {@code next} at once. */
+    /** Reports to the leader that this server is ready to switch to {@code next}. */
     @Override
     public void prepared(NextLeader next) {
         transfers.prepared(next);
     }
 
-    // --- what happens --------------------------------------------------------------------------------------------
+    // --- events --------------------------------------------------------------------------------------------------
 
     @Override
     public void received(LinkId from, QuorumPacket packet) {
@@ -205,13 +207,13 @@ public final class Learner implements ZabRole {
         exit.because("lost " + end + ": " + reason);
     }
 
-    /** The leader's machine was asked and is there; {@code isRefused} says that no process listens there. */
+    /** Handles a probe response. {@code isRefused} means that the machine is up but the leader's process is not listening. */
     @Override
     public void machineAnswered(LinkId asked, boolean isRefused) {
         watch.machineAnswered(isRefused, exit);
     }
 
-    /** The tree was rebuilt after a TRUNC that reached below what was applied. */
+    /** Resumes after the tree was rebuilt because a TRUNC removed applied transactions. */
     @Override
     public void reloaded() {
         if (!synchronization.isReloading()) {
@@ -252,7 +254,7 @@ public final class Learner implements ZabRole {
         return lastHeardNanos + limitMillis * 1_000_000L;
     }
 
-    /** The role ends. */
+    /** Ends the role and closes the connection. */
     public void leave(String reason) {
         transfers.leave(reason);
         ObserverMaster observers = observers();
@@ -324,7 +326,7 @@ public final class Learner implements ZabRole {
         return ours;
     }
 
-    /** A piece of the log for an observer. */
+    /** Handles log entries that were read for an observer's synchronization. */
     @Override
     public void logRead(Event.LogRead read) {
         ObserverMaster observers = observers();

@@ -24,8 +24,8 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a follower or an observer does from UPTODATE on: it logs, acknowledges and applies what the leader sends, and serves
- * clients. An observer is told only what is committed, and acknowledges none of it (ZAB-10.2, ZAB-15).
+ * The broadcast phase of a learner, from UPTODATE on. A follower logs, acknowledges and applies the leader's transactions, and serves
+ * clients. An observer receives only committed transactions and does not acknowledge them (ZAB-10.2, ZAB-15).
  */
 final class LearnerBroadcast {
     private final ZabContext zab;
@@ -41,18 +41,18 @@ final class LearnerBroadcast {
     private final String method;
     private final ProposalAcks acks;
 
-    /** The epoch in which we are up to date. */
+    /** The epoch in which this learner is up to date. */
     private long epoch;
-    /** Whether clients are served: the tree is not ahead of what is known to be committed. */
+    /** Whether clients are served. It becomes true once the tree holds only transactions known to be committed. */
     private boolean isServing;
-    /** If the leader knows how. */
+    /** Null if the leader does not support epoch rollover. */
     private final @Nullable LearnerRollOver rollOver;
-    /** What the leader told us to cut and we keep; null if there is no such thing, or it is committed. */
+    /** The log suffix that was kept despite a TRUNC; null if there is none, or once this server is serving. */
     private @Nullable RetainedLog retained;
 
     private @Nullable ObserverMaster observers;
 
-    /** UPTODATE has come: everything before it takes effect. */
+    /** Created when UPTODATE arrives. */
     LearnerBroadcast(
             ZabContext zab,
             LinkId link,
@@ -77,7 +77,7 @@ final class LearnerBroadcast {
         this.rollOver =
                 synchronization.isKnownThere(Capabilities.ROLLS_OVER) ? new LearnerRollOver(zab, link, epoch) : null;
     }
-    /** Takes what came with the history; from now on the leader's packets come to {@link #received}. */
+    /** Applies what was received during synchronization. Later packets go to {@link #received}. */
     void start(LearnerSynchronization synchronization) {
         ConfigurationActivation activation = new ConfigurationActivation(zab, leader, exit);
         if (retained == null) {
@@ -98,7 +98,7 @@ final class LearnerBroadcast {
         serveIfCaughtUp();
     }
 
-    /** Nothing is shown to clients that is not known to be committed. */
+    /** Starts serving once everything in the tree is known to be committed. */
     private void serveIfCaughtUp() {
         if (exit.isDue() || (retained != null && retained.isAwaited())) {
             return;
@@ -114,7 +114,7 @@ final class LearnerBroadcast {
         zab.clientService().serve(clock.now(), forwarding);
     }
 
-    /** Observers of ours have entered the epoch before, by name of this server; they come again for the next. */
+    /** Restarts the observer master after a rollover. Its observers are in the previous epoch and must reconnect. */
     private void serveObserversAnew() {
         if (observers != null) {
             observers.leave("this server follows its leader into epoch " + epoch);
@@ -123,7 +123,7 @@ final class LearnerBroadcast {
         }
     }
 
-    /** The observers that are served here; null unless this is a follower that may. */
+    /** This server's observer master; null unless it is a follower with that feature enabled. */
     @Nullable
     ObserverMaster observers() {
         return observers;
@@ -137,7 +137,7 @@ final class LearnerBroadcast {
         return isServing;
     }
 
-    /** Packets that replicate. Compat: unknown types are ignored (ZAB-3). */
+    /** Handles a replication packet. Compat: unknown types are ignored (ZAB-3). */
     void received(QuorumPacket packet) {
         LearnerRollOver way = rollOver;
         if (way != null && way.received(packet, exit)) {
@@ -161,7 +161,7 @@ final class LearnerBroadcast {
         }
     }
 
-    /** Compat: what is only proposed is not for an observer; Apache's ignores it too. */
+    /** Compat: an observer ignores PROPOSAL, as in ZooKeeper. */
     private void observe(QuorumPacket packet) {
         switch (packet.type()) {
             case PacketType.INFORM -> activating(() -> informed(packet));
@@ -170,7 +170,7 @@ final class LearnerBroadcast {
         }
     }
 
-    /** A configuration is agreed, and the leader names who leads from now on (ZAB-14). */
+    /** Handles the commit of a reconfiguration, which names the designated leader (ZAB-14). */
     private void activated(QuorumPacket packet) {
         ConfigurationActivation activation = new ConfigurationActivation(zab, leader, exit);
         ServerId designated = ActivationPackets.designatedIn(packet);
@@ -183,7 +183,7 @@ final class LearnerBroadcast {
         activation.end(designated);
     }
 
-    /** What was held back until UPTODATE may be a configuration too, and then comes without a name for who leads. */
+    /** Runs a plain commit. It may include a reconfiguration that was withheld until UPTODATE, with no designated leader. */
     private void activating(Runnable commit) {
         ConfigurationActivation activation = new ConfigurationActivation(zab, leader, exit);
         commit.run();
@@ -194,7 +194,7 @@ final class LearnerBroadcast {
         Zxid zxid = new Zxid(packet.zxid());
         Zxid last = history.lastLogged();
         if (!zxid.isAfter(last)) {
-            return; // ZAB-R18: an Apache leader may use a zxid twice (ZAB-D1)
+            return; // ZAB-R18: a ZooKeeper leader may use a zxid twice (ZAB-D1)
         }
         if (!history.isNext(zxid)) {
             throw new MalformedException("proposal " + zxid + " does not follow " + last); // ZAB-R21
@@ -202,7 +202,7 @@ final class LearnerBroadcast {
         logAndAck(Proposal.in(packet));
     }
 
-    /** INFORM: a proposal that a quorum has on disk already; ours follows when it may. */
+    /** Handles INFORM. The transaction is already durable on a quorum, so it is applied without waiting for the local disk. */
     private void informed(QuorumPacket packet) {
         Zxid zxid = new Zxid(packet.zxid());
         proposed(packet);
@@ -224,7 +224,7 @@ final class LearnerBroadcast {
         }
     }
 
-    /** {@code designated} is who leads from now on, if this is a reconfiguration. */
+    /** Handles a commit. {@code designated} is the designated leader if it commits a reconfiguration. */
     private void committed(Zxid zxid, @Nullable ServerId designated) {
         Proposal head = history.pending().peekFirst();
         boolean isHead = head != null && head.zxid().equals(zxid);

@@ -15,7 +15,7 @@ import io.matriarch.wire.quorum.AckEpoch;
 import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
 
-/** A learner's side of {@link EpochRollOver}, while it goes on serving. */
+/** The learner's side of {@link EpochRollOver}. The learner keeps serving throughout. */
 final class LearnerRollOver {
     private final History history;
     private final Epochs epochs;
@@ -34,12 +34,12 @@ final class LearnerRollOver {
         this.epoch = epoch;
     }
 
-    /** The epoch that is served. */
+    /** The epoch in which the learner is serving. */
     long epoch() {
         return epoch;
     }
 
-    /** Whether {@code packet} is a step on the way to the next epoch; if so it was taken. */
+    /** Handles {@code packet} if it belongs to a rollover. Returns whether it did. */
     boolean received(QuorumPacket packet, RoleExit exit) {
         switch (packet.type()) {
             case PacketType.LEADERINFO -> promise(new Zxid(packet.zxid()).epoch(), exit);
@@ -70,7 +70,7 @@ final class LearnerRollOver {
                 link, new QuorumPacket(PacketType.ACKEPOCH, last, new AckEpoch((int) before).encode(), null)));
     }
 
-    /** All that the leader committed before is logged: it came on this link. */
+    /** Handles NEWLEADER. The leader's whole history is already logged, because it arrived earlier on this connection. */
     private void take(Zxid newLeader) {
         if (newLeader.epoch() != coming || epochs.accepted() != coming) {
             throw new MalformedException("NEWLEADER " + newLeader + " while epoch " + coming + " was offered");

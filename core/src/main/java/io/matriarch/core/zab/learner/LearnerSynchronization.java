@@ -28,10 +28,10 @@ import io.matriarch.wire.quorum.TreeLimit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A learner's way into its leader's epoch, from LEADERINFO to UPTODATE; the same for followers and observers.
+ * Discovery and synchronization on a learner, from LEADERINFO to UPTODATE. Followers and observers behave identically here.
  *
- * <p>The order of ZAB-R14 is kept by the lane and the gate: the leader's history is logged (or its snapshot
- * installed), then currentEpoch stored, and only when both are durable does the acknowledgement of NEWLEADER leave.
+ * <p>The ordered write queue and the durability gate enforce ZAB-R14. First the leader's history is logged or its snapshot installed, then
+ * currentEpoch is stored, and the ACK of NEWLEADER is sent only when both are durable.
  */
 final class LearnerSynchronization {
     private enum Phase {
@@ -56,7 +56,7 @@ final class LearnerSynchronization {
 
     private Phase phase = Phase.DISCOVERY;
     private long epoch;
-    /** Capabilities; none of an Apache server. */
+    /** The capabilities from LEADERINFO; 0 for a ZooKeeper leader. */
     private int leaderKnows;
 
     private boolean isLeaderOf34;
@@ -65,7 +65,7 @@ final class LearnerSynchronization {
 
     private SynchronizationBuffer buffer;
     private String method = "";
-    /** What NEWLEADER carried: agreed with UPTODATE. */
+    /** The configuration from NEWLEADER, which is committed at UPTODATE. */
     private @Nullable Configuration offered;
 
     private @Nullable RetainedLog retained;
@@ -85,14 +85,14 @@ final class LearnerSynchronization {
         this.buffer = new SynchronizationBuffer(zab, false);
     }
 
-    // --- what came of it ---------------------------------------------------------------------------------------------
+    // --- results -----------------------------------------------------------------------------------------------------
 
-    /** The leader's epoch, from LEADERINFO on. */
+    /** The leader's epoch. Valid from LEADERINFO on. */
     long epoch() {
         return epoch;
     }
 
-    /** Whether the leader, if it is ours, knows {@code capability}. */
+    /** Whether the leader supports {@code capability}. */
     boolean isKnownThere(int capability) {
         return (leaderKnows & capability) != 0;
     }
@@ -101,7 +101,7 @@ final class LearnerSynchronization {
         return leaderKnows;
     }
 
-    /** Whether the leader is a server of ZooKeeper 3.4: those send no configuration with NEWLEADER. */
+    /** Whether the leader runs ZooKeeper 3.4, which sends no configuration with NEWLEADER. */
     boolean isLeaderOf34() {
         return isLeaderOf34;
     }
@@ -111,12 +111,12 @@ final class LearnerSynchronization {
         return method;
     }
 
-    /** What came with the history or behind it, committed or not. */
+    /** The proposals and commits received during synchronization. */
     SynchronizationBuffer buffer() {
         return buffer;
     }
 
-    /** What the leader told us to cut and we keep; null if there is no such thing. */
+    /** The log suffix that was kept despite a TRUNC; null if there is none. */
     @Nullable
     RetainedLog retained() {
         return retained;
@@ -126,22 +126,22 @@ final class LearnerSynchronization {
         return phase == Phase.DISCOVERY;
     }
 
-    /** Whether the tree is rebuilt from disk: whatever comes has to wait. */
+    /** Whether the tree is being rebuilt from disk. The caller must buffer packets meanwhile. */
     boolean isReloading() {
         return phase == Phase.RELOADING;
     }
 
-    /** Whether the leader's history is ours, from NEWLEADER on. */
+    /** Whether this server has adopted the leader's history, which happens at NEWLEADER. */
     boolean hasHistory() {
         return phase == Phase.AWAITING_UPTODATE || phase == Phase.DONE;
     }
 
-    /** Whether UPTODATE has come. */
+    /** Whether UPTODATE has arrived. */
     boolean isDone() {
         return phase == Phase.DONE;
     }
 
-    // --- what happens ------------------------------------------------------------------------------------------------
+    // --- events ------------------------------------------------------------------------------------------------------
 
     void received(QuorumPacket packet) {
         switch (phase) {
@@ -156,7 +156,7 @@ final class LearnerSynchronization {
         buffer.snapshotPiece(piece);
     }
 
-    /** The tree was rebuilt after a TRUNC that reached below what was applied. */
+    /** Resumes after the tree was rebuilt because a TRUNC removed applied transactions. */
     void reloaded() {
         if (history.isTrusted()) {
             phase = Phase.SYNCHRONIZATION;
@@ -166,7 +166,7 @@ final class LearnerSynchronization {
         }
     }
 
-    /** The link ended before. */
+    /** Discards an incomplete synchronization after the connection has closed. */
     void abandon() {
         buffer.abandon();
     }
@@ -195,7 +195,7 @@ final class LearnerSynchronization {
             packets.send(
                     link, new TreeLimit(zab.self(), history.memory().budget().treeLimitBytes()).packet());
         }
-        // ZAB-R3: a history that is known to be incomplete is not counted. 7.1: neither is a promise made before.
+        // The leader must not count an untrusted history (ZAB-R3), or an epoch that was already promised (ZAB-7.1).
         boolean isCounted = epoch > epochs.promisedBefore(end.leader()) && history.isTrusted();
         epochs.accept(epoch);
         int reported = isCounted ? (int) epochs.current() : AckEpoch.DO_NOT_COUNT;
@@ -213,7 +213,8 @@ final class LearnerSynchronization {
             case PacketType.DIFF, PacketType.TRUNC, PacketType.SNAP -> {
                 boolean isWhole = packet.type() == PacketType.DIFF;
                 if (end.isObserverMaster() && !isWhole && history.isCommittedAbove(new Zxid(packet.zxid()))) {
-                    // Compat: Apache's follower cuts what it has not heard of yet; our clients have seen it.
+                    // Compat: a lagging ZooKeeper observer master would remove committed transactions that clients have
+                    // seen.
                     exit.because(end + " is behind this server's last committed zxid");
                     return;
                 }
@@ -224,7 +225,7 @@ final class LearnerSynchronization {
             case PacketType.COMMIT, PacketType.COMMITANDACTIVATE -> buffer.commit(new Zxid(packet.zxid()));
             case PacketType.INFORM, PacketType.INFORMANDACTIVATE -> stageInformed(packet);
             case PacketType.NEWLEADER -> newLeader(packet);
-            default -> {} // Compat: anything else is ignored here (ZAB-3), PING above all
+            default -> {} // Compat: other packets, notably PING, are ignored here (ZAB-3)
         }
     }
 
@@ -256,15 +257,15 @@ final class LearnerSynchronization {
         takeOver();
     }
 
-    /** ZAB-R14: the history first, then the epoch, then the word. */
+    /** ZAB-R14: stores the history, then currentEpoch, and then acknowledges NEWLEADER. */
     private void takeOver() {
-        configurations.seeNewer(offered); // in front of a snapshot that holds it
+        configurations.seeNewer(offered); // must be stored before a snapshot that contains it
         if (isBlank || leaderEnsemble.isKnown()) {
             history.identity().adopt(leaderEnsemble);
         }
         buffer.installSnapshot();
         buffer.logCommitted();
-        configurations.see(offered); // older than what we saw, perhaps: then that was given up
+        configurations.see(offered); // if it is older than the pending configuration, that one was abandoned
         epochs.enter(epoch, history);
         packets.promiseAck(link, Zxid.of(epoch, 0).value());
         phase = Phase.AWAITING_UPTODATE;
@@ -280,14 +281,14 @@ final class LearnerSynchronization {
         }
     }
 
-    /** Compat: an Apache leader does not hold back what it commits before UPTODATE (ZAB-8.2, step 3). */
+    /** Compat: a ZooKeeper leader does not withhold its commits until UPTODATE (ZAB-8.2, step 3). */
     private void stageInformed(QuorumPacket packet) {
         Zxid zxid = new Zxid(packet.zxid());
         buffer.propose(zxid, Proposal.in(packet));
         buffer.commit(zxid);
     }
 
-    /** What the leader offered with NEWLEADER is agreed, now that all that it committed is in the tree. */
+    /** Commits the configuration from NEWLEADER, now that the leader's committed transactions are in the tree. */
     void agree() {
         if (offered != null && !isOnlyProposed(offered) && configurations.commit(offered)) {
             history.showConfig(clock.now());
@@ -295,8 +296,8 @@ final class LearnerSynchronization {
     }
 
     /**
-     * Compat: an Apache leader that is asked meanwhile offers in NEWLEADER what is only proposed (ZAB-14); an observer is not
-     * sent the proposal. A proposal is of this epoch, and what is agreed of it is in what was committed here.
+     * Compat: during a reconfiguration, a ZooKeeper leader sends the uncommitted configuration in NEWLEADER (ZAB-14), and an observer does
+     * not receive the proposal. Such a configuration has a version from this epoch that is above the last applied zxid.
      */
     private boolean isOnlyProposed(Configuration configuration) {
         Zxid version = new Zxid(configuration.version());

@@ -12,17 +12,17 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * A learner's answers to pings: the number of the ping, and the sessions heard of since the last answer (ZAB-4, ZAB-12).
+ * Sends a learner's ping responses, which echo the ping's number and list the sessions active since the last response (ZAB-4, ZAB-12).
  *
- * <p>No leader reads a packet of any length: above {@code jute.maxbuffer}, 174,762 sessions by default, Apache's drops the
- * link. So many take several answers. Only the last one bears the number: a leader that counts rounds by it has
- * been told of every session when the round is answered, and expires none that was heard of.
+ * <p>Packets are limited in size. A ZooKeeper leader closes the connection above {@code jute.maxbuffer}, by default at 174,762 sessions. A
+ * long list is therefore split across several packets, and only the last carries the number. When the leader counts the round as answered,
+ * it has seen every active session and expires none by mistake.
  *
- * <p>Whoever hears no pings, because its disk hangs and it reads nothing more that it would have to log, tells of its sessions
- * unasked: their clients are served, and their clocks are the leader's.
+ * <p>A learner with a stalled disk stops reading from the leader, and so receives no pings. It then reports its sessions unprompted,
+ * because their clients are still served and the leader would otherwise expire them.
  */
 final class PingEchoes {
-    /** No round has this number; Apache's leaders do not read it (ZAB-R22). */
+    /** No round has this number, and ZooKeeper leaders ignore the field (ZAB-R22). */
     private static final long NO_NUMBER = 0;
 
     private final Limits limits;
@@ -33,7 +33,7 @@ final class PingEchoes {
     private final Supplier<List<SessionTouch>> touches;
     private long toldNanos;
 
-    /** @param touches the sessions heard of since it was last asked */
+    /** Creates the responder. {@code touches} supplies the sessions that were active since its last call. */
     PingEchoes(
             Limits limits,
             StepClock clock,
@@ -56,7 +56,7 @@ final class PingEchoes {
         }
     }
 
-    /** Pings come every half tick. */
+    /** The time for an unprompted report. Pings normally arrive every half tick. */
     long deadlineNanos() {
         return toldNanos + limits.tickMillis() * 1_000_000L;
     }

@@ -8,8 +8,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * What a follower owes its leader for proposals: an ACK of each, in order, once it is durable (ZAB-R19); to a leader of ours
- * one for all that became durable together (ZAB-R20).
+ * Sends a follower's ACKs in zxid order, each once its proposal is durable (ZAB-R19). A Matriarch leader receives one cumulative ACK for
+ * all proposals that became durable together (ZAB-R20).
  */
 final class ProposalAcks {
     private final PacketSender packets;
@@ -17,24 +17,24 @@ final class ProposalAcks {
     private final boolean isCumulative;
     private final Deque<Zxid> owed = new ArrayDeque<>();
 
-    /** @param isCumulative whether the leader takes one ACK for all before it */
+    /** Creates the queue. {@code isCumulative} is true if the leader accepts cumulative ACKs. */
     ProposalAcks(PacketSender packets, LinkId link, boolean isCumulative) {
         this.packets = packets;
         this.link = link;
         this.isCumulative = isCumulative;
     }
 
-    /** Whether the leader lets one ACK, and one COMMIT of its own, stand for all before it. */
+    /** Whether one ACK or COMMIT on this connection covers all earlier proposals. */
     boolean isCumulative() {
         return isCumulative;
     }
 
-    /** This proposal is on its way to the disk. */
+    /** Queues the ACK for a proposal that is being written. */
     void owe(Zxid zxid) {
         owed.addLast(zxid);
     }
 
-    /** The log is durable up to {@code durable}. */
+    /** Acknowledges the proposals up to {@code durable}. */
     void durableThrough(Zxid durable) {
         Zxid newest = null;
         while (!owed.isEmpty() && !owed.peekFirst().isAfter(durable)) {

@@ -7,16 +7,16 @@ import io.matriarch.wire.client.OpCode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a follower has logged of the epoch of its leader, and is told by that leader to cut when it comes back: it stays.
+ * A log suffix from the leader's own epoch that a reconnecting follower keeps although a ZooKeeper leader sent TRUNC.
  *
- * <p>An Apache leader cuts a follower back to what is committed (ZAB-8.1, case 3), and still counts what that had
- * acknowledged of the rest, some of which may not even have arrived. So it may commit at any moment what the follower holds
- * no more: on fewer disks than a quorum, until it is logged anew. But an epoch has one leader, whose proposals nobody else can
- * have changed, and it proposes them again in the same stream. So there is nothing wrong to be cut.
+ * <p>A ZooKeeper leader truncates a follower to the last committed zxid (ZAB-8.1, case 3), but still counts that follower's earlier ACKs
+ * for the rest, some of which may still be in flight. It could therefore commit a proposal that the follower has just removed, which would
+ * be on less than a quorum of disks until it is logged again. Keeping the suffix is safe: an epoch has one leader, its proposals never
+ * change, and it sends them again in the same stream.
  *
- * <p>Ours forget such acknowledgements with the connection they came on, and mean it when they say TRUNC.
+ * <p>A Matriarch leader discards a follower's ACKs when the connection closes, so its TRUNC is always obeyed.
  *
- * <p>Deviation: Apache's follower cuts.
+ * <p>Deviation: a ZooKeeper follower truncates.
  */
 public final class RetainedLog {
     private final History history;
@@ -29,7 +29,7 @@ public final class RetainedLog {
         this.end = history.lastLogged();
     }
 
-    /** What is to be kept of what {@code buffer} says is to be cut; null if nothing is, or it must be cut. */
+    /** Returns the suffix to keep despite the TRUNC in {@code buffer}; null if there is no TRUNC or it must be obeyed. */
     static @Nullable RetainedLog of(ZabContext zab, SynchronizationBuffer buffer, long epoch) {
         Zxid cut = buffer.truncateTo();
         Zxid end = zab.history().lastLogged();
@@ -40,29 +40,32 @@ public final class RetainedLog {
         return new RetainedLog(zab.history(), cut);
     }
 
-    /** A configuration would have to take effect when its commit comes, and may have left no trace here but in the tree. */
+    /**
+     * Whether the leader has resent the whole suffix. A reconfiguration rules out retention: it must take effect at its commit, but may
+     * already have been replayed into the tree.
+     */
     private static boolean isProposedAgain(SynchronizationBuffer buffer, Zxid end) {
         return !end.isAfter(buffer.last())
                 && buffer.uncommitted().stream()
                         .noneMatch(proposal -> proposal.txn().header().type() == OpCode.RECONFIG);
     }
 
-    /** The cut: everything up to it is committed. */
+    /** The zxid of the TRUNC. Everything up to it is committed. */
     Zxid above() {
         return above;
     }
 
-    /** Whether this is logged already, so that it is only to be acknowledged again. */
+    /** Whether the proposal is already logged, so that it only needs to be acknowledged again. */
     boolean holds(Zxid zxid) {
         return !zxid.isAfter(end);
     }
 
-    /** Whether the tree holds it, and no commit can apply it any more: it was replayed when this process started. */
+    /** Whether the transaction was replayed into the tree at startup, so that its commit has nothing to apply. */
     boolean isInTree(Zxid zxid) {
         return !zxid.isAfter(history.lastInTree());
     }
 
-    /** Whether something in the tree is still to be committed. */
+    /** Whether the tree contains transactions that are not yet known to be committed. */
     boolean isAwaited() {
         return history.lastInTree().isAfter(history.lastCommitted());
     }

@@ -17,8 +17,8 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a leader sends between LEADERINFO and NEWLEADER, kept aside. Nothing of it touches the history before NEWLEADER
- * says that it is complete; if the link breaks earlier, the stage is dropped and the old state stands (ZAB-R15).
+ * Buffers what the leader sends between LEADERINFO and NEWLEADER. The history is not modified until NEWLEADER confirms that the data is
+ * complete. If the connection closes earlier, the buffer is discarded and the old state remains (ZAB-R15).
  */
 final class SynchronizationBuffer {
     private final History history;
@@ -35,7 +35,7 @@ final class SynchronizationBuffer {
     private @Nullable DataTree tree;
     private boolean isBegun;
 
-    /** {@code isLeaderOurs}: whether its snapshots hold exactly what their label says (ZAB-R8). */
+    /** {@code isLeaderOurs} is true for a Matriarch leader, whose snapshots match their zxid exactly (ZAB-R8). */
     SynchronizationBuffer(ZabContext zab, boolean isLeaderOurs) {
         this.history = zab.history();
         this.out = zab.out();
@@ -44,7 +44,7 @@ final class SynchronizationBuffer {
         this.last = zab.history().lastLogged();
     }
 
-    /** DIFF, TRUNC or SNAP, exactly once and first. */
+    /** Handles DIFF, TRUNC or SNAP. Exactly one of them must come first. */
     void begin(QuorumPacket packet) {
         if (isBegun) {
             throw new MalformedException(PacketType.name(packet.type()) + " in the middle of a synchronization");
@@ -69,7 +69,7 @@ final class SynchronizationBuffer {
         }
     }
 
-    /** The tree is written to disk as it arrives, beside the old one. */
+    /** Loads a snapshot chunk and writes it to a new file. The old snapshot stays in place. */
     void snapshotPiece(SnapshotPiece piece) {
         if (loader == null || snapshotZxid == null) {
             throw new MalformedException("snapshot data without a preceding SNAP");
@@ -80,14 +80,14 @@ final class SynchronizationBuffer {
             DataTree complete = loader.finish(snapshotZxid);
             tree = complete;
             loader = null;
-            // On the wire the end carries no digest (ZAB-9); on disk it does. Not where transactions that follow may
-            // be in the tree already: then it would tell of a state that no server ever had.
+            // The end marker has a digest on disk but not on the wire (ZAB-9). Omit it for a fuzzy snapshot, which may
+            // contain later transactions: its digest would describe a state that no server ever had.
             stored = isLeaderOurs ? new SnapshotPiece.End(snapshotZxid, complete.digest()) : SnapshotPiece.End.BARE;
         }
         out.emit(new Effect.WriteSnapshot(snapshotId, snapshotZxid, stored));
     }
 
-    /** A proposal of the leader's history; those that the base holds already are skipped (ZAB-R18). */
+    /** Buffers a proposal. Proposals that the base already contains are skipped (ZAB-R18). */
     void propose(Zxid zxid, Proposal proposal) {
         requireBegun(PacketType.PROPOSAL);
         if (!zxid.isAfter(last)) {
@@ -111,14 +111,14 @@ final class SynchronizationBuffer {
         }
     }
 
-    /** Before the base is known, nothing can be put on top of it. */
+    /** Proposals and commits are invalid until DIFF, TRUNC or SNAP has defined the base. */
     private void requireBegun(int type) {
         if (!isBegun) {
             throw new MalformedException(PacketType.name(type) + " before DIFF, TRUNC or SNAP");
         }
     }
 
-    /** Whether everything announced has arrived. */
+    /** Whether the base is known and its snapshot, if any, has arrived completely. */
     boolean isComplete() {
         return isBegun && (snapshotZxid == null || tree != null);
     }
@@ -128,18 +128,18 @@ final class SynchronizationBuffer {
         return truncateTo;
     }
 
-    /** Puts the snapshot, if one came, in the place of our history. */
+    /** Replaces this server's history with the snapshot, if one was received. */
     void installSnapshot() {
         if (tree != null && snapshotZxid != null) {
             boolean hasFollowers = committed.isAfter(snapshotZxid) && !isLeaderOurs;
             tree.exactFrom(hasFollowers ? committed : snapshotZxid);
             history.replace(clock.now(), tree, snapshotId, snapshotZxid);
-            history.showConfig(clock.now()); // the leader's tree shows the leader's (ZAB-D22)
+            history.showConfig(clock.now()); // the snapshot contains the leader's /zookeeper/config (ZAB-D22)
             snapshotZxid = null;
         }
     }
 
-    /** Logs what the leader sent as committed before NEWLEADER, unless we have it still; what it only proposed stays here. */
+    /** Logs the committed proposals that are not in the log yet. Uncommitted proposals stay in the buffer. */
     void logCommitted() {
         while (!proposals.isEmpty() && !proposals.peekFirst().zxid().isAfter(committed)) {
             Proposal next = proposals.removeFirst();
@@ -149,27 +149,27 @@ final class SynchronizationBuffer {
         }
     }
 
-    /** Whether an older connection's acknowledgements are forgotten, and snapshots precise (ZAB-R8). */
+    /** Whether the leader runs Matriarch, which discards the ACKs of closed connections and sends exact snapshots (ZAB-R8). */
     boolean isLeaderOurs() {
         return isLeaderOurs;
     }
 
-    /** The last proposal that came, or where the history ends that it goes on from. */
+    /** The zxid of the last proposal received, or of the base if there is none. */
     Zxid last() {
         return last;
     }
 
-    /** Proposals that no quorum had taken yet when NEWLEADER came, oldest first. */
+    /** The proposals that were not committed when NEWLEADER arrived, oldest first. */
     Deque<Proposal> uncommitted() {
         return proposals;
     }
 
-    /** The newest commit seen, {@code Zxid.NONE} if none. */
+    /** The highest committed zxid received; {@code Zxid.NONE} if there is none. */
     Zxid committed() {
         return committed;
     }
 
-    /** The link broke: what was written of a snapshot is forgotten. */
+    /** Discards a partially received snapshot after the connection has closed. */
     void abandon() {
         if (snapshotZxid != null) {
             out.emit(new Effect.AbandonSnapshot(snapshotId));

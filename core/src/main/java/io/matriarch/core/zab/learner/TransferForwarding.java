@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A learner's side of {@link HandOver}: wishes passed on to the leader, and the word that another one leads. */
+/** The learner's side of {@link HandOver}. Forwards transfer requests to the leader and handles its TRANSFER packets. */
 final class TransferForwarding {
-    /** Operators ask one by one. */
+    /** The limit on pending requests. Operators normally send one at a time. */
     private static final int MAX_OPEN = 100;
 
     private final ZabContext zab;
@@ -59,7 +59,7 @@ final class TransferForwarding {
                 }
             }
             case PREPARE -> announced = NextLeader.from(zab, word.server());
-            case ASK, PREPARED -> {} // words for leaders
+            case ASK, PREPARED -> {} // only a leader handles these
         }
     }
 
@@ -76,7 +76,7 @@ final class TransferForwarding {
                 LeadTransfer.prepared(next.sid()).encode());
     }
 
-    /** The link ends: what has no answer gets none from this leader. */
+    /** Fails the pending requests because the connection is closing. */
     void leave(String reason) {
         open.values().forEach(requester -> requester.answered(false, "no response from the leader: " + reason));
         open.clear();

@@ -1,2 +1,4 @@
-/** A follower's or observer's side of Zab, from LEADERINFO to the end of the link ({@link io.matriarch.core.zab.learner.Learner}). */
+/**
+ * The follower's and observer's side of Zab, from LEADERINFO until the connection closes ({@link io.matriarch.core.zab.learner.Learner}).
+ */
 package io.matriarch.core.zab.learner;

@@ -11,7 +11,7 @@ import io.matriarch.wire.quorum.QuorumPacket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The two packets that say that a configuration is agreed, and who leads from then on (ZAB-14):
+ * Encodes and decodes the two packets that commit a reconfiguration and name the designated leader (ZAB-14).
  *
  * <pre>
  * COMMITANDACTIVATE: designated leader id long
@@ -30,12 +30,12 @@ public final class ActivationPackets {
         return new QuorumPacket(PacketType.INFORMANDACTIVATE, proposal.zxid().value(), data, null);
     }
 
-    /** Throws MalformedException if the packet names nobody. */
+    /** Returns the designated leader. Throws MalformedException if the packet has none. */
     public static ServerId designatedIn(QuorumPacket packet) {
         return new ServerId(new JuteReader(required(packet)).readLong());
     }
 
-    /** The INFORM that an INFORMANDACTIVATE holds. */
+    /** Converts an INFORMANDACTIVATE to the INFORM that it contains. */
     public static QuorumPacket withoutDesignated(QuorumPacket packet) {
         Bytes data = required(packet);
         return new QuorumPacket(PacketType.INFORM, packet.zxid(), data.slice(Long.BYTES, data.length()), null);

@@ -12,19 +12,18 @@ import io.matriarch.wire.txn.Txn;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one way in which the membership changes (ZAB-14): a configuration is seen when it is proposed, and agreed when
- * that is committed. Lives as long as the peer.
+ * Applies and persists all membership changes (ZAB-14). A configuration becomes the last seen one when it is proposed, and the committed
+ * one when that proposal commits. One instance exists for the lifetime of the peer.
  *
- * <p>Every change goes down the lane before whatever follows it, so a configuration is durable before the acknowledgement
- * of its proposal, or of the NEWLEADER that carried it, can leave through the gate. A server that acknowledged a
- * configuration thus never again takes a quorum of the old one alone for a quorum, whatever it forgets in a crash
- * (docs/adr/0007).
+ * <p>Each change enters the ordered write queue before any write that follows it. A configuration is therefore durable before the ACK of
+ * the proposal or NEWLEADER that carried it is sent. Even after a crash, a server that acknowledged a configuration never again accepts a
+ * quorum of the old configuration alone (docs/adr/0007).
  */
 public final class Configurations {
     private final Membership membership;
     private final ReconfigRules rules;
     private final DurabilityGate gate;
-    /** A configuration of another server that names this one; null if there was none, or no need of it. */
+    /** Another server's configuration that gives a concrete address for this server; null if none was received or needed. */
     private @Nullable Configuration ownName;
 
     public Configurations(Membership membership, ReconfigRules rules, DurabilityGate gate) {
@@ -41,12 +40,12 @@ public final class Configurations {
         return rules;
     }
 
-    /** Whether the members of this ensemble may change while it runs. */
+    /** Whether dynamic reconfiguration is enabled. */
     public boolean mayChange() {
         return rules.isEnabled() && !rules.isStandalone();
     }
 
-    /** A transaction is about to be logged: a configuration in it is what we saw last from now on. */
+    /** Called before a transaction is logged. A configuration in it becomes the last seen one. */
     void logged(Txn txn) {
         Configuration proposed = configurationIn(txn);
         if (proposed != null && proposed.version() > membership.committed().version()) {
@@ -54,7 +53,7 @@ public final class Configurations {
         }
     }
 
-    /** A transaction was applied: a configuration in it is agreed. */
+    /** Called when a transaction is applied. A configuration in it becomes the committed one. */
     void applied(Txn txn) {
         Configuration agreed = configurationIn(txn);
         if (agreed != null) {
@@ -63,8 +62,8 @@ public final class Configurations {
     }
 
     /**
-     * Another server tells how it knows the members. One that has a wildcard in its own line, as in containers, learns by that how the
-     * others call it, and must know it when it leads and makes its line everybody's.
+     * Learns this server's public address from another server's configuration. A server whose own line has a wildcard, as is common in
+     * containers, needs that address when it leads and distributes its configuration.
      */
     public void hear(@Nullable String ofAnother) {
         Member own = membership.committed().member(membership.self());
@@ -76,17 +75,17 @@ public final class Configurations {
             Member us = told.member(membership.self());
             ownName = us == null || us.hasWildcard() ? null : told;
         } catch (MalformedException e) {
-            // Whoever takes it over complains; here it only names nobody.
+            // Ignore the text here. It is validated where a configuration is adopted.
         }
     }
 
-    /** Deviation: Apache's servers take over the wildcard of another one, and then call themselves instead. */
+    /** Replaces wildcards with known addresses. Deviation: ZooKeeper adopts another server's wildcard and then connects to itself. */
     private Configuration callable(Configuration told) {
         Configuration named = told.callableAs(membership.committed());
         return ownName == null ? named : named.callableAs(ownName);
     }
 
-    /** Another configuration is proposed, or an older one is again what nothing newer is pending beside; null changes nothing. */
+    /** Sets the last seen configuration. An older one than before discards the pending reconfiguration. Null is ignored. */
     public void see(@Nullable Configuration proposed) {
         if (proposed == null) {
             return;
@@ -99,8 +98,8 @@ public final class Configurations {
     }
 
     /**
-     * The same, if it is newer, for one that a snapshot holds: it is stored before the snapshot counts, as one in the log is before its record,
-     * or a crash between the two would leave a tree with a configuration that its server does not know.
+     * Like {@link #see}, but only for a newer configuration. It must be called before installing a snapshot that contains the
+     * configuration. Otherwise a crash could leave a tree with a configuration that its server does not know.
      */
     public void seeNewer(@Nullable Configuration proposed) {
         if (proposed != null && proposed.version() > membership.lastSeen().version()) {
@@ -108,7 +107,7 @@ public final class Configurations {
         }
     }
 
-    /** A configuration is agreed; an older one than ours changes nothing (ZAB-18.40). Says whether it was newer. */
+    /** Commits a configuration if it is newer than the committed one (ZAB-18.40). Returns whether it was. */
     public boolean commit(Configuration agreed) {
         if (agreed.version() <= membership.committed().version()) {
             return false;
@@ -122,13 +121,13 @@ public final class Configurations {
         gate.storeConfiguration(membership.committed(), membership.lastSeen());
     }
 
-    /** The configuration that a reconfig transaction proposes; null for any other, and where the members never change. */
+    /** The configuration in a reconfig transaction; null for other transactions, or if reconfiguration is disabled. */
     private @Nullable Configuration configurationIn(Txn txn) {
         boolean isReconfig = txn.header().type() == OpCode.RECONFIG && txn.body() instanceof SetDataTxn;
         return isReconfig && mayChange() ? parse(((SetDataTxn) txn.body()).data()) : null;
     }
 
-    /** Reads a configuration that a leader sent. Throws MalformedException if it is none. */
+    /** Parses a configuration from the leader. Throws MalformedException if it is missing or invalid. */
     public static Configuration parse(@Nullable Bytes text) {
         if (text == null) {
             throw new MalformedException("a reconfiguration without configuration text");

@@ -8,10 +8,10 @@ import io.matriarch.wire.quorum.QuorumPacket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was committed after a learner was sent NEWLEADER, and follows UPTODATE (ZAB-R6).
+ * Builds the commit packets that were withheld from a learner between NEWLEADER and UPTODATE (ZAB-R6).
  *
- * <p>A configuration among it is said to be agreed as it would have been at the time (ZAB-14). Compat: an Apache learner
- * that is up to date takes a plain commit of one for any transaction, and would go on with the members that were before.
+ * <p>A reconfiguration among them is sent with its activating packet, as in the normal broadcast (ZAB-14). Compat: an up-to-date ZooKeeper
+ * learner would treat a plain COMMIT of it as an ordinary transaction and keep the old membership.
  */
 public final class DeferredCommits {
     private final Membership membership;
@@ -20,8 +20,10 @@ public final class DeferredCommits {
     private final @Nullable ServerId successor;
 
     /**
-     * @param leader whom the learner follows through us
-     * @param successor whom the newest configuration gave the lead instead; null if it left it where it is
+     * Creates the builder.
+     *
+     * @param leader the learner's current leader
+     * @param successor the other leader that the latest reconfiguration designated; null if there is none
      */
     public DeferredCommits(
             Membership membership, Configurations configurations, ServerId leader, @Nullable ServerId successor) {
@@ -31,14 +33,14 @@ public final class DeferredCommits {
         this.successor = successor;
     }
 
-    /** For a follower, behind the proposal. */
+    /** The packet for a follower, to be sent after the proposal. */
     public QuorumPacket commit(LogEntry entry) {
         return changesMembers(entry)
                 ? ActivationPackets.commit(entry.zxid(), designated(entry))
                 : Proposal.commit(entry.zxid());
     }
 
-    /** For an observer. */
+    /** The packet for an observer. */
     public QuorumPacket inform(LogEntry entry) {
         return changesMembers(entry)
                 ? ActivationPackets.inform(Proposal.decode(entry.zxid(), entry.payload()), designated(entry))

@@ -36,7 +36,7 @@ public final class DigestAlarm {
         dispute = null;
     }
 
-    /** Transactions after which the digests differed, since this process started. */
+    /** The number of transactions after which the digests differed, since this process started. */
     long mismatches() {
         return ofEarlierTrees + seen;
     }

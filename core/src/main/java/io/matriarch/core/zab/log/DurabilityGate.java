@@ -13,13 +13,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one door between the log and the promises that rest on it.
+ * Delays acknowledgments until the writes that they depend on are durable.
  *
- * <p>Every write that a promise can rest on goes down one ordered lane and gets the next ticket. Proposals are
- * acknowledged, and counted by the leader itself, when the gate reports how far the log is durable ({@link
- * #onLogDurable}). All other promises (ACKEPOCH, LEADERINFO, NEWLEADER and its ACK) are held here, by {@link #promise} or
- * {@link #whenStored}, until every write issued before them is durable. So no order of calls makes a promise too early
- * (ZAB-R1, ZAB-R2, ZAB-R14, ZAB-R19).
+ * <p>Every such write enters one ordered queue and receives the next ticket. A proposal is acknowledged, or counted by the leader itself,
+ * when the gate reports that the log is durable up to it ({@link #onLogDurable}). Every other promise (ACKEPOCH, LEADERINFO, NEWLEADER and
+ * its ACK) is held by {@link #promise} or {@link #whenStored} until all earlier writes are durable. Callers therefore cannot send a promise
+ * too early (ZAB-R1, ZAB-R2, ZAB-R14, ZAB-R19).
+ *
+ * <p>Invariant: {@code stored <= issued}. Neither decreases, and all writes with a ticket up to {@code stored} are durable.
  */
 public final class DurabilityGate {
     private final EffectSink out;
@@ -32,7 +33,7 @@ public final class DurabilityGate {
     /** The ticket of the last snapshot installation. */
     private long installTicket;
 
-    /** @param isProbe whether it only tests that the disk is alive, and promises nothing about durability */
+    /** An action that waits for {@code ticket}. A probe only tests that the disk is alive, and promises nothing about durability. */
     private record Held(long ticket, Runnable promise, boolean isProbe) {}
 
     private record Appended(long ticket, Zxid zxid, int sizeBytes) {}
@@ -85,7 +86,7 @@ public final class DurabilityGate {
         out.emit(new Effect.StoreConfiguration(++issued, committed, lastSeen));
     }
 
-    /** Emits {@code effect} once everything issued so far is durable: at once, if it is already. */
+    /** Emits {@code effect} once all writes issued so far are durable, which may be immediately. */
     public void promise(Effect effect) {
         if (isDrained()) {
             out.emit(effect);
@@ -94,7 +95,7 @@ public final class DurabilityGate {
         }
     }
 
-    /** Runs {@code promise} once everything issued so far is durable: at once, if it is already. */
+    /** Runs {@code promise} once all writes issued so far are durable, which may be immediately. */
     public void whenStored(Runnable promise) {
         if (isDrained()) {
             promise.run();
@@ -122,15 +123,12 @@ public final class DurabilityGate {
         probes.forEach(probe -> probe.promise.run());
     }
 
-    /** Has {@code listener} told, once per report of the host, up to which zxid the log is durable; null ends it. */
+    /** Sets the listener that receives the highest durable zxid, at most once per report from the host. Null removes it. */
     public void onLogDurable(@Nullable Consumer<Zxid> listener) {
         logListener = listener;
     }
 
-    /**
-     * The host reports that every ticket up to {@code upTo} is durable. Releases promises in the order they were made,
-     * then tells the listener of the log.
-     */
+    /** Records that all tickets up to {@code upTo} are durable. Releases held promises in order, then notifies the log listener. */
     public void stored(long upTo) {
         if (upTo > issued) {
             throw new IllegalStateException(
@@ -151,13 +149,13 @@ public final class DurabilityGate {
         }
     }
 
-    /** Drops every promise not made yet: the role or the link that would have made it is gone. */
+    /** Discards all held promises and the log listener, because their role or connection has ended. */
     public void forgetPromises() {
         held.clear();
         logListener = null;
     }
 
-    /** Payload of log entries that are not known to be durable. */
+    /** The payload size of the log entries that are not yet known to be durable. */
     public long waitingBytes() {
         return waitingBytes;
     }

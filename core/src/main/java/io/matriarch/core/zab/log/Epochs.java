@@ -4,21 +4,23 @@ import io.matriarch.wire.ServerId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The two epochs a server keeps on disk. Both only rise, and {@code current <= accepted} at every durable point (ZAB-18.12):
- * the lane stores them in the order in which they are set.
+ * The persistent acceptedEpoch and currentEpoch.
  *
- * <p>An epoch may be kept for a leader that was named, so that it is on disk when that leader asks for the promise: while
- * it does, {@link #accepted} is one above what was promised to anybody ({@link #promisedBefore}).
+ * <p>Invariant: neither decreases, and {@code current <= accepted} holds in memory and at every durable point (ZAB-18.12), because the
+ * write queue stores them in the order in which they are set.
+ *
+ * <p>The next epoch can be reserved for a designated leader, so that it is already on disk when that leader offers it. During a
+ * reservation, {@link #accepted} is one above the highest epoch actually promised ({@link #promisedBefore}).
  */
 public final class Epochs {
-    /** Epochs are the high half of a signed zxid (ZAB-5). */
+    /** The highest epoch. An epoch is the upper 32 bits of a signed zxid (ZAB-5). */
     public static final long LAST = Integer.MAX_VALUE;
 
     private final DurabilityGate gate;
     private long accepted;
     private long current;
     private long storedCurrent;
-    /** For whom {@link #accepted} is kept; null if it was promised. */
+    /** The leader for which {@link #accepted} is reserved; null if that epoch has been promised. */
     private @Nullable ServerId keptFor;
 
     public Epochs(DurabilityGate gate, long accepted, long current) {
@@ -28,20 +30,23 @@ public final class Epochs {
         this.storedCurrent = current;
     }
 
-    /** The highest epoch promised to a leader, or kept for one: a leader in need of a new epoch takes a higher one. */
+    /**
+     * The acceptedEpoch: the highest epoch promised to a leader or reserved for one. A new leader must choose a higher one, unless this one
+     * is reserved for it.
+     */
     public long accepted() {
         return accepted;
     }
 
-    /** The epoch of the last leader whose history was taken over in full; what votes carry. */
+    /** The currentEpoch: the epoch of the last leader whose history this server adopted completely. Votes carry it. */
     public long current() {
         return current;
     }
 
     /**
-     * Stores the next epoch for {@code leader}, which was named and will ask for it in a moment: so that promise needs no
-     * force any more (ZAB-R1). Nothing is promised by it. It ends with whatever is promised next, to whom ever, and with this process:
-     * then the epoch counts as promised, and whoever leads next takes a higher one.
+     * Reserves the next epoch for the designated {@code leader} and stores it, so that the promise itself needs no fsync (ZAB-R1). A
+     * reservation is not a promise. It ends with the next promise to any leader, or with a restart. The epoch then counts as promised, and
+     * the next leader must choose a higher one.
      */
     public void keepFor(ServerId leader) {
         if (accepted < LAST - 1) {
@@ -50,7 +55,9 @@ public final class Epochs {
         }
     }
 
-    /** The highest epoch that {@code leader} may not count us in again: promised, to it or to another, or kept for another. */
+    /**
+     * The highest epoch for which {@code leader} must not count this server: one that is already promised, or reserved for another leader.
+     */
     public long promisedBefore(ServerId leader) {
         return leader.equals(keptFor) ? accepted - 1 : accepted;
     }
@@ -67,7 +74,8 @@ public final class Epochs {
     }
 
     /**
-     * The history of {@code epoch} is taken over. If the disk holds an older one, a restart begins in the epoch stored last.
+     * Sets currentEpoch after the history of {@code epoch} was adopted. It is not stored while the disk is behind that history, so a
+     * restart then resumes in the last stored epoch.
      */
     public void enter(long epoch, History history) {
         if (epoch < current || epoch > accepted) {

@@ -19,11 +19,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this server has logged and what of it is applied to the tree.
+ * This server's transaction history: what is logged, what is committed, and what is applied to the tree.
  *
- * <p>While a server runs, only committed transactions are applied; what is logged above them waits in {@link
- * #pending()}. Only a start may have applied more: the log does not tell what was committed, so all of it is replayed.
- * Should a leader then cut a part that is applied, the tree is rebuilt from disk ({@link #truncate} answers true).
+ * <p>A running server applies only committed transactions. Logged transactions that are not yet committed wait in {@link #pending()}.
+ * Recovery is the exception: the log does not record commits, so all of it is replayed. If a leader then truncates an applied transaction,
+ * the tree must be rebuilt from disk ({@link #truncate} returns true).
+ *
+ * <p>Invariant: {@code lastCommitted <= lastLogged} after every step.
  */
 public final class History {
     private final DurabilityGate gate;
@@ -34,12 +36,12 @@ public final class History {
     private final EnsembleIdentity identity;
     private final Deque<Proposal> pending = new ArrayDeque<>();
     private RecentCommits recentCommits;
-    /** Zxid of the snapshot from which this process started, or which it installed since. */
+    /** The zxid of the snapshot that was last loaded or installed. The log cannot be truncated below it. */
     private Zxid base;
 
     private Zxid lastLogged;
     private Zxid lastCommitted;
-    /** The last log entry whose effects are in the tree. */
+    /** The last log entry that is applied to the tree. */
     private Zxid lastInTree;
 
     private boolean isTrusted;
@@ -49,10 +51,10 @@ public final class History {
     /** Whether a quorum has rejected this server's tree. */
     private boolean isRejected;
 
-    /** Whether something came that is kept in memory only, and so everything behind it too. */
+    /** Whether a transaction was kept in memory only. All later ones are too, so that the log has no gap. */
     private boolean isDiskBehind;
 
-    /** The newest epoch in which a commit was seen as it happened. */
+    /** The highest epoch whose first commit has been traced. */
     private long lastCommittedEpoch;
 
     private long lastSnapshotId;
@@ -87,12 +89,12 @@ public final class History {
         return lastLogged;
     }
 
-    /** The zxid of the snapshot that this process started from, or installed since. */
+    /** The zxid of the snapshot that was last loaded or installed. */
     public Zxid base() {
         return base;
     }
 
-    /** The newest zxid known to be committed. */
+    /** The highest zxid known to be committed. */
     public Zxid lastCommitted() {
         return lastCommitted;
     }
@@ -101,12 +103,12 @@ public final class History {
         return database.tree();
     }
 
-    /** The last log entry in the tree: after a start more than is known to be committed. */
+    /** The last log entry that is applied to the tree. After recovery it can exceed {@link #lastCommitted()}. */
     public Zxid lastInTree() {
         return lastInTree;
     }
 
-    /** False if the log is known to be incomplete: it must not count in an election or a discovery (ZAB-R3). */
+    /** False if the log is known to be incomplete. It then must not count in an election or in discovery (ZAB-R3). */
     public boolean isTrusted() {
         return isTrusted;
     }
@@ -138,7 +140,7 @@ public final class History {
         return damage == null && lastLogged.counter() == 0 && pending.isEmpty() && tree().isEmpty();
     }
 
-    /** A quorum has another tree. This history counts for nothing until a snapshot replaces it, and a copy of it is kept. */
+    /** Marks the history as untrusted because a quorum has a different tree. A copy is kept when a snapshot replaces it. */
     public void reject() {
         digestAlarm.lose();
         isTrusted = false;
@@ -149,27 +151,27 @@ public final class History {
         return digestAlarm;
     }
 
-    /** Transactions after which the tree's digest was not the leader's, since this process started (ZAB-6.2). */
+    /** The number of transactions after which the tree's digest differed from the leader's, since startup (ZAB-6.2). */
     public long digestMismatches() {
         return digestAlarm.mismatches();
     }
 
-    /** Transactions applied above the snapshot from which this process started. */
+    /** The number of transactions applied since the snapshot that this process started from. */
     public long appliedCount() {
         return appliedCount;
     }
 
-    /** Their length in the log. */
+    /** The total size of those transactions in the log. */
     public long appliedBytes() {
         return appliedBytes;
     }
 
-    /** How many transactions are logged and not yet committed. */
+    /** The number of transactions that are logged but not yet committed. */
     public int pendingCount() {
         return pending.size();
     }
 
-    /** Logged, not yet committed, oldest first. */
+    /** The transactions that are logged but not yet committed, oldest first. */
     public Deque<Proposal> pending() {
         return pending;
     }
@@ -178,12 +180,12 @@ public final class History {
         return recentCommits;
     }
 
-    /** Whether {@code zxid} may come next: the next counter, or the first of a later epoch (ZAB-R10). */
+    /** Whether {@code zxid} may be appended: it has the next counter, or is the first of a later epoch (ZAB-R10). */
     public boolean isNext(Zxid zxid) {
         return zxid.equals(lastLogged.next()) || (zxid.epoch() > lastLogged.epoch() && zxid.counter() == 1);
     }
 
-    /** Logs a proposal; it is durable when the gate says so. Where the disk is behind, it is kept in memory like those before. */
+    /** Appends a proposal. The gate reports when it is durable. If the disk is behind, the proposal stays in memory only. */
     public void append(Proposal proposal) {
         if (!proposal.zxid().isAfter(lastLogged)) {
             throw new IllegalStateException("cannot append " + proposal.zxid() + " after " + lastLogged);
@@ -196,21 +198,21 @@ public final class History {
         lastLogged = proposal.zxid();
     }
 
-    /** Keeps a transaction in memory only, for an observer whose disk is spared ({@code syncEnabled=false}). */
+    /** Appends a transaction in memory only, for an observer with {@code syncEnabled=false}. */
     public void keep(Proposal proposal) {
         isDiskBehind = true;
         append(proposal);
     }
 
     /**
-     * Whether the log ends before {@link #lastLogged}. The disk then holds an older state of this server, exact in itself: no
-     * epoch may be stored that this state had not entered, or after a restart it would count for more than it is (ZAB-D4).
+     * Whether the log on disk ends before {@link #lastLogged}. The disk then holds an older but consistent state. No later currentEpoch may
+     * be stored, or after a restart that state would appear more recent than it is (ZAB-D4).
      */
     public boolean isDiskBehind() {
         return isDiskBehind;
     }
 
-    /** Commits and applies, in order, everything logged up to {@code zxid}; answers how many transactions. */
+    /** Commits and applies all pending transactions up to {@code zxid}, in order. Returns their number. */
     public int commitThrough(Now now, Zxid zxid) {
         int count = 0;
         while (!pending.isEmpty() && !pending.peekFirst().zxid().isAfter(zxid)) {
@@ -229,7 +231,7 @@ public final class History {
         return count;
     }
 
-    /** While this server serves, everything up to {@code zxid} was committed. */
+    /** Traces the first commit of each epoch. Called while serving, after a commit up to {@code zxid}. */
     public void traceFirstCommit(Zxid zxid, EffectSink out) {
         if (zxid.epoch() > lastCommittedEpoch) {
             lastCommittedEpoch = zxid.epoch();
@@ -237,22 +239,22 @@ public final class History {
         }
     }
 
-    /** This server serves in {@code epoch}: its state counts as (epoch, 0) even before the first transaction (ZAB-5). */
+    /** Advances the tree's zxid to (epoch, 0), which is visible even before the epoch's first transaction (ZAB-5). */
     public void enterEpoch(long epoch) {
         database.tree().advanceTo(Zxid.of(epoch, 0));
     }
 
-    /** Everything logged is committed now: a quorum took it over (ZAB-8.2, step 6). */
+    /** Commits everything logged, because a quorum has adopted this history (ZAB-8.2, step 6). */
     public int commitAll(Now now) {
         return commitThrough(now, lastLogged);
     }
 
-    /** Whether something above {@code to} was told to be committed while this process ran. */
+    /** Whether this process has seen a commit above {@code to} since it loaded or installed its snapshot. */
     public boolean isCommittedAbove(Zxid to) {
         return lastCommitted.isAfter(to) && lastCommitted.isAfter(base);
     }
 
-    /** Whether the log can be cut to {@code to}, a clean base below it; if not, only a snapshot helps (ZAB-R17). */
+    /** Whether the log can be truncated to {@code to}. That requires a base at or below it; otherwise SNAP is needed (ZAB-R17). */
     public boolean canTruncate(Zxid to) {
         if (isCommittedAbove(to)) {
             throw new IllegalStateException(
@@ -261,16 +263,16 @@ public final class History {
         return !isDiskBehind && !base.isAfter(to);
     }
 
-    /** The log does not hold what a leader knows it should: it counts for nothing until a snapshot replaces it. */
+    /** Marks the history as untrusted until a snapshot replaces it, because it cannot be made to match the leader's. */
     public void distrust() {
         isTrusted = false;
     }
 
     /**
-     * Forgets everything logged above {@code to}.
+     * Removes all log entries after {@code to}.
      *
-     * @return whether the tree holds something of it, so that it must be rebuilt from disk
-     * @throws IllegalStateException if something committed while this process ran would be cut
+     * @return whether a removed entry was already applied, so that the tree must be rebuilt from disk
+     * @throws IllegalStateException if that would remove an entry that this process saw committed
      */
     public boolean truncate(Zxid to) {
         if (!canTruncate(to)) {
@@ -281,13 +283,13 @@ public final class History {
         return lastInTree.isAfter(to);
     }
 
-    /** The memory's part of {@link #truncate}. */
+    /** The in-memory part of {@link #truncate}. */
     void forgetAbove(Zxid to) {
         pending.removeIf(p -> p.zxid().isAfter(to));
         lastLogged = to;
     }
 
-    /** The tree holds what was cut: it has to be rebuilt from disk before anything else is done with it. */
+    /** Starts rebuilding the tree from disk after a truncation or repair. The tree must not be used until that completes. */
     public void reload(EffectSink out) {
         isReloading = true;
         out.emit(new Effect.ReloadDatabase());
@@ -297,7 +299,7 @@ public final class History {
         return isReloading;
     }
 
-    /** The tree was rebuilt from disk after {@link #truncate}. */
+    /** Completes a {@link #reload}. */
     public void reloaded(Now now, Recovered recovered) {
         isReloading = false;
         if (!pending.isEmpty()) {
@@ -314,13 +316,13 @@ public final class History {
         appliedBytes = Math.max(appliedBytes, recovered.replayedBytes());
     }
 
-    /** A snapshot of the leader's tree replaces everything; {@code zxid} is its label (ZAB-R13, ZAB-R16). */
+    /** Replaces the whole history with a snapshot from the leader. {@code zxid} is its label (ZAB-R13, ZAB-R16). */
     public void replace(Now now, DataTree newTree, long snapshotId, Zxid zxid) {
         gate.installSnapshot(snapshotId, zxid, isRejected || tree().isUnrelatedTo(newTree));
         takeSnapshot(now, newTree, zxid);
     }
 
-    /** The memory's part of {@link #replace}. */
+    /** The in-memory part of {@link #replace}. */
     public void takeSnapshot(Now now, DataTree newTree, Zxid zxid) {
         pending.clear();
         takeTree(now, newTree);
@@ -335,12 +337,12 @@ public final class History {
         isDiskBehind = false;
     }
 
-    /** A number for a snapshot file that this process begins to write. */
+    /** Returns a new ID for a snapshot that this process writes. */
     public long nextSnapshotId() {
         return ++lastSnapshotId;
     }
 
-    /** Every server shows its own configuration under /zookeeper/config, without a transaction (ZAB-14). */
+    /** Writes this server's committed configuration to /zookeeper/config, locally and without a transaction (ZAB-14). */
     public void showConfig(Now now) {
         Configuration committed = configurations.membership().committed();
         if (!committed.text().isEmpty()) {
@@ -348,7 +350,7 @@ public final class History {
         }
     }
 
-    /** The entries above {@code after} up to and with {@code upTo}, committed or pending, oldest first. */
+    /** The committed and pending entries in the range ({@code after}, {@code upTo}], oldest first. */
     public List<LogEntry> between(Zxid after, Zxid upTo) {
         List<LogEntry> result = recentCommits.between(after, upTo);
         for (Proposal p : pending) {
@@ -360,10 +362,10 @@ public final class History {
     }
 
     /**
-     * How to bring a learner whose last log entry is {@code p} to our history up to {@code upTo}.
+     * Plans how to synchronize a learner whose last zxid is {@code p} with this history up to {@code upTo}.
      *
-     * @param canTruncate whether the learner cuts its log precisely; Apache's do not (ZAB-R12)
-     * @param ownEpoch the epoch that we lead
+     * @param canTruncate whether the learner truncates its log exactly; ZooKeeper learners do not (ZAB-R12)
+     * @param ownEpoch the leader's epoch
      */
     public SyncPlan planFor(Zxid p, Zxid upTo, boolean canTruncate, long ownEpoch) {
         if (p.equals(Zxid.NONE) || p.value() < 0) {
@@ -376,8 +378,8 @@ public final class History {
         if (!isAhead && isPosition(p, ownEpoch)) {
             return new SyncPlan.Diff(between(p, upTo));
         }
-        // What the learner has above upTo is not committed, even if we proposed it ourselves: a DIFF would let it serve
-        // that, so it is cut and proposed again.
+        // The learner's entries above upTo are uncommitted, even if this leader proposed them. After a DIFF the learner
+        // would serve them, so they are truncated and proposed again.
         if (!isAhead && recentCommits.base().isAfter(p) && config.readsLog()) {
             return new SyncPlan.FromLog(recentCommits.base());
         }
@@ -388,12 +390,13 @@ public final class History {
         return new SyncPlan.Snap();
     }
 
-    /** Whether a history ending at {@code p} is certainly a prefix of ours, and we have everything above it. */
+    /** Whether a history that ends at {@code p} is provably a prefix of this one, and all later entries are in memory. */
     private boolean isPosition(Zxid p, long ownEpoch) {
         if (p.equals(recentCommits.base()) || recentCommits.contains(p) || isPending(p)) {
             return true;
         }
-        // (e,0) stands for the whole initial history of epoch e: a prefix of ours if we lead e or have entries of e.
+        // (e,0) is the initial history of epoch e. It is a prefix of this history if this server leads e or has entries
+        // of e.
         boolean isKnownEpoch = p.epoch() == ownEpoch || hasEntryOf(p.epoch());
         return p.counter() == 0 && p.isAfter(recentCommits.base()) && isKnownEpoch;
     }

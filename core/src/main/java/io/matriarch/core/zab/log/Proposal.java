@@ -9,16 +9,16 @@ import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
 import io.matriarch.wire.txn.Txn;
 
-/** A transaction in both its forms: the bytes that are logged and sent, and what they mean. */
+/** A transaction in both forms: the encoded bytes that are logged and sent, and the decoded record. */
 public record Proposal(LogEntry entry, Txn txn) {
     public static Proposal of(Txn txn) {
         return new Proposal(new LogEntry(txn.header().zxid(), txn.encode()), txn);
     }
 
     /**
-     * What a PROPOSAL, an INFORM or an INFORMANDACTIVATE carries.
+     * Decodes the transaction in a PROPOSAL, INFORM or INFORMANDACTIVATE.
      *
-     * @throws MalformedException if it carries no transaction
+     * @throws MalformedException if the packet has no valid transaction
      */
     public static Proposal in(QuorumPacket packet) {
         if (packet.type() == PacketType.INFORMANDACTIVATE) {
@@ -32,7 +32,7 @@ public record Proposal(LogEntry entry, Txn txn) {
         return decode(new Zxid(packet.zxid()), payload);
     }
 
-    /** Throws MalformedException if the bytes are no transaction, too many for a log, or carry another zxid. */
+    /** Throws MalformedException if the payload is invalid, is too large for the log, or has a different zxid. */
     public static Proposal decode(Zxid zxid, Bytes payload) {
         if (payload.length() > LogFormat.MAX_PAYLOAD_BYTES) {
             throw new MalformedException("transaction " + zxid + " of " + payload.length() + " bytes; the log's limit is "
@@ -54,7 +54,7 @@ public record Proposal(LogEntry entry, Txn txn) {
         return new QuorumPacket(PacketType.PROPOSAL, entry.zxid().value(), entry.payload(), null);
     }
 
-    /** What an observer gets instead of proposal and commit, once the entry is committed (ZAB-15). */
+    /** The packet that an observer receives for a committed entry, instead of PROPOSAL and COMMIT (ZAB-15). */
     public static QuorumPacket inform(LogEntry entry) {
         return new QuorumPacket(PacketType.INFORM, entry.zxid().value(), entry.payload(), null);
     }

@@ -12,16 +12,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The most recent committed log entries, contiguous, kept in memory so that a learner that was away for a moment gets
- * only what it missed (DIFF).
+ * A contiguous in-memory window of the most recent committed entries, used to synchronize a briefly absent learner with DIFF.
  *
- * <p>{@link #base()} is the position just before the first entry. Bounded by a number of entries and by {@value
- * #MAX_BYTES} bytes. While a learner is being synchronized, which pins it, the only bound is on its estimated heap use.
+ * <p>{@link #base()} is the zxid that precedes the first entry. The window is limited by entry count and to {@value #MAX_BYTES} bytes.
+ * While a synchronization pins it, only its estimated heap use is limited.
  */
 public final class RecentCommits {
     static final long MAX_BYTES = DatabaseLoader.MAX_RECENT_BYTES;
 
-    /** The objects around the payload of an entry. */
+    /** The estimated heap overhead of an entry, excluding its payload. */
     private static final int ENTRY_BYTES = 80;
 
     private final int maxEntries;
@@ -32,7 +31,7 @@ public final class RecentCommits {
     private long heapBytes;
     private int pins;
 
-    /** {@code maxEntries} is the bound of entries while nobody pins it. */
+    /** {@code maxEntries} applies only while the window is not pinned. */
     RecentCommits(Zxid base, int maxEntries, long maxHeapBytes) {
         this.base = base;
         this.maxEntries = maxEntries;
@@ -50,7 +49,7 @@ public final class RecentCommits {
         trim();
     }
 
-    /** Keeps everything from now on, as far as memory allows, until {@link #unpin}. */
+    /** Retains all entries, up to the heap limit, until the matching {@link #unpin}. */
     public void pin() {
         pins++;
     }
@@ -75,7 +74,7 @@ public final class RecentCommits {
         return false;
     }
 
-    /** The entries above {@code after} up to and with {@code upTo}, oldest first. */
+    /** The entries in the range ({@code after}, {@code upTo}], oldest first. */
     List<LogEntry> between(Zxid after, Zxid upTo) {
         List<LogEntry> result = new ArrayList<>();
         for (LogEntry entry : entries) {
@@ -86,7 +85,7 @@ public final class RecentCommits {
         return result;
     }
 
-    /** The newest position known at or below {@code zxid}: an entry or the base; null if it lies below the base. */
+    /** The highest known zxid at or below {@code zxid}, either an entry or the base; null if {@code zxid} is below the base. */
     @Nullable
     Zxid floor(Zxid zxid) {
         Iterator<LogEntry> newestFirst = entries.descendingIterator();

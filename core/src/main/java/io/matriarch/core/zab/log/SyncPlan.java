@@ -4,18 +4,18 @@ import io.matriarch.core.port.LogEntry;
 import io.matriarch.wire.Zxid;
 import java.util.List;
 
-/** How a learner is brought to the leader's history (ZAB-8.1, ZAB-R10 to ZAB-R13). */
+/** The method for synchronizing a learner with the leader's history (ZAB-8.1, ZAB-R10 to ZAB-R13). */
 public sealed interface SyncPlan {
 
-    /** The learner's history is a prefix of ours: it gets {@code entries}, everything above it. */
+    /** The learner's history is a prefix of the leader's. It receives the missing {@code entries}. */
     record Diff(List<LogEntry> entries) implements SyncPlan {}
 
-    /** The learner goes back to {@code to}, a position both have, and then gets {@code entries}. */
+    /** The learner truncates its log to {@code to}, a zxid that both servers have, and then receives {@code entries}. */
     record Trunc(Zxid to, List<LogEntry> entries) implements SyncPlan {}
 
-    /** As a DIFF, but what comes up to and with {@code upTo} must be read from disk, if it is there; if not, as a SNAP. */
+    /** A DIFF whose entries up to and including {@code upTo} are read from disk. Falls back to SNAP if they are unavailable. */
     record FromLog(Zxid upTo) implements SyncPlan {}
 
-    /** The learner gets the whole tree. */
+    /** The learner receives a snapshot of the whole tree. */
     record Snap() implements SyncPlan {}
 }

@@ -1,5 +1,5 @@
 /**
- * The replicated history: what is logged, what of it is committed, which epochs were promised and entered, who the members are
- * by it, and what has to wait until the disk has it. Knows neither leaders nor learners.
+ * The replicated state: the log and its commit point, acceptedEpoch and currentEpoch, the membership, and the durability gate. This package
+ * does not depend on the leader or learner code.
  */
 package io.matriarch.core.zab.log;

@@ -9,10 +9,10 @@ import io.matriarch.wire.Zxid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a newly agreed configuration means to a learner: it may have to take another role, or to turn to another leader, and
- * does so without an election where the leader named one (ZAB-14, ELECTION-4.4).
+ * Determines how a learner reacts to a newly committed configuration. It may have to change its role or switch to another leader, which
+ * needs no election if a leader was designated (ZAB-14, ELECTION-4.4).
  *
- * <p>Made before the configuration is agreed, ended after.
+ * <p>Create an instance before the commit, and call {@link #end} after it.
  */
 public final class ConfigurationActivation {
     private final EffectSink out;
@@ -21,7 +21,7 @@ public final class ConfigurationActivation {
     private final RoleExit exit;
     private final Configuration before;
 
-    /** @param leader whom we follow now */
+    /** Captures the committed configuration. {@code leader} is the current leader. */
     public ConfigurationActivation(ZabContext zab, ServerId leader, RoleExit exit) {
         this.out = zab.out();
         this.membership = zab.membership();
@@ -30,7 +30,7 @@ public final class ConfigurationActivation {
         this.before = zab.membership().committed();
     }
 
-    /** The new configuration is agreed. {@code designated} is whom the leader named; null if it named nobody. */
+    /** Ends the role if a newly committed configuration requires it. {@code designated} is the designated leader, or null. */
     public void end(@Nullable ServerId designated) {
         Configuration now = membership.committed();
         if (now.version() == before.version()) {
@@ -52,7 +52,7 @@ public final class ConfigurationActivation {
         }
     }
 
-    /** A configuration that no leader has established yet gets its version from the first that does (ELECTION-4.4). */
+    /** Gives the initial configuration, of version 0, the version (epoch, 0) of the first leader (ELECTION-4.4). */
     public static void labelFirst(ZabContext zab, long epoch) {
         boolean isFirst = zab.membership().lastSeen().version() == 0;
         if (zab.configurations().mayChange() && isFirst) {
@@ -61,7 +61,7 @@ public final class ConfigurationActivation {
         }
     }
 
-    /** What a leader saw last was carried by its NEWLEADER, which a quorum of it acknowledged: it is agreed (ZAB-14). */
+    /** Commits the leader's last seen configuration, which a quorum has acknowledged with NEWLEADER (ZAB-14). */
     public static void complete(ZabContext zab, Configuration before, RoleExit exit) {
         Configuration next = zab.membership().lastSeen();
         if (zab.configurations().mayChange() && zab.configurations().commit(next)) {

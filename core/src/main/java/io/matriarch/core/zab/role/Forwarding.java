@@ -24,11 +24,11 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way from a learner to its leader, for its own clients and for the observers that it serves. What is asked goes out
- * in the order in which it comes; SYNC names nobody, so answers go to who asked in that order too (ZAB-13).
+ * Forwards requests from a learner's clients and observers to the leader, in arrival order. SYNC responses do not identify their request,
+ * so they are matched in the same order (ZAB-13).
  */
 public final class Forwarding implements Upstream {
-    /** Questions of observers without answer. A leader answers them in one round trip. */
+    /** The limit on unanswered syncs and revalidations when observers add more. A leader answers them in one round trip. */
     public static final int MAX_QUESTIONS = 10_000;
 
     private final StepClock clock;
@@ -36,7 +36,7 @@ public final class Forwarding implements Upstream {
     private final PacketSender packets;
     private final LinkId leader;
 
-    /** Who decides at the other end; null where a link to a master is all that is known. */
+    /** The leader at the other end of the connection; null if the other end is an observer master. */
     private final @Nullable ServerId decider;
 
     private final Deque<Consumer<QuorumPacket>> syncs = new ArrayDeque<>();
@@ -62,12 +62,12 @@ public final class Forwarding implements Upstream {
         this.decider = decider;
     }
 
-    /** Has {@code listener} told which sessions come to this server's own port. */
+    /** Sets the listener that is called when a session moves to this server's own client port. */
     public void onRevalidatedHere(LongConsumer listener) {
         revalidatedHere = listener;
     }
 
-    // --- our own clients -----------------------------------------------------------------------------------------
+    // --- this server's clients -----------------------------------------------------------------------------------
 
     @Override
     public void submit(WriteRequest request) {
@@ -102,18 +102,18 @@ public final class Forwarding implements Upstream {
         return isLeaderOurs && decider != null;
     }
 
-    /** The server at the other end said what it knows. */
+    /** Records the capabilities of the server at the other end. */
     public void otherEndKnows(int capabilities) {
         isLeaderOurs = (capabilities & Capabilities.CUMULATIVE) != 0;
         takesTreeLimits = (capabilities & Capabilities.LIMITS_TREE) != 0;
     }
 
-    /** The leader is a server of ZooKeeper 3.4. */
+    /** Records that the leader runs ZooKeeper 3.4. */
     public void leaderIsOf34() {
         isLeaderOf34 = true;
     }
 
-    /** A leader may have read what came over a link that is gone, and keeps it through the ends of its epochs. */
+    /** The same leader may still hold a request from an earlier connection, even across an epoch rollover. */
     @Override
     public boolean mayYetPropose(Upstream before) {
         return before instanceof Forwarding other
@@ -127,12 +127,12 @@ public final class Forwarding implements Upstream {
 
     // --- observers -----------------------------------------------------------------------------------------------
 
-    /** Whether observers have asked as much as may be without an answer. */
+    /** Whether the limit on unanswered requests has been reached. */
     public boolean isFull() {
         return syncs.size() + revalidations.size() >= MAX_QUESTIONS;
     }
 
-    /** Passes on a write as it came. Its outcome is a transaction. */
+    /** Forwards an observer's write unchanged. Its result arrives as a transaction. */
     public void relay(QuorumPacket request) {
         packets.send(leader, request);
     }
@@ -144,13 +144,13 @@ public final class Forwarding implements Upstream {
         }
     }
 
-    /** Passes on a sync as it came; {@code answer} takes the leader's SYNC. */
+    /** Forwards an observer's sync unchanged. {@code answer} receives the leader's SYNC. */
     public void relaySync(QuorumPacket request, Consumer<QuorumPacket> answer) {
         syncs.addLast(answer);
         packets.send(leader, request);
     }
 
-    /** Passes on the question whether a session may go on; {@code answer} takes the leader's answer. */
+    /** Forwards a session revalidation. {@code answer} receives the leader's response. */
     public void relayRevalidation(Revalidation question, QuorumPacket packet, Consumer<QuorumPacket> answer) {
         revalidations.addLast(new Revalidating(question.sessionId(), answer));
         packets.send(leader, packet);
@@ -158,7 +158,7 @@ public final class Forwarding implements Upstream {
 
     // --- from the leader -----------------------------------------------------------------------------------------
 
-    /** SYNC: everything committed before it has been taken over. One that nobody asked for is ignored. */
+    /** Handles SYNC, which follows all commits that it depends on. An unsolicited SYNC is ignored. */
     public void synced(QuorumPacket answer) {
         Consumer<QuorumPacket> requester = syncs.pollFirst();
         if (requester != null) {
@@ -166,7 +166,7 @@ public final class Forwarding implements Upstream {
         }
     }
 
-    /** The answer to the oldest question about this session; one that nobody asked for is ignored. */
+    /** Handles the response to the oldest revalidation of its session. An unsolicited response is ignored. */
     public void revalidated(QuorumPacket answer) {
         long sessionId = RevalidationAnswer.decode(answer.data()).sessionId();
         for (Iterator<Revalidating> oldestFirst = revalidations.iterator(); oldestFirst.hasNext(); ) {

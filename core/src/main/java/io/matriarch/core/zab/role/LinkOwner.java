@@ -4,22 +4,22 @@ import io.matriarch.core.port.LinkId;
 import io.matriarch.wire.disk.SnapshotPiece;
 import io.matriarch.wire.quorum.QuorumPacket;
 
-/** Takes what comes over its connections on a quorum port: a leader, a learner, a follower that serves observers. */
+/** Handles the events of quorum connections. The main implementations are the leader, the learner and the observer master. */
 public interface LinkOwner {
-    /** Takes what was on its way when a connection was closed. */
+    /** Ignores events that were in flight when their connection was closed. */
     LinkOwner NOBODY = new LinkOwner() {};
 
     default void received(LinkId link, QuorumPacket packet) {}
 
-    /** The next piece of the stream that follows a SNAP packet. */
+    /** Handles the next chunk of the snapshot that follows a SNAP packet. */
     default void snapshotPieceReceived(LinkId link, SnapshotPiece piece) {}
 
-    /** The machine at the other end was asked and is there; perhaps no process listens there. */
+    /** Handles a probe response. {@code isRefused} means that the machine is up but no process is listening. */
     default void machineAnswered(LinkId link, boolean isRefused) {}
 
-    /** The connection took what it had been given. */
+    /** Called when the connection has written its pending data. */
     default void linkWritable(LinkId link) {}
 
-    /** The connection ended, or could not be made. */
+    /** Called when the connection was closed or could not be opened. */
     default void linkDown(LinkId link, String reason) {}
 }

@@ -4,12 +4,12 @@ import io.matriarch.core.zab.leader.HandOver;
 import io.matriarch.wire.ServerId;
 
 /**
- * Who is to lead soon, as the present leader announced it ({@link HandOver}).
+ * The successor that the current leader has announced ({@link HandOver}).
  *
- * @param untilNanos when that is out of date: nothing came of it
+ * @param untilNanos the time at which the announcement expires if no transfer has happened
  */
 public record NextLeader(ServerId sid, long untilNanos) {
-    /** More than a hand-over takes when everybody is as late as may be. */
+    /** Longer than a transfer in which every phase reaches its timeout. */
     public static final int VALID_MILLIS = 3_000;
 
     public static NextLeader from(ZabContext zab, ServerId sid) {

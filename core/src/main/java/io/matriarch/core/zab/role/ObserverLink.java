@@ -4,9 +4,9 @@ import io.matriarch.core.port.LinkId;
 import io.matriarch.wire.ServerId;
 
 /**
- * An observer that gets everything from this server as it is committed.
+ * An up-to-date observer of this server.
  *
- * @param sid the observer
- * @param link over which it gets that
+ * @param sid the observer's server id
+ * @param link its connection
  */
 public record ObserverLink(ServerId sid, LinkId link) {}

@@ -10,7 +10,7 @@ import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
 import org.jspecify.annotations.Nullable;
 
-/** Sends packets on the links between leaders and learners; those that promise something wait for the disk. */
+/** Sends packets between leaders and learners. Packets that make a durability promise wait for the disk. */
 public final class PacketSender {
     private final EffectSink out;
     private final DurabilityGate gate;
@@ -21,7 +21,7 @@ public final class PacketSender {
         this.gate = gate;
     }
 
-    /** The id of the next link that we dial; ours count from -1 down. */
+    /** Returns the ID for the next outgoing connection, counting down from -1. */
     public LinkId nextDialed() {
         return new LinkId(--lastDialed);
     }
@@ -34,13 +34,13 @@ public final class PacketSender {
         send(link, new QuorumPacket(type, zxid, data, null));
     }
 
-    /** ZAB-R2: NEWLEADER leaves only when the leader's currentEpoch and history are durable. */
+    /** ZAB-R2: sends NEWLEADER once the leader's currentEpoch and history are durable. */
     public void sendNewLeader(LinkId link, long epoch, @Nullable Bytes configuration) {
         long zxid = Zxid.of(epoch, 0).value();
         gate.promise(new Effect.SendPacket(link, new QuorumPacket(PacketType.NEWLEADER, zxid, configuration, null)));
     }
 
-    /** An acknowledgement, held until everything logged so far is durable. */
+    /** Sends an ACK once all writes issued so far are durable. */
     public void promiseAck(LinkId link, long zxid) {
         gate.promise(new Effect.SendPacket(link, new QuorumPacket(PacketType.ACK, zxid, null, null)));
     }

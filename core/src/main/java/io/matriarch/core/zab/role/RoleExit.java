@@ -3,7 +3,7 @@ package io.matriarch.core.zab.role;
 import io.matriarch.wire.ServerId;
 import org.jspecify.annotations.Nullable;
 
-/** Whether a role has to be given up, and why. The first reason counts; whoever set it does nothing more. */
+/** Records that a role must end, and why. The first reason wins, and the code that sets it must take no further action. */
 public final class RoleExit {
     private @Nullable String reason;
     private @Nullable ServerId successor;
@@ -15,7 +15,7 @@ public final class RoleExit {
         }
     }
 
-    /** The role is given up for {@code leader}, ourselves perhaps, to which we turn without an election (ZAB-14). */
+    /** Ends the role in order to switch to {@code leader}, which may be this server, without an election (ZAB-14). */
     public void toward(ServerId leader, String why) {
         if (reason == null) {
             reason = why;
@@ -23,7 +23,7 @@ public final class RoleExit {
         }
     }
 
-    /** The same, and what was passed on to the leader before and has no outcome may be passed on to {@code leader}. */
+    /** Like {@link #toward}, but forwarded requests that have no result yet may safely be resent to {@code leader}. */
     public void handOver(ServerId leader, String why) {
         isHandOver = reason == null;
         toward(leader, why);
@@ -42,7 +42,7 @@ public final class RoleExit {
         return reason;
     }
 
-    /** Whom to turn to; null if somebody has to be elected. */
+    /** The leader to switch to; null if an election is needed. */
     @Nullable
     public ServerId successor() {
         return successor;

@@ -3,9 +3,10 @@ package io.matriarch.core.zab.role;
 import java.util.Random;
 
 /**
- * When the next snapshot is due: after so many transactions or so many bytes of them, whichever comes first; each number
- * is drawn anew between its half and all of it, so that the servers of an ensemble do not all write at once (DISK-4).
- * What a start replays counts too: the log of a server that never lives that long would grow without end.
+ * Decides when the next snapshot is due, by transaction count or by bytes, whichever threshold is reached first. Each threshold is chosen
+ * at random between half its configured value and the full value, so that servers do not all snapshot at once (DISK-4).
+ *
+ * <p>Transactions replayed at startup count too. Otherwise the log of a server that restarts often would grow without bound.
  */
 public final class SnapshotPace {
     private final int snapCount;
@@ -15,10 +16,10 @@ public final class SnapshotPace {
     private long dueBytes;
 
     /**
-     * Both reckoned from the snapshot that this process started from.
+     * Creates the schedule. Both thresholds count from the snapshot that this process started from.
      *
      * @param snapCount transactions between snapshots, at least 2
-     * @param snapSizeBytes bytes between snapshots; 0 or less: any
+     * @param snapSizeBytes bytes between snapshots; 0 or less for no limit
      */
     public SnapshotPace(int snapCount, long snapSizeBytes, Random random) {
         this.snapCount = snapCount;
@@ -31,7 +32,7 @@ public final class SnapshotPace {
         return appliedCount >= dueCount || appliedBytes >= dueBytes;
     }
 
-    /** A snapshot began when this much was applied. */
+    /** Chooses the next thresholds when a snapshot starts at these totals. */
     public void begun(long appliedCount, long appliedBytes) {
         dueCount = appliedCount + snapCount / 2 + random.nextInt(Math.max(1, snapCount / 2));
         long half = snapSizeBytes / 2;

@@ -15,8 +15,8 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a snapshot of the committed tree every so many transactions or bytes, piece by piece while the server works on.
- * The number is drawn anew each time, so that the servers of an ensemble do not all write at once (DISK-4).
+ * Writes periodic snapshots of the committed tree, in chunks, while the server keeps serving. {@link SnapshotPace} sets the schedule
+ * (DISK-4).
  */
 public final class Snapshots {
     private final History history;
@@ -26,7 +26,7 @@ public final class Snapshots {
     private final ObserverConfig observers;
     private final SnapshotPace pace;
     private @Nullable Running running;
-    /** An operator waits for one that is no older than his question. */
+    /** Whether a snapshot was requested and has not started yet. One that was already running does not satisfy the request. */
     private boolean isWanted;
 
     private static final class Running {
@@ -45,8 +45,7 @@ public final class Snapshots {
     }
 
     /**
-     * Snapshots every {@code snapCount} transactions (as in zoo.cfg, at least 2) or {@code snapSizeBytes} of them (0 or
-     * less: any), or a little sooner.
+     * Takes a snapshot after at most {@code snapCount} transactions (at least 2) or {@code snapSizeBytes} bytes (0 or less for no limit).
      */
     public Snapshots(ZabContext zab, int snapCount, long snapSizeBytes, Random random) {
         this.history = zab.history();
@@ -57,7 +56,7 @@ public final class Snapshots {
         this.pace = new SnapshotPace(snapCount, snapSizeBytes, random);
     }
 
-    /** Begins a snapshot if it is time for one. Called at the end of a step of a server that serves. */
+    /** Starts a snapshot if one is due. Called at the end of each step while the server is serving. */
     public void beginIfDue() {
         if (membership.isObserver() && !observers.isLogging()) {
             return;
@@ -72,12 +71,12 @@ public final class Snapshots {
         begin();
     }
 
-    /** The next one begins as soon as this server serves and the one before is written. */
+    /** Requests a snapshot. It starts once the server is serving and any running snapshot has finished. */
     public void request() {
         isWanted = true;
     }
 
-    /** Begins a snapshot of what is in the tree, unless one is being written. */
+    /** Starts a snapshot of the tree, unless one is already running. */
     public void begin() {
         if (running != null) {
             return;
@@ -105,7 +104,7 @@ public final class Snapshots {
         }
     }
 
-    /** Gives up the one that is being written: its history is about to be replaced. */
+    /** Cancels the running snapshot, because the history is about to be replaced. */
     public void abandon() {
         Running current = running;
         if (current != null) {

@@ -2,7 +2,7 @@ package io.matriarch.core.zab.role;
 
 import io.matriarch.core.port.Now;
 
-/** The instant of the step that a server makes. */
+/** Holds the time of the current step. */
 public final class StepClock {
     private Now now;
 

@@ -4,24 +4,24 @@ import io.matriarch.core.port.Now;
 import io.matriarch.core.zab.Limits;
 
 /**
- * How late this server's own timers come: what it can know of a machine with too much to do, on which a leader that lives is as
- * silent as one that was stopped.
+ * Measures how late this server's timers fire, as an indicator of CPU starvation. On an overloaded machine, a live leader is as silent as a
+ * stopped one.
  *
- * <p>A timer rings 20 times a second. Where it is usually late ({@link UsualDelay}), threads wait for processors, and so does
- * every heartbeat, several times on its way. Then whoever waits for another server waits longer, by {@link #allowanceMillis}. A
- * process that was paused finds one timer late, and hurries as ever.
+ * <p>A timer fires 20 times per second. If it is typically late ({@link UsualDelay}), threads are waiting for a CPU, and every heartbeat is
+ * delayed several times along its path. Failure detection timeouts are then extended by {@link #allowanceMillis}. A single process pause
+ * delays only one timer and extends nothing.
  *
- * <p>Needless elections are not counted: on a machine at rest one takes some milliseconds, less than a longer wait for the next
- * leader that is dead.
+ * <p>Unnecessary elections do not extend the timeouts. On an idle machine an election takes a few milliseconds, which costs less than
+ * detecting the next real failure later.
  */
 public final class TimerLateness {
-    /** An alarm that rings so much later than it should says that this process did not run. */
+    /** A timer that is later than this shows that the process was not running. */
     public static final int STALL_MILLIS = 20;
 
     private static final int INTERVAL_MILLIS = 50;
     /**
-     * A heartbeat may take so many times as long as timers are usually late. With 6, the simulator's slow leaders are given up
-     * twice an hour; with 10, never.
+     * The allowance, as a multiple of the typical timer lateness. In the simulator, slow leaders are abandoned twice an hour with 6, and
+     * never with 10.
      */
     private static final int MARGIN = 10;
 
@@ -35,7 +35,7 @@ public final class TimerLateness {
         this.clock = clock;
     }
 
-    /** A role begins in which others are waited for: the timer is set, for nobody looked after it before. */
+    /** Restarts the timer when a role that uses heartbeats starts. The timer was not serviced before that. */
     public void begin() {
         if (limits.heartbeat().isEnabled()) {
             deadlineNanos = clock.now().plusMillis(INTERVAL_MILLIS);
@@ -53,12 +53,12 @@ public final class TimerLateness {
         return deadlineNanos;
     }
 
-    /** How late they usually are. */
+    /** The typical timer lateness. */
     public int usualMillis() {
         return (int) Math.min(limits.syncMillis(), Now.millis(late.nanos()));
     }
 
-    /** How much longer than on a machine at rest another server may take; 0 if this one is at rest. */
+    /** The extra time to allow other servers; 0 if this server is not overloaded. */
     public int allowanceMillis() {
         boolean isLate = usualMillis() > STALL_MILLIS;
         return isLate ? Math.min(limits.syncMillis(), MARGIN * usualMillis()) : 0;

@@ -1,16 +1,16 @@
 package io.matriarch.core.zab.role;
 
-/** Who wants to know what became of a request that another server should lead. */
+/** A callback for the result of a leadership transfer request. */
 @FunctionalInterface
 public interface TransferRequester {
-    /** Nobody. */
+    /** Ignores the result. */
     TransferRequester NOBODY = (isDone, text) -> {};
 
     /**
-     * Called once, at the latest when the leader leaves.
+     * Called exactly once, at the latest when the leader steps down.
      *
-     * @param isDone whether that server leads now, as far as the leader before it can tell
-     * @param text what happened, for people
+     * @param isDone whether, as far as the previous leader can tell, leadership has passed to the target
+     * @param text a human-readable description of the result
      */
     void answered(boolean isDone, String text);
 }

@@ -3,14 +3,14 @@ package io.matriarch.core.zab.role;
 import java.util.Arrays;
 
 /**
- * What delays of one kind come to where they are usual: the time that one in eight of the last ones reached, and for some while
- * the longest such time. A single long one, as of a process that was paused, does not count.
+ * Estimates a typical high delay: the fourth longest of the last 32 samples (about p90), held as a slowly decaying maximum. A single
+ * outlier, such as a process pause, has no effect.
  */
 public final class UsualDelay {
     private static final int REMEMBERED = 32;
-    /** So many of them must have taken as long. */
+    /** The estimate is the sample with this rank, counted from the longest. */
     private static final int RANK = 4;
-    /** After each delay the memory of the longest time fades by this part: to half in 177 of them. */
+    /** The estimate decays by 1/256 per sample. Its half-life is 177 samples. */
     private static final int FADING = 256;
 
     private final long[] lastNanos = new long[REMEMBERED];

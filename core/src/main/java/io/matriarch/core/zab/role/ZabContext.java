@@ -15,12 +15,12 @@ import io.matriarch.core.zab.log.History;
 import io.matriarch.wire.ServerId;
 
 /**
- * The parts that live as long as the peer, for the roles that are built of them one after the other.
+ * The components that live as long as the peer and are shared by its successive roles.
  *
- * @param standing how gladly this server leads
- * @param configurations who is a member, and the one way in which that changes
- * @param observers how observers are served here, and what this server does as one
- * @param lateness how late our own timers come, whatever our role
+ * @param standing this server's leadership preference
+ * @param configurations the membership and the operations that change it
+ * @param observers the settings for serving observers and for running as one
+ * @param lateness the lateness of this server's timers, measured across roles
  */
 public record ZabContext(
         ServerId self,
@@ -67,27 +67,27 @@ public record ZabContext(
                 lateness);
     }
 
-    /** The instant of the current step. */
+    /** The time of the current step. */
     public Now now() {
         return clock.now();
     }
 
-    /** Who is a member, as agreed and as proposed. */
+    /** The committed and the last seen configuration. */
     public Membership membership() {
         return configurations.membership();
     }
 
-    /** The rule for whatever needs a quorum now: of every active configuration. */
+    /** The joint quorum rule of all active configurations. */
     public QuorumVerifier verifier() {
         return membership().active();
     }
 
-    /** Whether this server is an observer: it takes over what others decide and is counted nowhere (ZAB-15). */
+    /** Whether this server is an observer, which replicates commits but counts toward no quorum (ZAB-15). */
     public boolean isObserver() {
         return membership().isObserver();
     }
 
-    /** What this server can do that Apache's cannot, and how it stands. */
+    /** This server's capability bits, combined with its leadership preference. */
     public int capabilities() {
         return Capabilities.of(limits, standing) | memoryCapability();
     }

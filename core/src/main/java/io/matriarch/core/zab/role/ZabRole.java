@@ -6,52 +6,49 @@ import io.matriarch.wire.ServerId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a server is in Zab once it has decided for a leader: that leader itself, or a learner of it. What stands here holds for a
- * server that still looks for one.
- */
+/** A server's role in Zab once it has a leader: the leader itself or a learner. The default methods describe a looking server. */
 public interface ZabRole extends LinkOwner {
-    /** No leader is decided for. */
+    /** The role of a server that has no leader. */
     ZabRole NONE = new ZabRole() {};
 
-    /** Election, discovery, synchronization or broadcast. */
+    /** The phase: election, discovery, synchronization or broadcast. */
     default String phaseName() {
         return "election";
     }
 
-    /** Whether clients are served. */
+    /** Whether this server is serving clients. */
     default boolean isServing() {
         return false;
     }
 
-    /** Observers that get everything from this server as it is committed. */
+    /** The up-to-date observers that are connected to this server. */
     default List<ObserverLink> observerLinks() {
         return List.of();
     }
 
     /**
-     * Lets another server lead, without an election, or asks the leader to.
+     * Transfers leadership without an election, or asks the leader to do so.
      *
-     * @param server which one; null for the one that is fit best
-     * @param isLeaving whether this server will not follow it: it stops
-     * @param requester told what becomes of it, perhaps before this returns
+     * @param server the target; null for the most suitable server
+     * @param isLeaving whether this server is stopping, and so will not follow the new leader
+     * @param requester receives the result, possibly before this method returns
      */
     default void transfer(@Nullable ServerId server, boolean isLeaving, TransferRequester requester) {
         requester.answered(false, "this server has no leader");
     }
 
-    /** Who is to lead soon, as it was announced last; null if nobody is announced. */
+    /** The next leader, as last announced; null if none is announced. */
     default @Nullable NextLeader announced() {
         return null;
     }
 
-    /** This server can turn to {@code next} at once. */
+    /** Reports that this server is ready to switch to {@code next}. */
     default void prepared(NextLeader next) {}
 
-    /** A piece of the log that was asked for. */
+    /** Handles a batch of entries read from the log. */
     default void logRead(Event.LogRead read) {}
 
-    /** The tree was rebuilt from disk. */
+    /** Called after the tree was rebuilt from disk. */
     default void reloaded() {}
 
     default void timePassed(Now now) {}

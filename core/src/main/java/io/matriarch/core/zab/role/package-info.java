@@ -1,2 +1,2 @@
-/** What leaders and learners share: limits, clock, ways out, and why a role ends. */
+/** Code shared by leaders and learners: the context, the clock, packet sending, request forwarding, snapshots and role exits. */
 package io.matriarch.core.zab.role;
