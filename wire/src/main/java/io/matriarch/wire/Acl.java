@@ -6,22 +6,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One entry of an access list. As a record: perms int, id {@link Id}.
+ * One ACL entry, encoded as perms int, id {@link Id}.
  *
- * @param perms bits of {@link Permission}, unchecked
- * @param id whom they are granted to
+ * @param perms the {@link Permission} bits, not validated
+ * @param id the identity to which the permissions are granted
  */
 public record Acl(int perms, Id id) {
-    /** Everything to everybody. */
+    /** The ACL that grants all permissions to {@code world:anyone}. */
     public static final List<Acl> OPEN = List.of(new Acl(Permission.ALL, Id.ANYONE));
 
-    /** Reading to everybody. */
+    /** The ACL that grants READ to {@code world:anyone}. */
     public static final List<Acl> READ = List.of(new Acl(Permission.READ, Id.ANYONE));
 
-    /** Bytes of the shortest encoded entry. */
+    /** The minimum encoded size of an entry. */
     public static final int MIN_BYTES = 4 + Id.MIN_BYTES;
 
-    /** Nearly every list on the wire is this one; it is recognised without decoding. */
+    /** Nearly every ACL on the wire is the open ACL, so it is recognized without decoding. */
     private static final byte[] OPEN_ENCODED = encoded(OPEN);
 
     /** Reads one entry. */
@@ -36,7 +36,7 @@ public record Acl(int perms, Id id) {
         id.encode(out);
     }
 
-    /** Reads a vector of entries; null if its count is -1. The list cannot be changed. */
+    /** Reads a vector of entries as an unmodifiable list. Returns null if the count is -1. */
     public static @Nullable List<Acl> decodeList(JuteReader in) {
         if (in.skipIfNext(OPEN_ENCODED)) {
             return OPEN;
@@ -64,7 +64,7 @@ public record Acl(int perms, Id id) {
         }
     }
 
-    /** Bytes that {@link #encodeList} takes. */
+    /** Returns the number of bytes that {@link #encodeList} writes. */
     public static long sizeOf(@Nullable List<Acl> acl) {
         long size = 4;
         for (int i = 0; acl != null && i < acl.size(); i++) {
@@ -74,7 +74,7 @@ public record Acl(int perms, Id id) {
         return size;
     }
 
-    /** Written out, as those of other records that a starting server compares: the JVM would first have to make them up. */
+    /** Implemented explicitly, because the generated method uses invokedynamic, which is slow to link during startup. */
     @Override
     public boolean equals(Object other) {
         return other instanceof Acl that && that.perms == perms && that.id.equals(id);

@@ -1,8 +1,8 @@
 package io.matriarch.wire;
 
 /**
- * Big-endian integers in byte arrays. By shifts: a VarHandle is one load once compiled, but runs ten times as much code before, and
- * a server that has just started is not compiled.
+ * Reads and writes big-endian integers in byte arrays. It uses shifts instead of a VarHandle. A VarHandle is a single load after JIT
+ * compilation, but runs ten times as much code before it, which slows a freshly started server.
  */
 final class BigEndian {
     private BigEndian() {}

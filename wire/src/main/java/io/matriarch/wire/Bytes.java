@@ -5,12 +5,11 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * An immutable range of bytes that does not own a copy: slicing and decoding are free of copies. Whoever wraps an array
- * promises not to write to it any more. A small slice keeps the whole array alive; call {@link #compact()} before
- * keeping one for long.
+ * An immutable view of a range of a byte array, so that slicing and decoding need no copies. The caller must not modify an array after
+ * wrapping it. A small slice retains the whole array, so call {@link #compact()} before storing one for a long time.
  */
 public final class Bytes {
-    /** No bytes; not the same as the null of a jute buffer. */
+    /** The empty range, which is distinct from a null jute buffer. */
     public static final Bytes EMPTY = new Bytes(new byte[0], 0, 0);
 
     private static final int SHOWN = 32;
@@ -25,12 +24,12 @@ public final class Bytes {
         this.length = length;
     }
 
-    /** All of {@code array}, which must not be written afterwards. */
+    /** Wraps {@code array}, which must not be modified afterward. */
     public static Bytes wrap(byte[] array) {
         return array.length == 0 ? EMPTY : new Bytes(array, 0, array.length);
     }
 
-    /** {@code length} bytes of {@code array} from {@code offset}; the array must not be written afterwards. */
+    /** Wraps {@code length} bytes of {@code array} starting at {@code offset}. The array must not be modified afterward. */
     public static Bytes wrap(byte[] array, int offset, int length) {
         if ((offset | length) < 0 || length > array.length - offset) {
             throw new IndexOutOfBoundsException(
@@ -39,7 +38,7 @@ public final class Bytes {
         return new Bytes(array, offset, length);
     }
 
-    /** A private copy of {@code array}. */
+    /** Returns a copy of {@code array}. */
     public static Bytes copyOf(byte[] array) {
         return wrap(array.clone());
     }
@@ -73,22 +72,22 @@ public final class Bytes {
         return new Bytes(array, offset + from, to - from);
     }
 
-    /** The same content in an array of exactly this length: this object if it already is, else a copy. */
+    /** Returns the same content backed by an array of exactly this length. Copies only if necessary. */
     public Bytes compact() {
         return length == array.length ? this : wrap(toByteArray());
     }
 
-    /** A copy. */
+    /** Returns a copy of the content. */
     public byte[] toByteArray() {
         return Arrays.copyOfRange(array, offset, offset + length);
     }
 
-    /** The shared array, for codecs and channels; never to be written. The content starts at {@link #offset()}. */
+    /** Returns the backing array, for codecs and channels. It must not be modified. The content starts at {@link #offset()}. */
     public byte[] array() {
         return array;
     }
 
-    /** Where in {@link #array()} the content starts. */
+    /** Returns the index in {@link #array()} at which the content starts. */
     public int offset() {
         return offset;
     }

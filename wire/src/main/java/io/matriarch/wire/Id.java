@@ -4,19 +4,19 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who: a scheme and a name in it. As a record: scheme ustring, id ustring.
+ * An identity, encoded as scheme ustring, id ustring.
  *
- * @param scheme such as {@code world}, {@code digest}, {@code ip}; null only in requests that will be refused
- * @param id the name within the scheme; null arrives from kazoo where others send an empty text (CLIENT-21)
+ * @param scheme for example {@code world}, {@code digest} or {@code ip}; null only in invalid requests
+ * @param id the name within the scheme; kazoo sends null where other clients send an empty string (CLIENT-21)
  */
 public record Id(@Nullable String scheme, @Nullable String id) {
-    /** Everybody. */
+    /** The identity {@code world:anyone}, which matches every client. */
     public static final Id ANYONE = new Id("world", "anyone");
 
-    /** Bytes of the shortest encoded id. */
+    /** The minimum encoded size of an id. */
     public static final int MIN_BYTES = 8;
 
-    /** Reads one. */
+    /** Reads an id. */
     public static Id decode(JuteReader in) {
         String scheme = in.readString();
         return new Id(scheme, in.readString());

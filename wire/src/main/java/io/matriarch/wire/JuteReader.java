@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads jute's binary form (CLIENT-1, ZAB-1) from a bounded range.
+ * Reads the jute binary format (CLIENT-1, ZAB-1) from a byte range.
  *
  * <pre>
  * boolean  1 byte, nonzero is true      int, long  4, 8 bytes, big-endian
@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * record   its fields, nothing else
  * </pre>
  *
- * Every method throws {@link MalformedException} when the range ends too early or a length cannot be, before anything
- * of a claimed size is allocated. Buffers are slices of the range, not copies.
+ * Every method throws {@link MalformedException} if the input is truncated or a length is invalid. Lengths are checked before any memory is
+ * allocated. Buffers are returned as slices of the range, not as copies.
  */
 public final class JuteReader {
     private final byte[] array;
@@ -25,12 +25,12 @@ public final class JuteReader {
     private final int lengthLimit;
     private int at;
 
-    /** Reads {@code bytes}; buffers and strings may be as long as what remains. */
+    /** Creates a reader in which buffers and strings are limited only by the remaining input. */
     public JuteReader(Bytes bytes) {
         this(bytes, Integer.MAX_VALUE);
     }
 
-    /** Reads {@code bytes}; a buffer or string longer than {@code lengthLimit} bytes is malformed. */
+    /** Creates a reader that rejects buffers and strings longer than {@code lengthLimit} bytes. */
     public JuteReader(Bytes bytes, int lengthLimit) {
         this.array = bytes.array();
         this.start = bytes.offset();
@@ -49,7 +49,7 @@ public final class JuteReader {
         return at - start;
     }
 
-    /** Goes back or forth to {@code position} bytes from the start. */
+    /** Moves to {@code position}, counted in bytes from the start. */
     public void seek(int position) {
         if (position < 0 || position > end - start) {
             throw new IndexOutOfBoundsException("position " + position + " of " + (end - start));
@@ -57,19 +57,19 @@ public final class JuteReader {
         at = start + position;
     }
 
-    /** One byte. */
+    /** Reads one byte. */
     public byte readByte() {
         need(1, "byte");
         return array[at++];
     }
 
-    /** One byte, true if nonzero. */
+    /** Reads one byte; any nonzero value is true. */
     public boolean readBoolean() {
         need(1, "boolean");
         return array[at++] != 0;
     }
 
-    /** Four bytes. */
+    /** Reads a four-byte integer. */
     public int readInt() {
         need(4, "int");
         int value = BigEndian.getInt(array, at);
@@ -77,13 +77,13 @@ public final class JuteReader {
         return value;
     }
 
-    /** The next four bytes, which stay unread. */
+    /** Returns the next four-byte integer without consuming it. */
     public int peekInt() {
         need(4, "int");
         return BigEndian.getInt(array, at);
     }
 
-    /** Eight bytes. */
+    /** Reads an eight-byte integer. */
     public long readLong() {
         need(8, "long");
         long value = BigEndian.getLong(array, at);
@@ -91,7 +91,7 @@ public final class JuteReader {
         return value;
     }
 
-    /** A buffer as a slice of the range; null if its length is -1. */
+    /** Reads a buffer as a slice of the range. Returns null if its length is -1. */
     public @Nullable Bytes readBuffer() {
         int length = readLength("buffer");
         if (length < 0) {
@@ -102,7 +102,7 @@ public final class JuteReader {
         return value;
     }
 
-    /** A text; null if its length is -1. Bytes that are no text become U+FFFD, as in Apache. */
+    /** Reads a string. Returns null if its length is -1. Invalid UTF-8 becomes U+FFFD, as in ZooKeeper. */
     public @Nullable String readString() {
         int length = readLength("ustring");
         if (length < 0) {
@@ -113,7 +113,7 @@ public final class JuteReader {
         return value;
     }
 
-    /** A text that must not be null; {@code what} names it in the error. */
+    /** Reads a string that must not be null. {@code what} names the field in the error message. */
     public String readString(String what) {
         String value = readString();
         if (value == null) {
@@ -123,8 +123,8 @@ public final class JuteReader {
     }
 
     /**
-     * The count of a vector whose elements take at least {@code minElementBytes} each: -1 for null, otherwise no more
-     * than can fit into what remains, so that the caller may allocate that many places.
+     * Reads the count of a vector whose elements take at least {@code minElementBytes} each. Returns -1 for null. The count is checked
+     * against the remaining input, so the caller can safely allocate that many elements.
      */
     public int readVectorCount(int minElementBytes) {
         int count = readInt();
@@ -135,7 +135,7 @@ public final class JuteReader {
         return count;
     }
 
-    /** A vector of texts, none of them null; null if its count is -1. The list cannot be changed. */
+    /** Reads a vector of non-null strings as an unmodifiable list. Returns null if the count is -1. */
     public @Nullable List<String> readStrings() {
         int count = readVectorCount(4);
         if (count <= 0) {
@@ -148,7 +148,7 @@ public final class JuteReader {
         return Collections.unmodifiableList(Arrays.asList(values));
     }
 
-    /** A vector of texts that must not be null; {@code what} names it in the error. */
+    /** Reads a vector of strings that must not be null. {@code what} names the field in the error message. */
     public List<String> readStrings(String what) {
         List<String> values = readStrings();
         if (values == null) {
@@ -157,12 +157,12 @@ public final class JuteReader {
         return values;
     }
 
-    /** Everything that remains, as a slice. */
+    /** Reads all remaining bytes as a slice. */
     public Bytes readRest() {
         return readRaw(remaining());
     }
 
-    /** Exactly {@code length} bytes without any prefix, as a slice. */
+    /** Reads exactly {@code length} bytes, without a length prefix, as a slice. */
     public Bytes readRaw(int length) {
         need(length, "bytes");
         Bytes value = Bytes.wrap(array, at, length);
@@ -170,10 +170,7 @@ public final class JuteReader {
         return value;
     }
 
-    /**
-     * Skips a buffer or text if it is all there; for decoders of streams. If not, says false; the position is then
-     * anywhere up to the end.
-     */
+    /** Skips a buffer or string, for stream decoders. Returns false if it is incomplete, in which case the position is unspecified. */
     public boolean trySkipBuffer() {
         if (remaining() < 4) {
             return false;
@@ -187,7 +184,7 @@ public final class JuteReader {
         return true;
     }
 
-    /** Skips {@code expected} if it comes next; says whether it did. */
+    /** Skips {@code expected} if it comes next, and returns whether it did. */
     boolean skipIfNext(byte[] expected) {
         if (remaining() < expected.length
                 || !Arrays.equals(array, at, at + expected.length, expected, 0, expected.length)) {

@@ -3,24 +3,24 @@ package io.matriarch.wire;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Texts as jute writes them: each UTF-16 unit by itself, so that a character above U+FFFF takes two times three bytes.
+ * Encodes strings as jute does. Each UTF-16 unit is encoded separately, so a character above U+FFFF takes six bytes.
  *
  * <pre>
  * unit up to U+007F  1 byte     up to U+07FF  2 bytes     above, surrogates too  3 bytes
  * </pre>
  *
- * <p>Compat: these are the bytes of Apache's encoder, to the last one. Its decoder knows only standard UTF-8 and makes
- * U+FFFD of such a pair. Deviation: ours takes the pair for the character it stands for, as well as the four bytes that
- * other clients write; otherwise a leader and those who read its log would hold different texts.
+ * <p>Compat: the output is byte-identical to ZooKeeper's. ZooKeeper's decoder supports only standard UTF-8 and turns such a surrogate pair
+ * into U+FFFD. Deviation: Matriarch decodes both the pair and the standard four-byte form that other clients write. Otherwise a leader and
+ * the servers that read its log would hold different strings.
  */
 final class JuteText {
     private static final char REPLACEMENT = '\ufffd';
-    /** First byte of every surrogate's three. */
+    /** The first byte of every encoded surrogate. */
     private static final int SURROGATE_LEAD = 0xed;
 
     private JuteText() {}
 
-    /** Bytes that {@code text} takes. */
+    /** Returns the encoded size of {@code text}. */
     static long length(String text) {
         long length = 0;
         for (int i = 0; i < text.length(); i++) {
@@ -30,7 +30,7 @@ final class JuteText {
         return length;
     }
 
-    /** Writes {@code text} to {@code target} from {@code at} on, where there must be room; says where it ends. */
+    /** Writes {@code text} to {@code target} at index {@code at}, and returns the end index. The caller must ensure that it fits. */
     static int write(String text, byte[] target, int at) {
         int next = at;
         for (int i = 0; i < text.length(); i++) {
@@ -49,9 +49,9 @@ final class JuteText {
         return next;
     }
 
-    /** The text of {@code length} bytes from {@code at} on; what is neither form becomes U+FFFD. */
+    /** Decodes {@code length} bytes at index {@code at}. Invalid sequences become U+FFFD. */
     static String read(byte[] array, int at, int length) {
-        // The JDK's decoder takes a vectorised path for ASCII by itself, and pairs are rare.
+        // The JDK's decoder has a vectorized path for ASCII, and surrogate pairs are rare.
         String text = new String(array, at, length, StandardCharsets.UTF_8);
         return text.indexOf(REPLACEMENT) < 0 ? text : readPairs(array, at, length, text);
     }
@@ -76,7 +76,7 @@ final class JuteText {
         return to == length ? otherwise : new String(standard, 0, to, StandardCharsets.UTF_8);
     }
 
-    /** Whether three bytes are a surrogate whose second byte is in the sixteen from {@code second} on. */
+    /** Whether the next three bytes encode a surrogate whose second byte has the same high four bits as {@code second}. */
     private static boolean isSurrogate(byte[] array, int at, int second) {
         return (array[at] & 0xff) == SURROGATE_LEAD
                 && (array[at + 1] & 0xf0) == second

@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes jute's binary form (see {@link JuteReader}) into an array that grows. Reuse one writer by {@link #reset()} where
- * bytes are sent at once; take {@link #toBytes()} where they are kept.
+ * Writes the jute binary format (see {@link JuteReader}) into a growing array. Reuse a writer with {@link #reset()} if the bytes are sent
+ * immediately. Call {@link #toBytes()} if they are retained.
  */
 public final class JuteWriter {
     private static final int DEFAULT_CAPACITY = 256;
@@ -30,17 +30,17 @@ public final class JuteWriter {
         return length;
     }
 
-    /** The array written to; the first {@link #length()} bytes count, until the next write. */
+    /** Returns the backing array. Its first {@link #length()} bytes are valid until the next write. */
     public byte[] array() {
         return array;
     }
 
-    /** Forgets what was written and keeps the array. */
+    /** Discards the content and keeps the array. */
     public void reset() {
         length = 0;
     }
 
-    /** Forgets everything written after the first {@code newLength} bytes. */
+    /** Discards everything after the first {@code newLength} bytes. */
     public void truncate(int newLength) {
         if (newLength < 0 || newLength > length) {
             throw new IndexOutOfBoundsException("truncate to " + newLength + " of " + length);
@@ -49,8 +49,8 @@ public final class JuteWriter {
     }
 
     /**
-     * What was written, for keeps, and starts over. If the array is nearly full it is given away, else copied; later
-     * writes never show in the result.
+     * Returns the content and resets the writer. A nearly full array is handed over; otherwise the content is copied. Later writes never
+     * affect the result.
      */
     public Bytes toBytes() {
         int written = length;
@@ -66,18 +66,18 @@ public final class JuteWriter {
         return Bytes.wrap(Arrays.copyOf(array, written));
     }
 
-    /** One byte. */
+    /** Writes one byte. */
     public void writeByte(int value) {
         reserve(1);
         array[length++] = (byte) value;
     }
 
-    /** One byte, 1 or 0. */
+    /** Writes one byte, 1 or 0. */
     public void writeBoolean(boolean value) {
         writeByte(value ? 1 : 0);
     }
 
-    /** Four bytes. */
+    /** Writes a four-byte integer. */
     public void writeInt(int value) {
         reserve(4);
         BigEndian.putInt(array, length, value);
@@ -92,14 +92,14 @@ public final class JuteWriter {
         BigEndian.putInt(array, at, value);
     }
 
-    /** Eight bytes. */
+    /** Writes an eight-byte integer. */
     public void writeLong(long value) {
         reserve(8);
         BigEndian.putLong(array, length, value);
         length += 8;
     }
 
-    /** Length and bytes; length -1 for null. */
+    /** Writes the length and the bytes, or length -1 for null. */
     public void writeBuffer(@Nullable Bytes value) {
         if (value == null) {
             writeInt(-1);
@@ -109,7 +109,7 @@ public final class JuteWriter {
         writeRaw(value);
     }
 
-    /** The bytes alone, without a length. */
+    /** Writes the bytes without a length prefix. */
     public void writeRaw(Bytes value) {
         reserve(value.length());
         System.arraycopy(value.array(), value.offset(), array, length, value.length());
@@ -117,8 +117,8 @@ public final class JuteWriter {
     }
 
     /**
-     * Length and bytes; length -1 for null. UTF-8, except that a character above U+FFFF is written as its two surrogates,
-     * three bytes each, as Apache does.
+     * Writes the length and the bytes, or length -1 for null. The encoding is UTF-8, except that a character above U+FFFF is written as two
+     * surrogates of three bytes each, as ZooKeeper does.
      */
     public void writeString(@Nullable String value) {
         if (value == null) {
@@ -148,7 +148,7 @@ public final class JuteWriter {
         length = JuteText.write(value, array, length + 4);
     }
 
-    /** Count and texts; count -1 for null. */
+    /** Writes the count and the strings, or count -1 for null. */
     public void writeStrings(@Nullable List<String> values) {
         if (values == null) {
             writeInt(-1);
@@ -160,17 +160,17 @@ public final class JuteWriter {
         }
     }
 
-    /** Bytes that {@link #writeBuffer} takes. */
+    /** Returns the number of bytes that {@link #writeBuffer} writes. */
     public static long sizeOf(@Nullable Bytes value) {
         return 4L + (value == null ? 0 : value.length());
     }
 
-    /** Bytes that {@link #writeString} takes. */
+    /** Returns the number of bytes that {@link #writeString} writes. */
     public static long sizeOf(@Nullable String value) {
         return 4L + (value == null ? 0 : JuteText.length(value));
     }
 
-    /** Bytes that {@link #writeStrings} takes. */
+    /** Returns the number of bytes that {@link #writeStrings} writes. */
     public static long sizeOf(@Nullable List<String> values) {
         long size = 4;
         for (int i = 0; values != null && i < values.size(); i++) {

@@ -1,17 +1,16 @@
 package io.matriarch.wire;
 
 /**
- * Bytes from outside do not form the record they should. The message says what is wrong and at which offset, counted
- * from the start of the bytes given to the reader. Whoever decodes decides what that costs the sender: an error reply,
- * an ignored message or the link.
+ * Thrown when external input cannot be decoded. The message gives the problem and its offset from the start of the reader's input. The
+ * caller decides whether to send an error reply, ignore the message or close the connection.
  */
 public class MalformedException extends RuntimeException {
-    /** A fault described by {@code message}. */
+    /** Creates an exception without an offset. */
     public MalformedException(String message) {
         super(message);
     }
 
-    /** A fault found at {@code offset} bytes from the start. */
+    /** Creates an exception for a problem at {@code offset} bytes from the start. */
     public MalformedException(String message, int offset) {
         super(message + " at offset " + offset);
     }

@@ -1,23 +1,23 @@
 package io.matriarch.wire;
 
-/** The permission bits of an access list entry (CLIENT-11.1). Other bits may be set and are kept as given. */
+/** The permission bits of an ACL entry (CLIENT-11.1). Unknown bits are allowed and preserved. */
 public final class Permission {
-    /** Reads of the znode and delivery of its watch events. */
+    /** Allows reading the znode and receiving its watch events. */
     public static final int READ = 1;
 
-    /** setData. */
+    /** Allows setData. */
     public static final int WRITE = 2;
 
-    /** Creation of children. */
+    /** Allows creating children. */
     public static final int CREATE = 4;
 
-    /** Deletion of children. */
+    /** Allows deleting children. */
     public static final int DELETE = 8;
 
-    /** setACL, and sight of the full access list. */
+    /** Allows setACL and reading the unredacted ACL. */
     public static final int ADMIN = 16;
 
-    /** All five. */
+    /** All five permissions. */
     public static final int ALL = 31;
 
     private Permission() {}

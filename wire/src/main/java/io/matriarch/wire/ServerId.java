@@ -1,13 +1,13 @@
 package io.matriarch.wire;
 
 /**
- * The id of a server, as in its {@code myid} file. Legal members have 0 to 2^63-1 (254 with extended node types); other
- * values occur on the wire and name strangers.
+ * The id of a server, as in its {@code myid} file. Members have ids from 0 to 2^63-1, or to 254 with extended znode types. Other values can
+ * occur on the wire and identify non-members.
  *
- * @param value the 64 bits as they travel on the wire
+ * @param value the 64-bit wire value
  */
 public record ServerId(long value) implements Comparable<ServerId> {
-    // Written out, because those of records are made by invokedynamic, in the middle of a start or an election.
+    // The generated methods use invokedynamic, which is slow to link during startup or an election.
     @Override
     public boolean equals(Object other) {
         return other instanceof ServerId that && that.value == value;

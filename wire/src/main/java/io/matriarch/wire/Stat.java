@@ -1,19 +1,19 @@
 package io.matriarch.wire;
 
 /**
- * What clients see of a znode besides its data (CLIENT-9.1), 68 bytes in the order of the components.
+ * The metadata of a znode as clients see it (CLIENT-9.1), encoded as 68 bytes in component order.
  *
- * @param czxid zxid that created it
- * @param mzxid zxid that last set its data
- * @param ctime wall-clock milliseconds of the creation
- * @param mtime wall-clock milliseconds of the last setData
- * @param version count of setData
- * @param cversion count of creations and deletions of children
- * @param aversion count of setACL
- * @param ephemeralOwner owning session, 0 if not ephemeral
- * @param dataLength bytes of data
- * @param numChildren children now
- * @param pzxid zxid that last created or deleted a child
+ * @param czxid the zxid of the creation
+ * @param mzxid the zxid of the last data change
+ * @param ctime the creation time, in wall-clock milliseconds
+ * @param mtime the time of the last setData, in wall-clock milliseconds
+ * @param version the number of setData operations
+ * @param cversion the number of child creations and deletions
+ * @param aversion the number of setACL operations
+ * @param ephemeralOwner the owning session; 0 if the znode is not ephemeral
+ * @param dataLength the size of the data in bytes
+ * @param numChildren the number of children
+ * @param pzxid the zxid of the last child creation or deletion
  */
 public record Stat(
         long czxid,

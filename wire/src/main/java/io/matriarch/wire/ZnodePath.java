@@ -3,19 +3,19 @@ package io.matriarch.wire;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The rules for paths of znodes (CLIENT-8) and the two questions asked of valid ones. */
+/** Validates znode paths (CLIENT-8) and splits them into parent and name. */
 public final class ZnodePath {
     /** The root. */
     public static final String ROOT = "/";
 
     private ZnodePath() {}
 
-    /** Whether {@code path} may name a znode. */
+    /** Whether {@code path} is a valid znode path. */
     public static boolean isValid(@Nullable String path) {
         return whyInvalid(path) == null;
     }
 
-    /** Why {@code path} may not name a znode; null if it may. */
+    /** Returns the reason why {@code path} is invalid, or null if it is valid. */
     public static @Nullable String whyInvalid(@Nullable String path) {
         if (path == null) {
             return "path is null";

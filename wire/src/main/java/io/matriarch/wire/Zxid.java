@@ -1,13 +1,13 @@
 package io.matriarch.wire;
 
 /**
- * A transaction id: epoch in the high 32 bits, counter in the low 32. Zxids compare as signed 64-bit numbers; {@link
- * #NONE} (-1) means "no history that may be counted" (ZAB-5).
+ * A transaction id, with the epoch in the high 32 bits and a counter in the low 32 bits. Zxids compare as signed 64-bit numbers. {@link
+ * #NONE} (-1) means that a server has no usable history (ZAB-5).
  *
- * @param value the 64 bits as they travel on the wire
+ * @param value the 64-bit wire value
  */
 public record Zxid(long value) implements Comparable<Zxid> {
-    /** "Nothing, and do not count me". */
+    /** The zxid of a server that has no usable history and must not count toward a quorum. */
     public static final Zxid NONE = new Zxid(-1);
 
     /** The zxid of an empty history. */
@@ -16,7 +16,7 @@ public record Zxid(long value) implements Comparable<Zxid> {
     /** The last counter that may be proposed in an epoch; 0xFFFFFFFF never is (ZAB-5). */
     public static final long LAST_COUNTER = 0xFFFF_FFFEL;
 
-    /** The end of {@code epoch}, above all that was proposed in it: a database that its leader was given instead. */
+    /** Returns the zxid of a database restored in {@code epoch}. It is greater than every proposal of that epoch. */
     public static Zxid ofRestored(long epoch) {
         return of(epoch, LAST_COUNTER + 1);
     }
@@ -49,7 +49,7 @@ public record Zxid(long value) implements Comparable<Zxid> {
         return value > other.value;
     }
 
-    // Written out, because those of records are made by invokedynamic, in the middle of a start or an election.
+    // The generated methods use invokedynamic, which is slow to link during startup or an election.
     @Override
     public boolean equals(Object other) {
         return other instanceof Zxid that && that.value == value;

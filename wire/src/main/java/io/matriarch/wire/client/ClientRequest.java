@@ -5,11 +5,11 @@ import io.matriarch.wire.JuteReader;
 import io.matriarch.wire.JuteWriter;
 
 /**
- * A request as it comes off a connection, its body still encoded (CLIENT-4): xid int, type int, body.
+ * A client request whose body is still encoded (CLIENT-4): xid int, type int, body.
  *
- * @param xid the client's number for it, echoed in the reply, never checked
- * @param opcode an {@link OpCode}, perhaps an unknown one
- * @param body the record of the operation, for {@link Request#decode}
+ * @param xid the client's request number, which is echoed in the reply and never validated
+ * @param opcode an {@link OpCode}, possibly an unknown one
+ * @param body the operation's record, for {@link Request#decode}
  */
 public record ClientRequest(int xid, int opcode, Bytes body) {
     /** Reads a frame without its length prefix. */

@@ -7,19 +7,19 @@ import io.matriarch.wire.MalformedException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first frame of a client (CLIENT-3.1).
+ * The first frame that a client sends (CLIENT-3.1).
  *
  * <pre>
  * protocolVersion int | lastZxidSeen long | timeOut int | sessionId long | passwd buffer | readOnly boolean, optional
  * </pre>
  *
- * @param protocolVersion sent as 0, ignored by servers
- * @param lastZxidSeen highest zxid the client saw in a reply
- * @param timeoutMillis session timeout asked for, any int
- * @param sessionId session to resume, 0 for a new one
- * @param passwd 16 bytes to resume; anything for a new session
- * @param hasReadOnly whether the last byte is there; the answer mirrors it
- * @param readOnly whether a read-only server will do
+ * @param protocolVersion sent as 0 and ignored by servers
+ * @param lastZxidSeen the highest zxid that the client has seen in a reply
+ * @param timeoutMillis the requested session timeout; any value is accepted
+ * @param sessionId the session to resume; 0 for a new session
+ * @param passwd the 16-byte password of the session to resume; ignored for a new session
+ * @param hasReadOnly whether the readOnly byte is present; the response includes it only in that case
+ * @param readOnly whether the client accepts a read-only server
  */
 public record ConnectRequest(
         int protocolVersion,
@@ -61,7 +61,7 @@ public record ConnectRequest(
         return out.toBytes();
     }
 
-    /** Without the password, which does not belong into logs. */
+    /** Omits the password, which must not appear in logs. */
     @Override
     public String toString() {
         return "ConnectRequest[session=0x" + Long.toHexString(sessionId) + ", timeoutMillis=" + timeoutMillis

@@ -6,19 +6,19 @@ import io.matriarch.wire.JuteWriter;
 import io.matriarch.wire.MalformedException;
 
 /**
- * The answer to a {@link ConnectRequest} (CLIENT-3.1).
+ * The response to a {@link ConnectRequest} (CLIENT-3.1).
  *
  * <pre>
- * protocolVersion int, 0 | timeOut int | sessionId long | passwd buffer, 16 bytes | readOnly boolean, if asked for
+ * protocolVersion int, 0 | timeOut int | sessionId long | passwd buffer, 16 bytes | readOnly boolean, if in the request
  * </pre>
  *
- * Compat: the C client reads a fixed number of bytes, so the password always has 16 and the last byte is there if and
+ * Compat: the C client reads a fixed number of bytes. The password therefore always has 16 bytes, and the readOnly byte is present if and
  * only if the request had it.
  *
- * @param timeoutMillis the negotiated timeout; 0 says that the session is gone
- * @param sessionId the session, 0 if it is gone
- * @param passwd 16 bytes
- * @param hasReadOnly whether the request carried the byte
+ * @param timeoutMillis the negotiated timeout; 0 if the session has expired
+ * @param sessionId the session id; 0 if the session has expired
+ * @param passwd the 16-byte session password
+ * @param hasReadOnly whether the request had the readOnly byte
  * @param readOnly whether this server is read-only
  */
 public record ConnectResponse(int timeoutMillis, long sessionId, Bytes passwd, boolean hasReadOnly, boolean readOnly) {
@@ -27,14 +27,14 @@ public record ConnectResponse(int timeoutMillis, long sessionId, Bytes passwd, b
 
     private static final Bytes NO_PASSWORD = Bytes.wrap(new byte[PASSWORD_BYTES]);
 
-    /** Refuses a password of another length, which would wedge C clients. */
+    /** Rejects a password of any other length, which would hang C clients. */
     public ConnectResponse {
         if (passwd.length() != PASSWORD_BYTES) {
             throw new IllegalArgumentException("a session password must be 16 bytes, not " + passwd.length());
         }
     }
 
-    /** The answer "that session is gone". */
+    /** Returns the response for an expired session. */
     public static ConnectResponse expired(boolean hasReadOnly) {
         return new ConnectResponse(0, 0, NO_PASSWORD, hasReadOnly, false);
     }
@@ -66,7 +66,7 @@ public record ConnectResponse(int timeoutMillis, long sessionId, Bytes passwd, b
         return out.toBytes();
     }
 
-    /** Without the password, which does not belong into logs. */
+    /** Omits the password, which must not appear in logs. */
     @Override
     public String toString() {
         return "ConnectResponse[session=0x" + Long.toHexString(sessionId) + ", timeoutMillis=" + timeoutMillis

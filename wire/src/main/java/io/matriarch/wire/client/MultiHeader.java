@@ -5,8 +5,7 @@ import io.matriarch.wire.JuteWriter;
 import java.util.List;
 
 /**
- * What precedes each operation or result of a multi, and ends it (CLIENT-12): type int, done boolean, err int; 9
- * bytes.
+ * The 9-byte header that precedes each operation or result of a multi and also terminates it (CLIENT-12): type int, done boolean, err int.
  */
 record MultiHeader(int type, boolean done, int err) {
     static final int SIZE_BYTES = 9;
@@ -29,7 +28,7 @@ record MultiHeader(int type, boolean done, int err) {
         out.writeInt(-1);
     }
 
-    /** The body of a multi or multiRead request. */
+    /** Writes the body of a multi or multiRead request. */
     static void encodeAll(JuteWriter out, List<Request> ops) {
         for (Request op : ops) {
             encode(out, op.opcode(), -1);

@@ -1,6 +1,6 @@
 package io.matriarch.wire.client;
 
-/** The numbers of the operations (CLIENT-6.1). The same numbers are the types of transactions. */
+/** The operation codes (CLIENT-6.1). Transactions use the same numbers as their types. */
 public final class OpCode {
     /** Watch event; never a request. */
     public static final int NOTIFICATION = 0;
@@ -11,46 +11,46 @@ public final class OpCode {
     /** Delete a znode. */
     public static final int DELETE = 2;
 
-    /** Stat, or no such znode. */
+    /** Get the stat of a znode, if it exists. */
     public static final int EXISTS = 3;
 
-    /** Data and stat. */
+    /** Get the data and stat. */
     public static final int GET_DATA = 4;
 
     /** Replace the data. */
     public static final int SET_DATA = 5;
 
-    /** Access list and stat. */
+    /** Get the ACL and stat. */
     public static final int GET_ACL = 6;
 
-    /** Replace the access list. */
+    /** Replace the ACL. */
     public static final int SET_ACL = 7;
 
-    /** Names of the children. */
+    /** List the children. */
     public static final int GET_CHILDREN = 8;
 
-    /** Barrier against the leader. */
+    /** Wait until the server has caught up with the leader. */
     public static final int SYNC = 9;
 
     /** Keeps the session alive. */
     public static final int PING = 11;
 
-    /** Names of the children and stat. */
+    /** List the children and get the stat. */
     public static final int GET_CHILDREN2 = 12;
 
     /** Compare a version; only inside multi. */
     public static final int CHECK = 13;
 
-    /** Several writes as one. */
+    /** Apply several writes atomically. */
     public static final int MULTI = 14;
 
-    /** Create, answered with stat. */
+    /** Create a znode and return its stat. */
     public static final int CREATE2 = 15;
 
     /** Change the membership. */
     public static final int RECONFIG = 16;
 
-    /** Is there such a watch. */
+    /** Check whether a watch exists. */
     public static final int CHECK_WATCHES = 17;
 
     /** Remove a watch. */
@@ -59,28 +59,28 @@ public final class OpCode {
     /** Create a container znode. */
     public static final int CREATE_CONTAINER = 19;
 
-    /** Remove an empty container or expired znode; only by the leader itself. */
+    /** Remove an empty container or expired TTL znode; issued only by the leader. */
     public static final int DELETE_CONTAINER = 20;
 
     /** Create a znode with a time to live. */
     public static final int CREATE_TTL = 21;
 
-    /** Several reads as one. */
+    /** Perform several reads in one request. */
     public static final int MULTI_READ = 22;
 
     /** Add an identity to the connection. */
     public static final int AUTH = 100;
 
-    /** Arm watches again after a reconnect. */
+    /** Set watches again after a reconnect. */
     public static final int SET_WATCHES = 101;
 
     /** One step of a SASL exchange. */
     public static final int SASL = 102;
 
-    /** The session's ephemeral znodes. */
+    /** List the session's ephemeral znodes. */
     public static final int GET_EPHEMERALS = 103;
 
-    /** Count of descendants. */
+    /** Count the descendants. */
     public static final int GET_ALL_CHILDREN_NUMBER = 104;
 
     /** As setWatches, with persistent watches. */
@@ -89,7 +89,7 @@ public final class OpCode {
     /** Set a persistent watch. */
     public static final int ADD_WATCH = 106;
 
-    /** Identities of the connection. */
+    /** List the identities of the connection. */
     public static final int WHO_AM_I = 107;
 
     /** A failed write, in transactions and multi results. */
@@ -98,7 +98,7 @@ public final class OpCode {
     /** Open a session; between servers only. */
     public static final int CREATE_SESSION = -10;
 
-    /** End a session. */
+    /** Close a session. */
     public static final int CLOSE_SESSION = -11;
 
     private OpCode() {}

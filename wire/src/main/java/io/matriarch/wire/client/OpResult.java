@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param body null for delete and check; {@link Response.ErrorBody} for a failure
  */
 public record OpResult(int type, int err, @Nullable Response body) {
-    /** A failure, or the fate of an operation beside one. */
+    /** Returns the result of a failed operation, or of another operation in a failed multi. */
     public static OpResult failed(int err) {
         return new OpResult(OpCode.ERROR, err, new Response.ErrorBody(err));
     }

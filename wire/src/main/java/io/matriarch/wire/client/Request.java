@@ -9,12 +9,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A decoded request (CLIENT-5 and CLIENT-6). The order of components is the order on the wire. Decoding checks shape only:
- * paths are not null but otherwise unchecked, flags and versions are as given. Lists are taken as they are and must not
- * change afterwards.
+ * A decoded request (CLIENT-5 and CLIENT-6). Components are in wire order. Decoding checks only the structure: paths must not be null, but
+ * paths, flags and versions are not validated. Lists are not copied and must not be modified.
  */
 public sealed interface Request {
-    /** The operation's number. */
+    /** Returns the operation code. */
     int opcode();
 
     /** Writes the request record, without the header. */
@@ -36,7 +35,7 @@ public sealed interface Request {
         return RequestDecoder.decode(opcode, new JuteReader(body));
     }
 
-    /** Whether a client may send {@code opcode} on its own; any other number is answered with -6 and a close. */
+    /** Whether a client may send {@code opcode} as a top-level request. Any other opcode gets error -6 and closes the connection. */
     static boolean isKnown(int opcode) {
         return switch (opcode) {
             case OpCode.CREATE, OpCode.DELETE, OpCode.EXISTS, OpCode.GET_DATA, OpCode.SET_DATA -> true;
@@ -92,7 +91,7 @@ public sealed interface Request {
         }
     }
 
-    /** deleteContainer: never from clients, isKnown says no; Apache forwards it between servers. */
+    /** deleteContainer. Clients may not send it; ZooKeeper forwards it between servers. */
     record DeleteContainer(String path) implements Request {
         @Override
         public int opcode() {
@@ -133,7 +132,7 @@ public sealed interface Request {
         }
     }
 
-    /** getChildren, or getChildren2 if the stat is wanted. */
+    /** getChildren, or getChildren2 if the stat is requested. */
     record GetChildren(String path, boolean watch, boolean withStat) implements Request {
         @Override
         public int opcode() {
@@ -306,7 +305,7 @@ public sealed interface Request {
         }
     }
 
-    /** addWatch; mode 0 persistent, 1 persistent recursive, others as given. */
+    /** addWatch. Mode 0 is persistent and 1 is persistent recursive. The mode is not validated here. */
     record AddWatch(String path, int mode) implements Request {
         @Override
         public int opcode() {
@@ -399,7 +398,7 @@ public sealed interface Request {
             out.writeBuffer(auth);
         }
 
-        /** Without the credentials, which do not belong into logs. */
+        /** Omits the credentials, which must not appear in logs. */
         @Override
         public String toString() {
             return "Auth[scheme=" + scheme + "]";
@@ -418,7 +417,7 @@ public sealed interface Request {
             out.writeBuffer(token);
         }
 
-        /** Without the token, which does not belong into logs. */
+        /** Omits the token, which must not appear in logs. */
         @Override
         public String toString() {
             return "Sasl[" + (token == null ? "null" : token.length() + " bytes") + "]";

@@ -85,7 +85,7 @@ final class RequestDecoder {
                 throw new MalformedException(OpCode.name(header.type()) + " inside multi", at);
             }
             Request op = decode(header.type(), in);
-            // Compat: outside multi an unknown create mode is a bad argument, inside it spoils the whole request.
+            // Compat: an unknown create mode is a bad argument outside a multi, but makes a whole multi malformed.
             if (op instanceof Request.Create create && (create.flags() < 0 || create.flags() > LAST_CREATE_FLAG)) {
                 throw new MalformedException("unknown create mode " + create.flags() + " inside multi", at);
             }

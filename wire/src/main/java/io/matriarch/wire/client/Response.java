@@ -11,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of a reply (CLIENT-5 and CLIENT-6.1). The order of components is the order on the wire. Operations that are not
- * named here have none. Lists are taken as they are and must not change afterwards.
+ * The body of a reply (CLIENT-5 and CLIENT-6.1). Components are in wire order. Operations that are not listed here have no body. Lists are
+ * not copied and must not be modified.
  */
 public sealed interface Response
         permits Response.Created,
@@ -34,10 +34,10 @@ public sealed interface Response
     void encode(JuteWriter out);
 
     /**
-     * Reads the body that a successful {@code opcode} is answered with; for clients.
+     * Reads the response body of a successful {@code opcode}. Used by clients.
      *
-     * @return null if that operation has no body
-     * @throws MalformedException if it cannot be read
+     * @return null if the operation has no response body
+     * @throws MalformedException if the body cannot be decoded
      */
     static @Nullable Response decode(int opcode, JuteReader in) {
         return ResponseDecoder.decode(opcode, in);
@@ -103,7 +103,7 @@ public sealed interface Response
         }
     }
 
-    /** sync: the path as it came. */
+    /** sync: echoes the path of the request. */
     record SyncPath(@Nullable String path) implements Response {
         @Override
         public void encode(JuteWriter out) {
@@ -157,7 +157,7 @@ public sealed interface Response
         }
     }
 
-    /** sasl. Compat: with a null token also the body of a refusal, whose reply header has an error. */
+    /** sasl. Compat: a failure also has this body, with a null token and the error in the reply header. */
     record SaslToken(@Nullable Bytes token) implements Response {
         @Override
         public void encode(JuteWriter out) {

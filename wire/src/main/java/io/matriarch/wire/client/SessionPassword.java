@@ -6,10 +6,10 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The password of a session: 16 bytes from {@link Random} seeded with the session id XOR 0xB3415C00.
+ * Derives the password of a session: 16 bytes from {@link Random}, seeded with the session id XOR 0xB3415C00.
  *
- * <p>Compat: it is a function of the id alone, hence no secret, but every server of a mixed ensemble must agree on it or
- * clients could not move between them (ZAB-12).
+ * <p>Compat: the password depends only on the id and is therefore not a secret. All servers of a mixed ensemble must derive the same one,
+ * or clients could not move between them (ZAB-12).
  */
 public final class SessionPassword {
     private static final long SALT = 0xB3415C00L;
@@ -23,7 +23,7 @@ public final class SessionPassword {
         return Bytes.wrap(password);
     }
 
-    /** Whether {@code password} is the one of {@code sessionId}; takes the same time wherever they differ. */
+    /** Whether {@code password} is the password of {@code sessionId}. The comparison takes constant time. */
     public static boolean matches(long sessionId, @Nullable Bytes password) {
         return password != null && MessageDigest.isEqual(of(sessionId).array(), password.toByteArray());
     }

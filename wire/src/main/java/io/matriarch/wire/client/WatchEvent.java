@@ -4,12 +4,12 @@ import io.matriarch.wire.JuteReader;
 import io.matriarch.wire.JuteWriter;
 
 /**
- * What a watch tells its client (CLIENT-13.5): type int, state int, path ustring. It travels as the body of a
- * {@link Reply} with xid {@link Reply#XID_WATCH}.
+ * A watch event (CLIENT-13.5): type int, state int, path ustring. It is sent as the body of a {@link Reply} with xid {@link
+ * Reply#XID_WATCH}.
  *
  * @param type {@link #NODE_CREATED} to {@link #NODE_CHILDREN_CHANGED}
- * @param state {@link #SYNC_CONNECTED} from servers
- * @param path the full path at the server
+ * @param state always {@link #SYNC_CONNECTED} in events from a server
+ * @param path the absolute path on the server
  */
 public record WatchEvent(int type, int state, String path) implements Response {
     /** The znode was created. */

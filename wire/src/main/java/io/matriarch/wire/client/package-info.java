@@ -1,5 +1,5 @@
 /**
- * What clients and servers say to each other: handshake, requests, replies, watch events, operation and error codes.
+ * The client protocol: handshake, requests, replies, watch events, operation codes and error codes.
  *
  * <p>Source: CLIENT-2 to CLIENT-7, CLIENT-12 and CLIENT-13. Uses {@code io.matriarch.wire} only.
  */

@@ -7,15 +7,14 @@ import io.matriarch.wire.MalformedException;
 import java.util.zip.Adler32;
 
 /**
- * The bytes of a transaction log file (DISK-2.1), without any file.
+ * Encodes and decodes the transaction log format (DISK-2.1). It performs no I/O.
  *
  * <pre>
  * header   magic int "ZKLG" | version int 2 | dbid long 0                        16 bytes
  * record   checksum long | length int | payload | end mark byte 'B'              13 bytes around the payload
  * </pre>
  *
- * The checksum is the Adler-32 of the payload, which is a {@link io.matriarch.wire.txn.Txn}. Zeros may follow the last
- * record, of any number.
+ * The payload is a {@link io.matriarch.wire.txn.Txn}, and the checksum is its Adler-32. Any number of zeros may follow the last record.
  */
 public final class LogFormat {
     /** "ZKLG". */
@@ -30,16 +29,16 @@ public final class LogFormat {
     /** Bytes before the payload of a record. */
     public static final int RECORD_PREFIX_BYTES = 12;
 
-    /** Bytes of a record besides its payload. */
+    /** The size of a record without its payload. */
     public static final int RECORD_OVERHEAD_BYTES = RECORD_PREFIX_BYTES + 1;
 
     /** The last byte of a record. */
     public static final byte END_MARK = 'B';
 
-    /** Longest payload: no record is taken to be longer, wherever it comes from. Apache's limit is jute.maxbuffer's. */
+    /** The maximum payload size of a record from any source. ZooKeeper's limit depends on jute.maxbuffer. */
     public static final int MAX_PAYLOAD_BYTES = 64 << 20;
 
-    /** By how much Apache enlarges a file ahead of its writes: 64 MiB. */
+    /** ZooKeeper's default preallocation size: 64 MiB. */
     public static final long DEFAULT_PREALLOCATION_BYTES = 65_536L * 1024;
 
     private LogFormat() {}
@@ -52,9 +51,9 @@ public final class LogFormat {
     }
 
     /**
-     * Checks the first 16 bytes of a file. Version and dbid may be anything, as for Apache.
+     * Checks the first 16 bytes of a file. As in ZooKeeper, the version and dbid are ignored.
      *
-     * @throws MalformedException if there are fewer bytes, or the magic is wrong
+     * @throws MalformedException if the header is truncated or the magic number is wrong
      */
     public static void checkHeader(Bytes header) {
         JuteReader in = new JuteReader(header);
@@ -82,10 +81,10 @@ public final class LogFormat {
     }
 
     /**
-     * Says what is at {@code at} in {@code window}, a part of a log file after its header. Never throws and never copies;
-     * a payload is a slice of the window.
+     * Classifies the bytes at index {@code at} of {@code window}, which is a part of a log file after its header. Never throws and never
+     * copies; the payload is a slice of the window.
      *
-     * @param maxPayloadBytes a longer record is {@link LogFrame.Verdict#BAD_LENGTH}
+     * @param maxPayloadBytes the size above which a record is {@link LogFrame.Verdict#BAD_LENGTH}
      */
     public static LogFrame frameAt(Bytes window, int at, int maxPayloadBytes) {
         int available = window.length() - at;
@@ -97,7 +96,7 @@ public final class LogFormat {
         long checksum = in.readLong();
         int length = in.readInt();
         if (length == 0) {
-            // Compat: Apache takes any record of length 0 for the end, whatever its checksum.
+            // Compat: ZooKeeper treats any record of length 0 as the end, regardless of its checksum.
             return LogFrame.of(checksum == 0 ? LogFrame.Verdict.ZEROS : LogFrame.Verdict.BAD_LENGTH);
         }
         if (length < 0 || length > maxPayloadBytes) {

@@ -3,26 +3,26 @@ package io.matriarch.wire.disk;
 import io.matriarch.wire.Bytes;
 
 /**
- * What is at one place of a log file; see {@link LogFormat#frameAt}. What the verdicts mean for recovery is decided in
- * storage (DISK-2.4, DISK-2.5).
+ * The result of reading one position of a log file with {@link LogFormat#frameAt}. The storage module decides how recovery handles each
+ * verdict (DISK-2.4, DISK-2.5).
  *
- * @param verdict what it is
- * @param payload the record's payload, a slice; empty unless it is a record
+ * @param verdict the classification of the bytes
+ * @param payload the record's payload as a slice; empty unless the record is valid
  */
 public record LogFrame(Verdict verdict, Bytes payload) {
-    /** What the bytes are. */
+    /** The classification of the bytes. */
     public enum Verdict {
-        /** A whole record with the right checksum. */
+        /** A complete record with a correct checksum. */
         RECORD,
         /** The window ends before the record does. */
         INCOMPLETE,
-        /** Checksum and length are zero: space ahead of the writes. */
+        /** The checksum and length are zero, which indicates preallocated space. */
         ZEROS,
-        /** A length that no record can have. */
+        /** The length is invalid. */
         BAD_LENGTH,
-        /** The last byte is not the end mark: torn. */
+        /** The last byte is not the end mark, as after a torn write. */
         BAD_END_MARK,
-        /** The end mark is there, the payload is not what was written. */
+        /** The end mark is present, but the payload does not match the checksum. */
         BAD_CHECKSUM
     }
 
@@ -30,7 +30,7 @@ public record LogFrame(Verdict verdict, Bytes payload) {
         return new LogFrame(verdict, Bytes.EMPTY);
     }
 
-    /** Bytes of the whole record in the file. */
+    /** Returns the size of the whole record in the file. */
     public int sizeBytes() {
         return LogFormat.RECORD_OVERHEAD_BYTES + payload.length();
     }

@@ -6,20 +6,20 @@ import io.matriarch.wire.JuteWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One znode in a snapshot (DISK-5.4): path ustring, data buffer, then 68 bytes in the order of the components.
+ * One znode in a snapshot (DISK-5.4): path ustring, data buffer, then 68 bytes in component order.
  *
- * @param path the full path, {@code ""} for the root; never {@code "/"}, which ends the stream
- * @param data perhaps null
- * @param aclId key into {@link SnapshotPiece.Tables#acls()}, {@link #OPEN_ACL_ID} for the open list
- * @param czxid zxid that created it
- * @param mzxid zxid that last set its data
- * @param ctime wall-clock milliseconds of the creation
- * @param mtime wall-clock milliseconds of the last setData
- * @param version count of setData
- * @param cversion count of <em>creations</em> of children; clients are shown another number
- * @param aversion count of setACL
- * @param ephemeralOwner session, or the marks of ZAB-6.5
- * @param pzxid zxid that last created or deleted a child
+ * @param path the absolute path; {@code ""} for the root; never {@code "/"}, which terminates the stream
+ * @param data the data, possibly null
+ * @param aclId a key of {@link SnapshotPiece.Tables#acls()}, or {@link #OPEN_ACL_ID} for the open ACL
+ * @param czxid the zxid of the creation
+ * @param mzxid the zxid of the last data change
+ * @param ctime the creation time, in wall-clock milliseconds
+ * @param mtime the time of the last setData, in wall-clock milliseconds
+ * @param version the number of setData operations
+ * @param cversion the number of child <em>creations</em>; clients see a different value
+ * @param aversion the number of setACL operations
+ * @param ephemeralOwner the owning session, or a marker of ZAB-6.5
+ * @param pzxid the zxid of the last child creation or deletion
  */
 public record NodeRecord(
         String path,
@@ -34,13 +34,13 @@ public record NodeRecord(
         int aversion,
         long ephemeralOwner,
         long pzxid) {
-    /** world:anyone with all permissions, which is never in the table. */
+    /** The id of the open ACL (world:anyone with all permissions), which is never in the table. */
     public static final long OPEN_ACL_ID = -1;
 
-    /** Bytes behind path and data. */
+    /** The size of the fields after the path and data. */
     static final int FIXED_BYTES = 68;
 
-    /** Reads the fields behind the path. Data is a copy, so that it does not keep the reader's array. */
+    /** Reads the fields after the path. The data is copied, so that it does not retain the reader's array. */
     static NodeRecord decode(String path, JuteReader in) {
         Bytes data = in.readBuffer();
         if (data != null) {

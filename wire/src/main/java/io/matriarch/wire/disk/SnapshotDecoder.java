@@ -13,14 +13,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the stream of {@link SnapshotEncoder} from chunks of any size. Feed a chunk, take pieces until there is none,
- * feed the next. Holds at most one unfinished record and one chunk of raw bytes.
+ * Decodes the stream of {@link SnapshotEncoder} incrementally from chunks of any size. Feed a chunk, call {@link #next()} until it returns
+ * null, and repeat. The decoder buffers at most one incomplete record and one chunk.
  *
- * <p>Checked: bounds of every length, the order of the parts, that the root comes first, the signature on the wire. Not
- * checked: that parents exist; that is for whoever builds the tree.
+ * <p>It validates every length, the order of the sections, that the root comes first, and the signature on the wire. The code that builds
+ * the tree must check that parents exist.
  */
 public final class SnapshotDecoder {
-    /** Where the stream comes from, and so where it ends. */
+    /** The source of the stream, which determines how it ends. */
     public enum Source {
         /** A file: the end is the path "/"; seals follow. */
         FILE,
@@ -38,7 +38,7 @@ public final class SnapshotDecoder {
         DONE
     }
 
-    /** The most znodes in one piece. */
+    /** The maximum number of znodes in one piece. */
     static final int MAX_BATCH = 256;
 
     private static final int SESSION_BYTES = 12;
@@ -56,13 +56,13 @@ public final class SnapshotDecoder {
     private int left;
     private boolean rootSeen;
 
-    /** A decoder for one snapshot; strings, buffers and access lists may have {@code lengthLimit} bytes each. */
+    /** Creates a decoder for one snapshot. Each string, buffer and ACL is limited to {@code lengthLimit} bytes. */
     public SnapshotDecoder(Source source, int lengthLimit) {
         this.source = source;
         this.lengthLimit = lengthLimit;
     }
 
-    /** Takes a copy of the next bytes. Call it when {@link #next()} has returned null. */
+    /** Copies the next chunk of input. Call it after {@link #next()} has returned null. */
     public void feed(Bytes chunk) {
         int held = end - start;
         if (chunk.length() > buffer.length - end) {
@@ -78,9 +78,9 @@ public final class SnapshotDecoder {
     }
 
     /**
-     * The next piece, or null if more bytes must come first, or if the end was returned already.
+     * Returns the next piece, or null if more input is needed or the end has already been returned.
      *
-     * @throws MalformedException if no further bytes could make it a snapshot
+     * @throws MalformedException if the input is not the start of a valid snapshot
      */
     public @Nullable SnapshotPiece next() {
         JuteReader in = new JuteReader(Bytes.wrap(buffer, start, end - start), lengthLimit);
@@ -97,7 +97,7 @@ public final class SnapshotDecoder {
         return phase == Phase.DONE;
     }
 
-    /** A copy of the bytes fed but not used yet; once done, of what follows the snapshot. */
+    /** Returns a copy of the unconsumed input. After the end, these are the bytes that follow the snapshot. */
     public Bytes rest() {
         return Bytes.wrap(Arrays.copyOfRange(buffer, start, end));
     }
@@ -163,7 +163,7 @@ public final class SnapshotDecoder {
         phase = Phase.NODES;
     }
 
-    /** Skips id, count and entries; false if they are not all there. */
+    /** Skips the id, count and entries of one ACL. Returns false if they are incomplete. */
     private boolean skipAclEntry(JuteReader in) {
         int start = in.position();
         if (in.remaining() < ACL_ENTRY_PREFIX_BYTES) {

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Writes the pieces of a snapshot as the stream that files and the wire share (DISK-5, ZAB-9). A file adds
- * {@link SnapshotFormat}'s header and seals around it, the wire {@link #encodeSignature}.
+ * Encodes snapshot pieces as the stream used both in files and on the wire (DISK-5, ZAB-9). A file adds the header and seals of {@link
+ * SnapshotFormat}. The wire format adds {@link #encodeSignature}.
  */
 public final class SnapshotEncoder {
-    /** What ends a snapshot on the wire. */
+    /** The string that terminates a snapshot on the wire. */
     public static final String SIGNATURE = "BenWasHere";
 
     /** The path that ends the znodes. */
@@ -39,7 +39,7 @@ public final class SnapshotEncoder {
         }
     }
 
-    /** Appends what a learner expects behind the stream (ZAB-9). */
+    /** Appends the signature that a learner expects after the stream (ZAB-9). */
     public static void encodeSignature(JuteWriter out) {
         out.writeString(SIGNATURE);
     }

@@ -7,7 +7,8 @@ import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.Zxid;
 
 /**
- * What a snapshot file has around the stream of {@link SnapshotEncoder} (DISK-5.1), without any file.
+ * Encodes and decodes the header and trailers that surround the stream of {@link SnapshotEncoder} in a snapshot file (DISK-5.1). It
+ * performs no I/O.
  *
  * <pre>
  * header   magic int "ZKSN" | version int 2 | dbid long -1                          16 bytes
@@ -17,8 +18,8 @@ import io.matriarch.wire.Zxid;
  * last     last processed zxid long                                                  8 bytes, optional, then a seal
  * </pre>
  *
- * Every seal covers all bytes before it, earlier seals included. Which trailers are present can only be told by which
- * seal value matches (DISK-5.6).
+ * Each seal covers all preceding bytes, including earlier seals. The only way to detect which trailers are present is to test which seal
+ * matches (DISK-5.6).
  */
 public final class SnapshotFormat {
     /** "ZKSN". */
@@ -39,7 +40,7 @@ public final class SnapshotFormat {
     /** Length of the last-zxid trailer without its seal. */
     public static final int LAST_ZXID_BYTES = 8;
 
-    /** How digests are computed (DISK-9). */
+    /** The version of the digest algorithm (DISK-9). */
     public static final int DIGEST_VERSION = 2;
 
     private static final long DBID = -1;
@@ -54,9 +55,9 @@ public final class SnapshotFormat {
     }
 
     /**
-     * Checks the first 16 bytes of a file. Version and dbid may be anything, as for Apache.
+     * Checks the first 16 bytes of a file. As in ZooKeeper, the version and dbid are ignored.
      *
-     * @throws MalformedException if there are fewer bytes, or the magic is wrong
+     * @throws MalformedException if the header is truncated or the magic number is wrong
      */
     public static void checkHeader(Bytes header) {
         JuteReader in = new JuteReader(header);
@@ -74,7 +75,7 @@ public final class SnapshotFormat {
         out.writeString(SnapshotEncoder.END_PATH);
     }
 
-    /** Reads the checksum of a seal of 13 bytes. Compat: what follows the checksum is not looked at. */
+    /** Reads the checksum of a 13-byte seal. Compat: the bytes after the checksum are ignored. */
     public static long decodeSeal(Bytes seal) {
         return new JuteReader(seal).readLong();
     }

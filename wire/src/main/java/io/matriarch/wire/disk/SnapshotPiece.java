@@ -12,25 +12,25 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface SnapshotPiece {
     /**
-     * Sessions and access lists (DISK-5.2, DISK-5.3). Written in the maps' order, read into insertion-ordered maps.
+     * The session and ACL tables (DISK-5.2, DISK-5.3). They are written in iteration order and read into insertion-ordered maps.
      *
-     * @param sessions timeout in milliseconds by session id
-     * @param acls list by id; ids count from 1
+     * @param sessions the timeouts in milliseconds, by session id
+     * @param acls the ACLs by id, starting at 1
      */
     record Tables(Map<Long, Integer> sessions, Map<Long, List<Acl>> acls) implements SnapshotPiece {}
 
-    /** Some znodes (DISK-5.4). */
+    /** A batch of znodes (DISK-5.4). */
     record Nodes(List<NodeRecord> nodes) implements SnapshotPiece {}
 
     /**
-     * No more znodes follow. The fields are the digest trailer of a file (DISK-5.7); the stream itself does not carry
-     * them, so decoders of the stream leave them empty.
+     * The end of a snapshot. The fields come from the digest trailer of a file (DISK-5.7). The stream does not contain them, so stream
+     * decoders leave them empty.
      *
-     * @param zxid the last transaction applied when the tree had been written; null if not known
-     * @param digest the tree's digest then; 0 if not known
+     * @param zxid the last transaction applied when the tree had been fully written; null if unknown
+     * @param digest the tree's digest at that point; 0 if unknown
      */
     record End(@Nullable Zxid zxid, long digest) implements SnapshotPiece {
-        /** An end that says nothing more. */
+        /** An end without a digest trailer. */
         public static final End BARE = new End(null, 0);
     }
 }

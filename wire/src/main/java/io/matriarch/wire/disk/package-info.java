@@ -1,6 +1,6 @@
 /**
- * The byte shapes of log files and snapshots, without any file: framing, checksums, and the node stream that a snapshot
- * file and a snapshot on the wire share.
+ * The formats of log files and snapshots, without I/O: framing, checksums, and the znode stream used both in snapshot files and on the
+ * wire.
  *
  * <p>Source: DISK-2 and DISK-5, ZAB-9. Uses {@code io.matriarch.wire} only.
  */

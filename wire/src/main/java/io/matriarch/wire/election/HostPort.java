@@ -40,7 +40,7 @@ public record HostPort(String host, int port) {
         return new HostPort(host, parsePort(port));
     }
 
-    /** Whether the host is a wildcard, at which nobody can be called (ELECTION-1.2). */
+    /** Whether the host is a wildcard address, to which no peer can connect (ELECTION-1.2). */
     public boolean isWildcard() {
         return host.equals("0.0.0.0") || host.equals("::") || host.equals("0:0:0:0:0:0:0:0");
     }

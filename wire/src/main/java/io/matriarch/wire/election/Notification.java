@@ -10,21 +10,21 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server's word in an election (ELECTION-2.1). Who sends it is known from the connection.
+ * An election notification, which carries a server's vote and state (ELECTION-2.1). The connection identifies the sender.
  *
  * <pre>
  *  0 state int | 4 leader long | 12 zxid long | 20 round long | 28 peerEpoch long | 36 version int
  * 40 config length int | 44 config text
  * </pre>
  *
- * @param state what the sender is doing
- * @param leader whom it votes for or follows
- * @param zxid that leader's last zxid at election time
- * @param round the sender's election epoch
- * @param peerEpoch the current epoch of the vote
- * @param version the format: {@link #VERSION} from us and 3.5+, 0 for older forms
- * @param config the sender's committed configuration as text; null in forms without one
- * @param claim follows the configuration; null unless the sender is a Matriarch server that makes one
+ * @param state the sender's state
+ * @param leader the server that the sender votes for or follows
+ * @param zxid that server's last zxid at election time
+ * @param round the sender's electionEpoch
+ * @param peerEpoch the epoch of the vote
+ * @param version the format version: {@link #VERSION} for Matriarch and ZooKeeper 3.5 or later, 0 for older formats
+ * @param config the sender's committed configuration as text; null in formats without one
+ * @param claim the history claim after the configuration; null unless a Matriarch server sends one
  */
 public record Notification(
         PeerState state,
@@ -48,25 +48,24 @@ public record Notification(
         this(state, leader, zxid, round, peerEpoch, version, config, null);
     }
 
-    /** The same notification with another claim. */
+    /** Returns a copy with the given claim. */
     public Notification with(@Nullable HistoryClaim other) {
         return new Notification(state, leader, zxid, round, peerEpoch, version, config, other);
     }
 
-    /** The format of 3.5 and later, which is the one we send. */
+    /** The format of ZooKeeper 3.5 and later, which Matriarch sends. */
     public static final int VERSION = 2;
 
-    /** The longest body that Apache accepts (ELECTION-1.4). */
+    /** The maximum body size that ZooKeeper accepts (ELECTION-1.4). */
     public static final int MAX_BYTES = 524_288;
 
     private static final int OLDEST_BYTES = 28;
     private static final int FORM_34_BYTES = 40;
 
     /**
-     * Reads the body of one frame. Any body that cannot be understood is to be <em>ignored</em>, with the exception's
-     * message as the reason; the connection stays (ELECTION-2.2).
+     * Decodes the body of one frame. The caller must <em>ignore</em> a malformed body and keep the connection open (ELECTION-2.2).
      *
-     * @throws MalformedException if the message is to be ignored
+     * @throws MalformedException if the notification must be ignored; the message gives the reason
      */
     public static Notification decode(Bytes body) {
         int length = body.length();
@@ -83,7 +82,7 @@ public record Notification(
         }
         long peerEpoch = in.readLong();
         if (length == FORM_34_BYTES) {
-            // Compat: 3.5 and later do not read the version word of the 40-byte form, and count it as 0.
+            // Compat: 3.5 and later ignore the version field of the 40-byte format and treat it as 0.
             return new Notification(state, leader, zxid, round, peerEpoch, 0, null);
         }
         int version = in.readInt();
@@ -92,7 +91,7 @@ public record Notification(
         return new Notification(state, leader, zxid, round, peerEpoch, version, config, claim);
     }
 
-    /** The body of one frame, always in format {@link #VERSION}; a null config goes out as an empty one. */
+    /** Encodes the body of one frame, always in format {@link #VERSION}. A null configuration is sent as an empty one. */
     public Bytes encode() {
         byte[] text = config == null ? new byte[0] : config.getBytes(StandardCharsets.UTF_8);
         JuteWriter out = new JuteWriter(FORM_34_BYTES + 4 + text.length);

@@ -10,29 +10,29 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a dialler says first on the election port (ELECTION-1.2).
+ * The initial message that the connecting server sends on the election port (ELECTION-1.2).
  *
  * <pre>
  * bare (3.4):  sid long, not negative
  * V1, V2:      version long, negative | sid long | n int, 1 to 2048 | n bytes of addresses, host:port joined by |
  * </pre>
  *
- * @param sid who dials
- * @param addresses its own election addresses: none is the bare form, one is V1, more are V2, which 3.5 refuses
+ * @param sid the id of the connecting server
+ * @param addresses its election addresses: none for the bare format, one for V1, several for V2, which 3.5 rejects
  */
 public record Opening(ServerId sid, List<HostPort> addresses) {
-    /** The longest address text. */
+    /** The maximum size of the address list. */
     public static final int MAX_TEXT_BYTES = 2048;
 
     private static final long V1 = -65_536;
     private static final long V2 = -65_535;
 
-    /** Takes a copy of the list. */
+    /** Copies the list. */
     public Opening {
         addresses = List.copyOf(addresses);
     }
 
-    /** The addresses at which the dialler can be called back: all but wildcards. */
+    /** Returns the addresses that can be used to connect back to the sender, which excludes wildcards. */
     public List<HostPort> callBackAddresses() {
         List<HostPort> usable = new ArrayList<>(addresses);
         usable.removeIf(HostPort::isWildcard);
@@ -40,10 +40,10 @@ public record Opening(ServerId sid, List<HostPort> addresses) {
     }
 
     /**
-     * Reads an opening and moves {@code in} behind it; returns null and leaves {@code in} where it is if more bytes must
-     * come first (at most 2068 in all).
+     * Reads an initial message and advances {@code in} past it. If the message is incomplete, returns null and leaves the position
+     * unchanged. A message has at most 2068 bytes.
      *
-     * @throws MalformedException if the connection is to be closed
+     * @throws MalformedException if the connection must be closed
      */
     public static @Nullable Opening tryDecode(JuteReader in) {
         int start = in.position();
@@ -54,7 +54,7 @@ public record Opening(ServerId sid, List<HostPort> addresses) {
         return opening;
     }
 
-    /** All bytes, to be sent in one write: Apache reads the address text with a single read. */
+    /** Encodes the message. It must be sent in one write, because ZooKeeper reads the addresses with a single read. */
     public Bytes encode() {
         JuteWriter out = new JuteWriter();
         if (addresses.isEmpty()) {
@@ -97,7 +97,7 @@ public record Opening(ServerId sid, List<HostPort> addresses) {
         return new Opening(sid, parse(in.readRaw(length).asUtf8()));
     }
 
-    /** Compat: 3.6 and later split V1 texts too. */
+    /** Compat: 3.6 and later also split the address string of V1. */
     private static List<HostPort> parse(String text) {
         List<HostPort> addresses = new ArrayList<>();
         for (String address : text.split("\\|")) {

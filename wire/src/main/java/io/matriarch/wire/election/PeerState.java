@@ -2,15 +2,15 @@ package io.matriarch.wire.election;
 
 import io.matriarch.wire.MalformedException;
 
-/** What a server says it is doing (ELECTION-2.1). */
+/** The state that a server reports in elections (ELECTION-2.1). */
 public enum PeerState {
-    /** Electing. */
+    /** Taking part in an election. */
     LOOKING(0),
-    /** Following a leader, with a vote. */
+    /** Following a leader as a participant. */
     FOLLOWING(1),
     /** Leading. */
     LEADING(2),
-    /** Following a leader, without a vote. */
+    /** Following a leader as an observer. */
     OBSERVING(3);
 
     private static final PeerState[] BY_CODE = {LOOKING, FOLLOWING, LEADING, OBSERVING};

@@ -7,15 +7,15 @@ import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 
-/** What servers with {@code electionAlg=0} send each other over UDP: a question, and the vote of who is asked (ELECTION-9.1). */
+/** A UDP message of {@code electionAlg=0}: a query, or the vote of the queried server (ELECTION-9.1). */
 public sealed interface PollDatagram {
-    /** All bytes. */
+    /** Encodes the datagram. */
     Bytes encode();
 
     /**
-     * Reads a datagram.
+     * Decodes a datagram.
      *
-     * @throws MalformedException if it is neither, and to be ignored
+     * @throws MalformedException if it is neither a query nor a response and must be ignored
      */
     static PollDatagram decode(Bytes datagram) {
         int length = datagram.length();
@@ -29,7 +29,7 @@ public sealed interface PollDatagram {
                 : new Answer(xid, new ServerId(in.readLong()), new ServerId(in.readLong()), new Zxid(in.readLong()));
     }
 
-    /** Four bytes: {@code xid}, which the answer has to repeat. */
+    /** A query. It consists of the four-byte {@code xid}, which the response echoes. */
     record Question(int xid) implements PollDatagram {
         static final int BYTES = 4;
 
@@ -42,13 +42,15 @@ public sealed interface PollDatagram {
     }
 
     /**
+     * The response to a query.
+     *
      * <pre>
-     * 0 xid int | 4 sid long | 12 leader long | 20 zxid long | 28 eight bytes without a meaning
+     * 0 xid int | 4 sid long | 12 leader long | 20 zxid long | 28 eight unused bytes
      * </pre>
      *
-     * @param sid who answers
-     * @param leader whom it votes for or follows, or itself
-     * @param zxid of that vote; of a leader the last that it proposed; of a follower 0
+     * @param sid the responding server
+     * @param leader the server that it votes for or follows; its own id if it is the leader
+     * @param zxid the zxid of that vote; a leader sends its last proposed zxid, and a follower sends 0
      */
     record Answer(int xid, ServerId sid, ServerId leader, Zxid zxid) implements PollDatagram {
         static final int LEAST_BYTES = 28;

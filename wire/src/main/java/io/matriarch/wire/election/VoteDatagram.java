@@ -8,65 +8,65 @@ import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 
 /**
- * What servers with {@code electionAlg} 1 or 2 send each other over UDP, always 48 bytes (ELECTION-9.2). It does not name its sender.
+ * A UDP message of {@code electionAlg} 1 or 2 (ELECTION-9.2). It always has 48 bytes and does not identify its sender.
  *
  * <pre>
  *  0 kind int | 4 tag long | 12 state int | 16 leader long, or the challenge of a CHALLENGE
  * 24 zxid long | 32 round long | 40 challenge long of a VOTE
  * </pre>
  *
- * @param tag chosen by who votes; whoever answers says it again
- * @param state what the sender is doing; LOOKING in a vote, whatever it does
- * @param leader whom it votes for or follows
- * @param zxid what that leader claimed as its last one
- * @param round in which the vote was cast, or the sender is
- * @param challenge that the receiver gave out for this tag; 0 without challenges
+ * @param tag chosen by the voter and echoed in the response
+ * @param state the sender's state; always LOOKING in a vote
+ * @param leader the server that the sender votes for or follows
+ * @param zxid the last zxid that this server claimed
+ * @param round the round of the vote, or the sender's current round
+ * @param challenge the challenge that the receiver issued for this tag; 0 if challenges are not used
  */
 public record VoteDatagram(
         Kind kind, long tag, PeerState state, ServerId leader, Zxid zxid, long round, long challenge) {
-    /** The length of each. */
+    /** The size of every datagram. */
     public static final int BYTES = 48;
 
     private static final ServerId NO_LEADER = new ServerId(0);
 
-    /** What it is, by its number on the wire. */
+    /** The message type. The ordinal is the wire value. */
     public enum Kind {
-        /** Asks for the challenge that a vote with this tag has to carry. */
+        /** Requests the challenge that a vote with this tag must carry. */
         REQUEST,
-        /** The challenge. */
+        /** The response to a challenge request. */
         CHALLENGE,
-        /** A vote of a server that looks for a leader. */
+        /** The vote of a looking server. */
         VOTE,
-        /** A vote arrived; with the state and the vote of who got it. */
+        /** Acknowledges a vote, and carries the state and vote of the acknowledging server. */
         ACK;
 
         private static final Kind[] ALL = values();
     }
 
-    /** Asks for the challenge for {@code tag}. */
+    /** Returns a challenge request for {@code tag}. */
     public static VoteDatagram request(long tag) {
         return new VoteDatagram(Kind.REQUEST, tag, PeerState.LOOKING, NO_LEADER, Zxid.ZERO, 0, 0);
     }
 
-    /** Gives it, from a server in this state. */
+    /** Returns a challenge from a server in the given state. */
     public static VoteDatagram challenge(long tag, PeerState state, long challenge) {
         return new VoteDatagram(Kind.CHALLENGE, tag, state, NO_LEADER, Zxid.ZERO, 0, challenge);
     }
 
-    /** A vote; {@code challenge} is 0 where none is asked for. */
+    /** Returns a vote. {@code challenge} is 0 if challenges are not used. */
     public static VoteDatagram vote(long tag, ServerId leader, Zxid zxid, long round, long challenge) {
         return new VoteDatagram(Kind.VOTE, tag, PeerState.LOOKING, leader, zxid, round, challenge);
     }
 
-    /** The answer to a vote. */
+    /** Returns the acknowledgment of a vote. */
     public static VoteDatagram ack(long tag, PeerState state, ServerId leader, Zxid zxid, long round) {
         return new VoteDatagram(Kind.ACK, tag, state, leader, zxid, round, 0);
     }
 
     /**
-     * Reads a datagram; what is behind 48 bytes is ignored.
+     * Decodes a datagram. Bytes after the first 48 are ignored.
      *
-     * @throws MalformedException if the datagram is to be ignored, with a state that servers of 3.4 do not send among others
+     * @throws MalformedException if the datagram must be ignored, for example because it has a state that 3.4 servers never send
      */
     public static VoteDatagram decode(Bytes datagram) {
         if (datagram.length() < BYTES) {
@@ -96,7 +96,7 @@ public record VoteDatagram(
                         kind == Kind.VOTE ? in.readLong() : 0);
     }
 
-    /** All 48 bytes. */
+    /** Encodes the 48-byte datagram. */
     public Bytes encode() {
         JuteWriter out = new JuteWriter(BYTES);
         out.writeInt(kind.ordinal());

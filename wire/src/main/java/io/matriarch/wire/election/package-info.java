@@ -1,5 +1,5 @@
 /**
- * What servers say to each other on the election port: the opening of a connection and notifications.
+ * The messages on the election port: the initial message of a connection, and notifications.
  *
  * <p>Source: ELECTION-1 and ELECTION-2. Uses {@code io.matriarch.wire} only.
  */

@@ -9,16 +9,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * The data of ACKEPOCH (ZAB-4): epoch int.
  *
- * @param epoch the learner's current epoch, {@link #DO_NOT_COUNT} if it promised this epoch before
+ * @param epoch the learner's currentEpoch, or {@link #DO_NOT_COUNT} if it has already accepted the new epoch
  */
 public record AckEpoch(int epoch) {
-    /** The learner follows, but its promise was given already. */
+    /** The learner accepted this epoch earlier. It follows the leader, but does not count toward the quorum for the epoch. */
     public static final int DO_NOT_COUNT = -1;
 
     /**
-     * Reads the packet's data.
+     * Decodes the packet's data.
      *
-     * @throws MalformedException if there is none
+     * @throws MalformedException if the data is missing
      */
     public static AckEpoch decode(@Nullable Bytes data) {
         if (data == null) {

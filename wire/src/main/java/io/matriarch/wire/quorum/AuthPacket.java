@@ -8,30 +8,29 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One step of SASL between servers, on either port (ELECTION-1.10, ZAB-2.3). Packets follow one another without a
- * length prefix.
+ * One step of a SASL exchange between servers, on either port (ELECTION-1.10, ZAB-2.3). Packets have no length prefix.
  *
  * <pre>
  * magic long | status int: 0 in progress, 1 success, -1 error | token buffer: length int, -1 for none | bytes
  * </pre>
  *
- * @param token of the mechanism; null for none
+ * @param token the token of the SASL mechanism; null if there is none
  */
 public record AuthPacket(Status status, @Nullable Bytes token) {
-    /** What every packet begins with: neither a length of a notification nor a type of a quorum packet. */
+    /** The first bytes of every packet. They are neither a valid notification length nor a quorum packet type. */
     public static final long MAGIC = 0x5F24_3501_3501_EDCCL;
-    /** The longest token taken; those of DIGEST-MD5 and Kerberos are far shorter. */
+    /** The maximum token size. DIGEST-MD5 and Kerberos tokens are much smaller. */
     public static final int MAX_TOKEN_BYTES = 64 * 1024;
 
     private static final int HEADER_BYTES = 16;
 
-    /** How far the exchange is, as its sender sees it. */
+    /** The state of the exchange according to the sender. */
     public enum Status {
         /** A further token is expected. */
         IN_PROGRESS(0),
-        /** The dialler is who it says. */
+        /** The connecting server is authenticated. */
         SUCCESS(1),
-        /** The dialler is not, or broke the rules. */
+        /** The connecting server failed authentication or violated the protocol. */
         ERROR(-1);
 
         private final int code;
@@ -54,16 +53,15 @@ public record AuthPacket(Status status, @Nullable Bytes token) {
         Objects.requireNonNull(status, "status");
     }
 
-    /** Whether a stream that begins with this byte can begin with a packet; no other message between servers does. */
+    /** Whether {@code first} can be the first byte of an authentication packet. No other message between servers starts with it. */
     public static boolean canBeginWith(byte first) {
         return first == (byte) (MAGIC >>> 56);
     }
 
     /**
-     * Reads a packet and moves {@code in} behind it; returns null and leaves {@code in} where it is if more bytes must
-     * come first.
+     * Reads a packet and advances {@code in} past it. If the packet is incomplete, returns null and leaves the position unchanged.
      *
-     * @throws MalformedException if this is no packet, or its token is too long
+     * @throws MalformedException if the input is not an authentication packet or its token is too long
      */
     public static @Nullable AuthPacket tryDecode(JuteReader in) {
         int start = in.position();
@@ -85,7 +83,7 @@ public record AuthPacket(Status status, @Nullable Bytes token) {
         return new AuthPacket(status, length < 0 ? null : in.readRaw(length));
     }
 
-    /** All bytes. */
+    /** Encodes the packet. */
     public Bytes encode() {
         JuteWriter out = new JuteWriter();
         out.writeLong(MAGIC);

@@ -5,11 +5,11 @@ import io.matriarch.wire.JuteReader;
 import io.matriarch.wire.JuteWriter;
 
 /**
- * What only our servers can do, announced behind the fields that Apache reads in LearnerInfo and LEADERINFO; Apache
- * ignores bytes there (ZAB-4). Eight bytes: magic int "MTRC", bits int. A peer without them has none.
+ * The protocol extensions that a Matriarch server announces after the standard fields of LearnerInfo and LEADERINFO (ZAB-4). ZooKeeper
+ * ignores these eight bytes: magic int "MTRC", bits int. A peer that does not send them has no capabilities.
  */
 public final class Capabilities {
-    /** A peer without any: every Apache server. */
+    /** No capabilities, as for every ZooKeeper server. */
     public static final int NONE = 0;
 
     private static final int MAGIC = 0x4D545243;
@@ -17,7 +17,7 @@ public final class Capabilities {
 
     private Capabilities() {}
 
-    /** The bits behind the known fields; {@link #NONE} if there is no such trailer. */
+    /** Reads the capability bits after the standard fields. Returns {@link #NONE} if they are absent. */
     static int decode(JuteReader in) {
         if (in.remaining() < SIZE_BYTES || in.readInt() != MAGIC) {
             return NONE;
@@ -25,7 +25,7 @@ public final class Capabilities {
         return in.readInt();
     }
 
-    /** Writes the trailer; nothing for {@link #NONE}, so that the record is exactly Apache's. */
+    /** Writes the trailer. Writes nothing for {@link #NONE}, so that the record is identical to ZooKeeper's. */
     static void encode(JuteWriter out, int bits) {
         if (bits != NONE) {
             out.writeInt(MAGIC);

@@ -7,19 +7,19 @@ import io.matriarch.wire.MalformedException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data of REQUEST (ZAB-4, ZAB-13): sessionId long, cxid int, opcode int, request record. The client's identities are
- * in the packet's auth.
+ * The data of REQUEST (ZAB-4, ZAB-13): sessionId long, cxid int, opcode int, request record. The client's identities are in the packet's
+ * auth field.
  *
- * @param sessionId the session that asks
+ * @param sessionId the requesting session
  * @param cxid the client's xid
- * @param opcode the operation
- * @param body the record of the operation, as it came from the client
+ * @param opcode the operation code
+ * @param body the operation's record, as the client sent it
  */
 public record ForwardedRequest(long sessionId, int cxid, int opcode, Bytes body) {
     /**
-     * Reads the packet's data.
+     * Decodes the packet's data.
      *
-     * @throws MalformedException if there is none, or too little
+     * @throws MalformedException if the data is missing or truncated
      */
     public static ForwardedRequest decode(@Nullable Bytes data) {
         if (data == null) {

@@ -7,22 +7,22 @@ import io.matriarch.wire.MalformedException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data of a short heartbeat, a PING from a leader of ours to a learner of ours that asked for it; Apache's pings carry
- * none. In the place of the zxid is the heartbeat's number with its sign changed, so that no answer to it can be taken for one to an ordinary
+ * The data of a fast heartbeat: a PING from a Matriarch leader to a Matriarch learner that announced the capability. ZooKeeper's pings have
+ * no data. The zxid field carries the negated heartbeat number, so that a response cannot be confused with the response to an ordinary
  * ping.
  *
  * <pre>
- * patienceMillis int
- * leastMillis    int, only if it is less
+ * timeout in milliseconds          int
+ * minimum timeout in milliseconds  int, only if it is less than the timeout
  * </pre>
  *
- * @param patienceMillis how long the learner is to wait for another heartbeat before it looks for a leader, at least 1
- * @param leastMillis how long it waits even if the leader's machine does not answer (ZAB-R29), 1 to {@code patienceMillis}
+ * @param patienceMillis how long the learner waits for the next heartbeat before it starts an election; at least 1
+ * @param leastMillis how long it waits even if the leader's host is unreachable (ZAB-R29); from 1 to {@code patienceMillis}
  */
 public record Heartbeat(int patienceMillis, int leastMillis) {
     private static final int LENGTH = 8;
 
-    /** Refuses times that contradict each other. */
+    /** Rejects inconsistent timeouts. */
     public Heartbeat {
         if (leastMillis < 1 || leastMillis > patienceMillis) {
             throw new MalformedException(
@@ -30,15 +30,15 @@ public record Heartbeat(int patienceMillis, int leastMillis) {
         }
     }
 
-    /** One whose receiver waits for so long in any case. */
+    /** Creates a heartbeat whose minimum timeout equals its timeout. */
     public Heartbeat(int patienceMillis) {
         this(patienceMillis, patienceMillis);
     }
 
     /**
-     * Reads the packet's data; bytes behind are ignored.
+     * Decodes the packet's data and ignores trailing bytes.
      *
-     * @throws MalformedException if there is none, or no time to wait
+     * @throws MalformedException if the data is missing or a timeout is invalid
      */
     public static Heartbeat decode(@Nullable Bytes data) {
         if (data == null) {
@@ -59,12 +59,12 @@ public record Heartbeat(int patienceMillis, int leastMillis) {
         return out.toBytes();
     }
 
-    /** What stands in the place of the zxid; {@code number} counts from 1. */
+    /** Returns the value of the zxid field for a heartbeat. {@code number} starts at 1. */
     public static long zxidOf(long number) {
         return -number;
     }
 
-    /** The number behind what {@link #zxidOf} made. */
+    /** Returns the heartbeat number in a zxid field; the inverse of {@link #zxidOf}. */
     public static long numberOf(long zxid) {
         return -zxid;
     }

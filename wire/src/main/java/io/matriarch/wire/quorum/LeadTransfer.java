@@ -8,65 +8,67 @@ import io.matriarch.wire.ServerId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data of TRANSFER, which only servers of ours that announced it send each other: the lead passes to another server
- * without an election. In the place of the zxid is a number that the asker chose, which the answer repeats.
+ * The data of TRANSFER, which moves leadership to another server without an election. It is sent only between Matriarch servers that
+ * announced the capability. The zxid field carries a number that the requester chooses and the response echoes.
  *
  * <pre>
  * kind int (0 ask, 1 answer, 2 go, 3 prepare, 4 prepared) | server long | isDone boolean | text ustring
  * </pre>
  *
- * @param kind what this packet is
- * @param server who is to lead
- * @param isDone in an answer: whether that server leads now, as far as the leader before it can tell
- * @param text in an answer: what happened, for people; else empty
+ * @param kind the message type
+ * @param server the new leader
+ * @param isDone in a response, whether that server is now the leader, as far as the old leader knows
+ * @param text in a response, a human-readable description of the outcome; otherwise empty
  */
 public record LeadTransfer(Kind kind, ServerId server, boolean isDone, String text) {
-    /** Longest text that is read, in bytes. */
+    /** The maximum size of the packet's data, in bytes. */
     private static final int MAX_BYTES = 4096;
 
-    /** What a TRANSFER says. */
+    /** The message types of TRANSFER. */
     public enum Kind {
-        /** Learner to leader: let {@code server} lead. */
+        /** Learner to leader: requests a transfer to {@code server}. */
         ASK,
-        /** Leader to learner: what became of it. */
+        /** Leader to learner: the outcome of the request. */
         ANSWER,
-        /** Leader to learner: I have stopped, all that I proposed is committed on this link; turn to {@code server}. */
+        /**
+         * Leader to learner: follow {@code server}. The leader has stepped down, and all its proposals are committed on this connection.
+         */
         GO,
-        /** Leader to learner: {@code server} is to lead soon; have a link to it open by then, or your port if it is you. */
+        /** Leader to learner: connect to {@code server}, which will soon lead. If the learner is that server, it opens its quorum port. */
         PREPARE,
-        /** Learner to leader: that is done. */
+        /** Learner to leader: the preparation is complete. */
         PREPARED
     }
 
-    /** Let {@code server} lead. */
+    /** Returns a request to transfer leadership to {@code server}. */
     public static LeadTransfer ask(ServerId server) {
         return new LeadTransfer(Kind.ASK, server, false, "");
     }
 
-    /** What became of it. */
+    /** Returns the response to a transfer request. */
     public static LeadTransfer answer(ServerId server, boolean isDone, String text) {
         return new LeadTransfer(Kind.ANSWER, server, isDone, text);
     }
 
-    /** Turn to {@code server}. */
+    /** Returns the instruction to follow {@code server}. */
     public static LeadTransfer go(ServerId server) {
         return new LeadTransfer(Kind.GO, server, false, "");
     }
 
-    /** {@code server} is to lead soon. */
+    /** Returns the announcement that {@code server} will soon lead. */
     public static LeadTransfer prepare(ServerId server) {
         return new LeadTransfer(Kind.PREPARE, server, false, "");
     }
 
-    /** We can turn to {@code server} at once. */
+    /** Returns the confirmation that the learner can switch to {@code server} immediately. */
     public static LeadTransfer prepared(ServerId server) {
         return new LeadTransfer(Kind.PREPARED, server, false, "");
     }
 
     /**
-     * Reads the packet's data.
+     * Decodes the packet's data.
      *
-     * @throws MalformedException if it is none of these
+     * @throws MalformedException if the data is missing or too long, or the message type is unknown
      */
     public static LeadTransfer decode(@Nullable Bytes data) {
         if (data == null || data.length() > MAX_BYTES) {

@@ -8,10 +8,10 @@ import io.matriarch.wire.MalformedException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data of LEADERINFO (ZAB-4): protocolVersion int, then our capabilities; Apache reads the first four bytes only.
+ * The data of LEADERINFO (ZAB-4): protocolVersion int, followed by Matriarch's capabilities. ZooKeeper reads only the first four bytes.
  *
  * @param protocolVersion {@link LearnerInfo#PROTOCOL_VERSION}
- * @param capabilities bits, {@link Capabilities#NONE} for Apache
+ * @param capabilities the capability bits; {@link Capabilities#NONE} for ZooKeeper
  * @param ensemble the leader's ensemble, if known
  */
 public record LeaderInfo(int protocolVersion, int capabilities, EnsembleId ensemble) {

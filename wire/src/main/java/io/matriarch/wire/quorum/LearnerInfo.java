@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
  * The data of FOLLOWERINFO and OBSERVERINFO (ZAB-4).
  *
  * <pre>
- * serverid long | protocolVersion int | configVersion long | capabilities, ours only
+ * serverid long | protocolVersion int | configVersion long | capabilities, Matriarch only
  * </pre>
  *
- * @param sid who is calling, not authenticated
- * @param protocolVersion {@link #PROTOCOL_VERSION}; less means before 3.4, to be closed
- * @param configVersion version of its committed configuration
- * @param capabilities bits, {@link Capabilities#NONE} for Apache
+ * @param sid the learner's server id, which is not authenticated
+ * @param protocolVersion {@link #PROTOCOL_VERSION}; a lower value means a release before 3.4, whose connection must be closed
+ * @param configVersion the version of the learner's committed configuration
+ * @param capabilities the capability bits; {@link Capabilities#NONE} for ZooKeeper
  * @param ensemble the ensemble that the learner's history belongs to, if known
  */
 public record LearnerInfo(
@@ -30,18 +30,18 @@ public record LearnerInfo(
 
     private static final int BYTES_OF_34 = 12;
 
-    /** Whether a server of ZooKeeper 3.4 says this: it knows no version of configurations, and leaves the field out. */
+    /** Whether the data comes from ZooKeeper 3.4, which omits the configuration version. */
     public static boolean isOf34(@Nullable Bytes data) {
         return data != null && data.length() == BYTES_OF_34;
     }
 
-    /** The protocol since 3.4. */
+    /** The protocol version since ZooKeeper 3.4. */
     public static final int PROTOCOL_VERSION = 0x10000;
 
     /**
-     * Reads the packet's data by position, as Apache: fields that are missing at the end are 0, bytes behind are ignored.
+     * Decodes the packet's data as ZooKeeper does: missing trailing fields are 0, and extra bytes are ignored.
      *
-     * @throws MalformedException if there is not even an id (observers before 3.4, which we do not serve)
+     * @throws MalformedException if the server id is missing, as with unsupported observers before 3.4
      */
     public static LearnerInfo decode(@Nullable Bytes data) {
         if (data == null || data.length() < 8) {

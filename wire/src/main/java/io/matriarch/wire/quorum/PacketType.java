@@ -14,13 +14,13 @@ public final class PacketType {
     /** L to F: apply the transaction. */
     public static final int COMMIT = 4;
 
-    /** Both ways: still there; the answer carries touched sessions. */
+    /** Both directions: a liveness check. The response carries the touched sessions. */
     public static final int PING = 5;
 
-    /** Both ways: is this session alive. */
+    /** Both directions: the request to revalidate a session, and its response. */
     public static final int REVALIDATE = 6;
 
-    /** L to F,O: answer to a sync. */
+    /** L to F,O: the response to a sync. */
     public static final int SYNC = 7;
 
     /** L to O: a committed transaction. */
@@ -29,7 +29,7 @@ public final class PacketType {
     /** L to F: commit of a reconfig. */
     public static final int COMMITANDACTIVATE = 9;
 
-    /** L to F,O: the end of the history to take over. */
+    /** L to F,O: the end of the history sent during synchronization. */
     public static final int NEWLEADER = 10;
 
     /** F to L: the first packet. */
@@ -41,10 +41,10 @@ public final class PacketType {
     /** L to F,O: missing transactions follow. */
     public static final int DIFF = 13;
 
-    /** L to F,O: forget everything after. */
+    /** L to F,O: truncate the log after this zxid. */
     public static final int TRUNC = 14;
 
-    /** L to F,O: a snapshot follows, outside of packets. */
+    /** L to F,O: a snapshot follows as a raw stream. */
     public static final int SNAP = 15;
 
     /** O to L: the first packet. */
@@ -53,13 +53,13 @@ public final class PacketType {
     /** L to F,O: the new epoch. */
     public static final int LEADERINFO = 17;
 
-    /** F,O to L: the new epoch is promised. */
+    /** F,O to L: the learner has accepted the new epoch. */
     public static final int ACKEPOCH = 18;
 
     /** L to O: a committed reconfig. */
     public static final int INFORMANDACTIVATE = 19;
 
-    /** Ours alone, both ways: another server is to lead ({@link LeadTransfer}). */
+    /** Matriarch only, both directions: a leadership transfer ({@link LeadTransfer}). */
     public static final int TRANSFER = 20;
 
     /** Matriarch only, F,O to L: the learner's {@link TreeLimit}. */

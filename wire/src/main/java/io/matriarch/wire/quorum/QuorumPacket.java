@@ -11,29 +11,29 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One message between a learner and its leader (ZAB-3). Packets follow each other on the stream without any framing.
+ * One message between a learner and its leader (ZAB-3). Packets are sent back to back, without framing.
  *
  * <pre>
  * type int | zxid long | data buffer | authinfo vector of Id
  * </pre>
  *
- * @param type a {@link PacketType}, perhaps an unknown one
- * @param zxid its meaning depends on the type
- * @param data null or the type's own record
- * @param auth null except in REQUEST, where it must not be
+ * @param type a {@link PacketType}, possibly an unknown one
+ * @param zxid a value whose meaning depends on the type
+ * @param data the record for this type, or null
+ * @param auth the client's identities, required in REQUEST; otherwise null
  */
 public record QuorumPacket(
         int type, long zxid, @Nullable Bytes data, @Nullable List<Id> auth) {
-    /** Bytes of a packet with neither data nor auth. */
+    /** The size of a packet without data and auth. */
     public static final int MIN_BYTES = 20;
 
-    /** What Apache reads at most into one buffer or string with default settings (ZAB-1). */
+    /** ZooKeeper's default size limit for one buffer or string (ZAB-1). */
     public static final int DEFAULT_LENGTH_LIMIT = 2_097_150;
 
-    /** More identities than any connection has; a bound against nonsense. */
+    /** A sanity limit, above the number of identities that any connection has. */
     private static final int MAX_IDS = 4096;
 
-    /** The answer of {@link #sizeIfComplete} when more bytes must come first. */
+    /** Returned by {@link #sizeIfComplete} if more input is needed. */
     public static final int INCOMPLETE = -1;
 
     /** A packet without data. */
@@ -52,11 +52,10 @@ public record QuorumPacket(
     }
 
     /**
-     * How many bytes the packet at the start of {@code received} takes, or {@link #INCOMPLETE}. Looks at lengths only,
-     * so it is cheap to ask again. A packet larger than twice {@code lengthLimit} is refused, so what a stream decoder
-     * has to gather is bounded.
+     * Returns the size of the packet at the start of {@code received}, or {@link #INCOMPLETE}. It reads only lengths, so repeated calls are
+     * cheap. A packet larger than twice {@code lengthLimit} is rejected, which bounds the buffer of a stream decoder.
      *
-     * @throws MalformedException as soon as a length is negative or beyond {@code lengthLimit}
+     * @throws MalformedException as soon as a length is negative or exceeds {@code lengthLimit}
      */
     public static int sizeIfComplete(Bytes received, int lengthLimit) {
         JuteReader in = new JuteReader(received, lengthLimit);
@@ -83,11 +82,10 @@ public record QuorumPacket(
     }
 
     /**
-     * Reads one packet and moves {@code in} behind it; returns null and leaves {@code in} where it is if more bytes must
-     * come first. Data is a slice of the reader's range: a caller that reuses its receive buffer must copy the packet's
-     * bytes before decoding.
+     * Reads one packet and advances {@code in} past it. If the packet is incomplete, returns null and leaves the position unchanged. The
+     * data is a slice of the reader's range, so a caller that reuses its receive buffer must copy the bytes before decoding.
      *
-     * @throws MalformedException if no further bytes could make it a packet
+     * @throws MalformedException if the input is not the start of a valid packet
      */
     public static @Nullable QuorumPacket tryDecode(JuteReader in) {
         int start = in.position();
@@ -101,7 +99,7 @@ public record QuorumPacket(
         return decode(new JuteReader(packet));
     }
 
-    /** Reads one packet that is known to be complete, and moves {@code in} behind it. */
+    /** Reads one packet that is known to be complete, and advances {@code in} past it. */
     public static QuorumPacket decode(JuteReader in) {
         int type = in.readInt();
         long zxid = in.readLong();

@@ -9,14 +9,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The data of a learner's REVALIDATE (ZAB-4, ZAB-12): sessionId long, timeout int.
  *
- * @param sessionId the session whose client came to the learner
- * @param timeoutMillis its newly negotiated timeout
+ * @param sessionId the session that a client wants to resume on the learner
+ * @param timeoutMillis the newly negotiated timeout
  */
 public record Revalidation(long sessionId, int timeoutMillis) {
     /**
-     * Reads the packet's data.
+     * Decodes the packet's data.
      *
-     * @throws MalformedException if there is none, or too little
+     * @throws MalformedException if the data is missing or truncated
      */
     public static Revalidation decode(@Nullable Bytes data) {
         if (data == null) {

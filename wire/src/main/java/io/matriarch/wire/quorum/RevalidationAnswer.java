@@ -9,14 +9,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The data of the leader's REVALIDATE (ZAB-4, ZAB-12): sessionId long, valid boolean.
  *
- * @param sessionId the session asked about
- * @param valid whether it is alive, and now belongs to the learner that asked
+ * @param sessionId the session in the request
+ * @param valid whether the session is alive and now owned by the requesting learner
  */
 public record RevalidationAnswer(long sessionId, boolean valid) {
     /**
-     * Reads the packet's data.
+     * Decodes the packet's data.
      *
-     * @throws MalformedException if there is none, or too little
+     * @throws MalformedException if the data is missing or truncated
      */
     public static RevalidationAnswer decode(@Nullable Bytes data) {
         if (data == null) {

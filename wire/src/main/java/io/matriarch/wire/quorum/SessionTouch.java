@@ -10,19 +10,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One entry of a learner's PING answer (ZAB-4, ZAB-12): sessionId long, timeout int.
+ * One entry of a learner's PING response (ZAB-4, ZAB-12): sessionId long, timeout int.
  *
- * @param sessionId a session that its client touched since the last answer
- * @param timeoutMillis its timeout
+ * @param sessionId a session that was active since the last response
+ * @param timeoutMillis the session timeout
  */
 public record SessionTouch(long sessionId, int timeoutMillis) {
     /** Encoded length of one entry. */
     public static final int SIZE_BYTES = 12;
 
     /**
-     * Reads the data of a PING answer: entries up to the end. No data is an empty list.
+     * Decodes all entries of a PING response. Returns an empty list if there is no data.
      *
-     * @throws MalformedException if the last entry is cut
+     * @throws MalformedException if the last entry is truncated
      */
     public static List<SessionTouch> decodeAll(@Nullable Bytes data) {
         if (data == null || data.isEmpty()) {
@@ -40,7 +40,7 @@ public record SessionTouch(long sessionId, int timeoutMillis) {
         return Collections.unmodifiableList(Arrays.asList(touches));
     }
 
-    /** The data of a PING answer; empty, never null, for an empty list. */
+    /** Encodes the data of a PING response. An empty list yields empty data, never null. */
     public static Bytes encodeAll(List<SessionTouch> touches) {
         JuteWriter out = new JuteWriter(touches.size() * SIZE_BYTES);
         for (SessionTouch touch : touches) {

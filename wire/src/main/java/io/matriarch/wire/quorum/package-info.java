@@ -1,5 +1,5 @@
 /**
- * What servers say to each other on the leader's port: quorum packets and the records inside their data.
+ * The messages on the quorum port: quorum packets and the records in their data.
  *
  * <p>Source: ZAB-3, ZAB-4, ZAB-12 and ZAB-13. Uses {@code io.matriarch.wire} only.
  */

@@ -4,7 +4,7 @@ import io.matriarch.wire.JuteWriter;
 import io.matriarch.wire.client.OpCode;
 
 /**
- * Body of check, inside multi only: at top level it makes logs unreadable to Apache (ZAB-6.1).
+ * The body of check. It is valid only inside a multi, because ZooKeeper cannot read a log with a top-level check (ZAB-6.1).
  *
  * @param path the znode
  * @param version its version

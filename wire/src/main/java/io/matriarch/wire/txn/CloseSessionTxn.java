@@ -7,15 +7,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Body of closeSession (ZAB-6.4); the session is the header's clientId.
+ * The body of closeSession (ZAB-6.4). The session is the header's clientId.
  *
- * @param paths the ephemeral znodes that go with it; null if there is no body (3.5, or {@code closeSessionTxn.enabled}
- *     false), which means those known locally
+ * @param paths the ephemeral znodes to delete; null if there is no body (3.5, or {@code closeSessionTxn.enabled} is false), in which case
+ *     each server deletes those that it knows
  */
 public record CloseSessionTxn(@Nullable List<String> paths) implements TxnBody {
     /**
-     * Reads what follows the header. Compat: an Apache leader that writes no body may still write the digest. Twelve
-     * bytes that start with the digest's version can be nothing else, since two paths do not fit into eight bytes.
+     * Reads the bytes after the header. Compat: a ZooKeeper leader that writes no body may still write the digest. Twelve bytes that start
+     * with the digest version must be a digest, because two paths do not fit into eight bytes.
      */
     static CloseSessionTxn decode(JuteReader in) {
         boolean bare =

@@ -8,11 +8,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Body of createContainer.
+ * The body of createContainer.
  *
- * @param path the final path, with its sequence number
- * @param data the data, perhaps null
- * @param acl the access list, already expanded by the leader
+ * @param path the final path, including any sequence number
+ * @param data the data, possibly null
+ * @param acl the ACL, already expanded by the leader
  * @param parentCVersion the parent's internal child version after this creation
  */
 public record CreateContainerTxn(String path, @Nullable Bytes data, List<Acl> acl, int parentCVersion)

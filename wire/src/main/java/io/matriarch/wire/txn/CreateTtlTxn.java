@@ -8,13 +8,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Body of createTTL.
+ * The body of createTTL.
  *
- * @param path the final path, with its sequence number
- * @param data the data, perhaps null
- * @param acl the access list, already expanded by the leader
+ * @param path the final path, including any sequence number
+ * @param data the data, possibly null
+ * @param acl the ACL, already expanded by the leader
  * @param parentCVersion the parent's internal child version after this creation
- * @param ttl milliseconds, 1 to 2^40-1
+ * @param ttl the TTL in milliseconds, from 1 to 2^40-1
  */
 public record CreateTtlTxn(String path, @Nullable Bytes data, List<Acl> acl, int parentCVersion, long ttl)
         implements TxnBody {

@@ -9,18 +9,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Body of create and create2.
+ * The body of create and create2.
  *
- * @param path the final path, with its sequence number
- * @param data the data, perhaps null
- * @param acl the access list, already expanded by the leader
- * @param ephemeral whether the transaction's session owns it
- * @param parentCVersion the parent's internal child version after this creation; -1 in the form before 3.4,
- *     which ends without it and means "one more"
+ * @param path the final path, including any sequence number
+ * @param data the data, possibly null
+ * @param acl the ACL, already expanded by the leader
+ * @param ephemeral whether the transaction's session owns the znode
+ * @param parentCVersion the parent's internal child version after this creation; -1 for the format before 3.4, which omits the field and
+ *     increments the version
  */
 public record CreateTxn(String path, @Nullable Bytes data, List<Acl> acl, boolean ephemeral, int parentCVersion)
         implements TxnBody {
-    /** The parentCVersion of the form before 3.4. */
+    /** The parentCVersion of the format before 3.4, which means "increment by one". */
     public static final int INCREMENT = -1;
 
     static CreateTxn decode(JuteReader in) {

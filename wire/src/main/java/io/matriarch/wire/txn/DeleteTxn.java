@@ -4,9 +4,9 @@ import io.matriarch.wire.JuteWriter;
 import io.matriarch.wire.client.OpCode;
 
 /**
- * Body of delete and deleteContainer.
+ * The body of delete and deleteContainer.
  *
- * @param path what goes
+ * @param path the znode to delete
  */
 public record DeleteTxn(String path) implements TxnBody {
     @Override

@@ -4,9 +4,9 @@ import io.matriarch.wire.JuteWriter;
 import io.matriarch.wire.client.OpCode;
 
 /**
- * Body of a failed operation.
+ * The body of a failed operation.
  *
- * @param err the error code. Inside a failed multi from an Apache leader it may be garbage (ZAB-6.3)
+ * @param err the error code; inside a failed multi from a ZooKeeper leader it may be arbitrary (ZAB-6.3)
  */
 public record ErrorTxn(int err) implements TxnBody {
     @Override

@@ -6,11 +6,11 @@ import io.matriarch.wire.client.OpCode;
 import java.util.List;
 
 /**
- * Body of setACL.
+ * The body of setACL.
  *
  * @param path the znode
- * @param acl the new access list, already expanded by the leader
- * @param version the aversion after this
+ * @param acl the new ACL, already expanded by the leader
+ * @param version the new aversion
  */
 public record SetAclTxn(String path, List<Acl> acl, int version) implements TxnBody {
     @Override

@@ -6,11 +6,11 @@ import io.matriarch.wire.client.OpCode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Body of setData and reconfig.
+ * The body of setData and reconfig.
  *
  * @param path the znode; {@code /zookeeper/config} in a reconfig
- * @param data the new data, perhaps null
- * @param version the version after this; -1 in a reconfig
+ * @param data the new data, possibly null
+ * @param version the new version; -1 in a reconfig
  */
 public record SetDataTxn(String path, @Nullable Bytes data, int version) implements TxnBody {
     @Override

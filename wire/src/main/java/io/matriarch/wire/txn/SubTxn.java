@@ -13,10 +13,10 @@ import io.matriarch.wire.client.OpCode;
  * @param body its body; an {@link ErrorTxn} for type -1
  */
 public record SubTxn(int type, TxnBody body) {
-    /** Bytes of the shortest part. */
+    /** The minimum encoded size of a part. */
     static final int MIN_BYTES = 8;
 
-    /** Refuses a body of another type. */
+    /** Rejects a body that does not match the type. */
     public SubTxn {
         if (!isLegal(type) || !body.isBodyOf(type)) {
             throw new IllegalArgumentException(OpCode.name(type) + " inside a multi with " + body);
@@ -33,12 +33,12 @@ public record SubTxn(int type, TxnBody body) {
         if (data == null) {
             throw new MalformedException("null body inside a multi", at);
         }
-        // Compat: in a failed multi Apache turns types to -1 but leaves the old bodies, so only the first int of one
-        // is read and the rest ignored (ZAB-6.3).
+        // Compat: in a failed multi, ZooKeeper changes the types to -1 but keeps the old bodies. Only the first int of
+        // such a body is read (ZAB-6.3).
         return new SubTxn(type, TxnBody.decode(type, new JuteReader(data)));
     }
 
-    /** Bytes that it takes within its multi. */
+    /** Returns the encoded size of this part. */
     public long sizeBytes() {
         return MIN_BYTES + body.sizeBytes();
     }

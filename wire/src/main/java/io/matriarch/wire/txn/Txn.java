@@ -8,31 +8,31 @@ import io.matriarch.wire.client.OpCode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A transaction as PROPOSAL and INFORM carry it and the log stores it (ZAB-6): {@link TxnHeader}, body, perhaps
- * {@link TxnDigest}, filling the whole buffer. For one zxid different servers may hold different bytes of the same
- * meaning (ZAB-6.3), so never compare logs byte by byte.
+ * A transaction as carried by PROPOSAL and INFORM and stored in the log (ZAB-6). It consists of a {@link TxnHeader}, a body and an optional
+ * {@link TxnDigest}, and fills the whole buffer. Servers may hold different but equivalent encodings of one transaction (ZAB-6.3), so never
+ * compare logs byte by byte.
  *
- * @param header who, when, what
- * @param body what exactly
- * @param digest of the tree afterwards; null where the leader gives none
+ * @param header the session, zxid, time and type
+ * @param body the change
+ * @param digest the digest of the tree after the transaction; null if the leader provides none
  */
 public record Txn(TxnHeader header, TxnBody body, @Nullable TxnDigest digest) {
-    /** Refuses what other servers could not read. */
+    /** Rejects a transaction that other servers could not read. */
     public Txn {
         if (!body.isBodyOf(header.type()) || header.type() == OpCode.CHECK) {
             throw new IllegalArgumentException("invalid transaction: " + OpCode.name(header.type()) + " with " + body);
         }
         if (digest != null && body instanceof CloseSessionTxn close && close.paths() == null) {
-            // Apache would take the digest for a list of paths (ZAB-6.4).
+            // ZooKeeper would read the digest as a list of paths (ZAB-6.4).
             throw new IllegalArgumentException("a closeSession without a body must not have a digest");
         }
     }
 
     /**
-     * Reads a whole buffer. Tolerates every form that ZAB-6 lists: creations from before 3.4, closeSession without a
-     * body, with or without a digest (which is then dropped), garbage in the failed parts of a multi.
+     * Decodes a whole buffer. Accepts every format in ZAB-6: creates from before 3.4, a closeSession without a body (its digest, if any, is
+     * dropped), and arbitrary bytes in the failed parts of a multi.
      *
-     * @throws MalformedException if it is no transaction, an unknown one, or a check at top level
+     * @throws MalformedException if the transaction is malformed, has an unknown type, or is a top-level check
      */
     public static Txn decode(Bytes bytes) {
         JuteReader in = new JuteReader(bytes);
@@ -51,12 +51,12 @@ public record Txn(TxnHeader header, TxnBody body, @Nullable TxnDigest digest) {
         return out.toBytes();
     }
 
-    /** Bytes that {@link #encode()} gives. */
+    /** Returns the size of the result of {@link #encode()}. */
     public long sizeBytes() {
         return TxnHeader.SIZE_BYTES + body.sizeBytes() + (digest == null ? 0 : TxnDigest.SIZE_BYTES);
     }
 
-    /** Writes the same. */
+    /** Writes the encoded transaction to {@code out}. */
     public void encode(JuteWriter out) {
         header.encode(out);
         body.encode(out);

@@ -8,8 +8,8 @@ import io.matriarch.wire.client.OpCode;
 import java.util.List;
 
 /**
- * What a transaction does (ZAB-6.1). The order of components is the order on the wire. One body serves several types:
- * see {@link #isBodyOf(int)}.
+ * The body of a transaction (ZAB-6.1). Components are in wire order. One body class can serve several transaction types; see {@link
+ * #isBodyOf(int)}.
  */
 public sealed interface TxnBody
         permits CreateTxn,
@@ -29,13 +29,13 @@ public sealed interface TxnBody
     /** Whether a transaction, or part of a multi, of {@code type} has this body. */
     boolean isBodyOf(int type);
 
-    /** Bytes that {@link #encode} writes. */
+    /** Returns the number of bytes that {@link #encode} writes. */
     long sizeBytes();
 
     /**
-     * Reads the body of {@code type} and nothing behind it.
+     * Reads the body of {@code type} and leaves any following bytes unread.
      *
-     * @throws MalformedException if it cannot be read, or no such type exists
+     * @throws MalformedException if the body cannot be decoded or the type is unknown
      */
     static TxnBody decode(int type, JuteReader in) {
         return switch (type) {

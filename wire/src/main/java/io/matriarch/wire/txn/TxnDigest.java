@@ -4,13 +4,13 @@ import io.matriarch.wire.JuteReader;
 import io.matriarch.wire.JuteWriter;
 
 /**
- * The digest of the tree after a transaction (ZAB-6.2): version int, treeDigest long; 12 bytes.
+ * The digest of the tree after a transaction (ZAB-6.2), in 12 bytes: version int, treeDigest long.
  *
- * @param version how it was computed, {@link #VERSION} today; only equal versions compare
+ * @param version the version of the algorithm, currently {@link #VERSION}; only digests of the same version are comparable
  * @param value the digest
  */
 public record TxnDigest(int version, long value) {
-    /** The computation of DISK-9. */
+    /** The version of the algorithm in DISK-9. */
     public static final int VERSION = 2;
 
     /** Encoded length. */

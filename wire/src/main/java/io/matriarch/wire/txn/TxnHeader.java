@@ -5,13 +5,13 @@ import io.matriarch.wire.JuteWriter;
 import io.matriarch.wire.Zxid;
 
 /**
- * What every transaction starts with (ZAB-6.1): clientId long, cxid int, zxid long, time long, type int; 32 bytes.
+ * The 32-byte header of every transaction (ZAB-6.1): clientId long, cxid int, zxid long, time long, type int.
  *
- * @param clientId the session that asked; 0 for what the leader does on its own
- * @param cxid the client's xid; 0 where there is none
- * @param zxid the transaction's place in the history
- * @param timeMillis the leader's wall clock
- * @param type an operation code; -1 if the operation failed
+ * @param clientId the requesting session; 0 for a transaction initiated by the leader
+ * @param cxid the client's xid; 0 if there is none
+ * @param zxid the transaction id
+ * @param timeMillis the leader's wall-clock time
+ * @param type the operation code; -1 if the operation failed
  */
 public record TxnHeader(long clientId, int cxid, Zxid zxid, long timeMillis, int type) {
     /** Encoded length. */

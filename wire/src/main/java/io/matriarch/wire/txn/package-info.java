@@ -1,5 +1,5 @@
 /**
- * Transactions: what a proposal carries and a log record holds.
+ * Transactions, which are the payload of proposals and log records.
  *
  * <p>Source: ZAB-6. Uses {@code io.matriarch.wire} and the operation codes of {@code io.matriarch.wire.client}.
  */
