@@ -37,7 +37,7 @@ class DemoTest {
                 .contains(
                         "1  Servers",
                         "2  Candidates",
-                        "3  A candidate",
+                        "3  A waiting candidate",
                         "4  The leading server",
                         "server 2 leads epoch 1",
                         "server 3 joined the existing leader",
