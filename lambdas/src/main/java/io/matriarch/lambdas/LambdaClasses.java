@@ -66,7 +66,7 @@ final class LambdaClasses {
         String name = lambda.self().getInternalName();
         if (given.containsKey(name)) {
             throw new IllegalArgumentException(
-                    "the class " + name + " has the name that a lambda would get; rename it");
+                    "the class " + name + " has the same name as a generated lambda class; rename it");
         }
         ClassNode host = caller.nestHostClass == null ? caller : given.get(caller.nestHostClass);
         if (host == null) {

@@ -67,7 +67,7 @@ class LambdaJarTest {
         String name = "io/matriarch/lambdas/Samples$Lambda1";
         entries.put(name + ".class", LambdaClasses.of(entries.values()).get(name));
 
-        assertThatThrownBy(() -> copied(entries)).hasMessageContaining(name + " has the name that a lambda would get");
+        assertThatThrownBy(() -> copied(entries)).hasMessageContaining(name + " has the same name");
     }
 
     private static Map<String, Object> outcomes(Map<String, Callable<?>> samples) throws Exception {

@@ -109,7 +109,7 @@ class FailingForceTest {
 
             assertThat(reason.isClean()).isFalse();
             assertThat(reason.exitCode()).isEqualTo(HaltReason.EXIT_STORAGE);
-            assertThat(reason.text()).contains("disk gone", "version-2", "check the disk", "start the server again");
+            assertThat(reason.text()).contains("disk gone", "version-2", "check the disk", "restart");
             // The two other disks are a quorum: they may have acknowledged it before the leader stopped.
             boolean isAcknowledged =
                     failing.handle((bytes, failure) -> failure == null).get();

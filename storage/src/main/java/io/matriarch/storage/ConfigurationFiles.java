@@ -150,7 +150,7 @@ public final class ConfigurationFiles {
         try {
             return path.contains(DYNAMIC) ? Long.parseLong(path.substring(dot + 1), 16) : 0;
         } catch (NumberFormatException e) {
-            throw new StorageException(path + ": the name must end in the version in hexadecimal digits", e);
+            throw new StorageException(path + ": the file name must end with the version in hexadecimal", e);
         }
     }
 
@@ -169,8 +169,8 @@ public final class ConfigurationFiles {
             return Configuration.parse(text);
         } catch (MalformedException e) {
             throw new StorageException(
-                    path + " holds no configuration: " + e.getMessage()
-                            + "; restore it, or copy the configuration of a server that runs",
+                    path + " is not a valid configuration: " + e.getMessage()
+                            + "; restore it, or copy the configuration from a running server",
                     e);
         }
     }
@@ -182,7 +182,7 @@ public final class ConfigurationFiles {
     private Bytes content(String path) throws IOException {
         try (FileSystem.ReadableFile file = files.openForReading(path)) {
             if (file.size() > MAX_BYTES) {
-                throw new IOException(path + " has " + file.size() + " bytes, more than " + MAX_BYTES);
+                throw new IOException(path + " has " + file.size() + " bytes; the limit is " + MAX_BYTES);
             }
             ByteBuffer bytes = ByteBuffer.allocate((int) file.size());
             while (bytes.hasRemaining() && file.read(bytes.position(), bytes) > 0) {

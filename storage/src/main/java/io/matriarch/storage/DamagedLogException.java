@@ -5,10 +5,10 @@ import org.jspecify.annotations.Nullable;
 /** A part of the history that this server may have acknowledged cannot be read (DISK-R4). */
 final class DamagedLogException extends StorageException {
     static final String ADVICE =
-            "The damaged files were kept. If other servers of the ensemble are healthy, move version-2 of"
-                    + " this server away (keep it, and keep acceptedEpoch and currentEpoch in place) and start it again: the leader sends"
-                    + " it a snapshot. Otherwise restore a backup, without its acceptedEpoch and currentEpoch, or accept the loss as"
-                    + " described in docs/storage-faults.md";
+            "The damaged files were kept. If the other servers are healthy, move the contents of this server's"
+                    + " version-2 to a safe place, except acceptedEpoch and currentEpoch, and restart the server:"
+                    + " the leader will send it a snapshot. Otherwise restore a backup, without its acceptedEpoch"
+                    + " and currentEpoch, or accept the loss as described in docs/storage-faults.md";
 
     private final String description;
     private final transient @Nullable LogHole hole;

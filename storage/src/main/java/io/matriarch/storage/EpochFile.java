@@ -32,7 +32,7 @@ final class EpochFile {
         }
         OptionalLong tmp = readTmp(notices);
         if (tmp.isEmpty()) {
-            notices.add(path() + " does not hold a number; took it from the log instead");
+            notices.add(path() + " does not contain a number; using the epoch from the transaction log");
         }
         return tmp;
     }
@@ -51,9 +51,9 @@ final class EpochFile {
         }
         OptionalLong tmp = readTmp(notices);
         if (tmp.isEmpty()) {
-            throw new StorageException(path() + " does not hold a number, so nobody knows which epoch this server has"
-                    + " promised to follow. Write into it the greatest number that acceptedEpoch holds on any server of"
-                    + " the ensemble, on a server alone what currentEpoch holds, and start it again");
+            throw new StorageException(path() + " does not contain a number, so the epoch that this server last accepted is unknown."
+                    + " Write the highest acceptedEpoch of any server in the ensemble to this file"
+                    + " (on a standalone server, the value of currentEpoch), then restart the server");
         }
         return tmp;
     }
@@ -62,7 +62,7 @@ final class EpochFile {
     private OptionalLong readTmp(Notices notices) throws IOException {
         OptionalLong tmp = parse(file.readTmp());
         if (tmp.isPresent()) {
-            notices.add(path() + " does not hold a number; took " + tmp.getAsLong() + " from " + file.tmpPath());
+            notices.add(path() + " does not contain a number; using " + tmp.getAsLong() + " from " + file.tmpPath());
         }
         return tmp;
     }

@@ -68,17 +68,17 @@ final class FormerHistory {
     /** Why a history goes: in the log, and in the file beside the copy. */
     private enum Why {
         LEADER(
-                "the leader has another history, so this server drops its own ",
-                "The leader that it found had another one.",
-                ". If that is the one you want, as after restoring a backup, follow "),
+                "the leader has a different history, so this server drops its own ",
+                "The leader had a different history.",
+                ". If you need that data, for example after restoring a backup, follow the steps in "),
         SUSPECT(
                 "its files are damaged or do not match the leader's, so this server drops its own ",
                 "It was damaged or did not match the leader's, and was replaced by a snapshot from the leader.",
-                ". To inspect it or return to it, see "),
+                ". To inspect or restore it, see "),
         OPERATOR(
                 "another database was restored, so this server drops its own ",
                 "An operator restored another database.",
-                ". To go back to it, follow ");
+                ". To revert to it, follow the steps in ");
 
         private final String line;
         private final String about;
@@ -97,7 +97,7 @@ final class FormerHistory {
             keepOrFail(number, to, why, from);
         } catch (IOException e) {
             clear(number);
-            notices.add(why.line + from + ", of which no copy could be kept: " + e.getMessage());
+            notices.add(why.line + from + "; no copy could be saved: " + e.getMessage());
         }
     }
 
@@ -105,7 +105,7 @@ final class FormerHistory {
         clear(number);
         copyAll(number, to);
         write(directory(layout.snapshotDirectory(), number), about(number, why, from));
-        notices.add(why.line + from + "; a copy of it is in " + places(number) + why.advice
+        notices.add(why.line + from + "; a copy is saved in " + places(number) + why.advice
                 + directory(layout.snapshotDirectory(), number) + "/" + ABOUT);
     }
 
@@ -239,17 +239,17 @@ final class FormerHistory {
             next = filled < Long.MAX_VALUE - 1 ? Math.max(next, filled + 1) : next;
         }
         return String.format(Locale.ROOT, """
-                %d. copy of a history that this server had to drop: %s.
+                %d. Copy of data that this server had to discard: %s.
                 %s
 
-                To go back to it (what was written since is then gone from the ensemble):
+                To revert to this copy (the ensemble loses all later writes):
                 1. Stop all servers.
-                2. On each of them move version-2 away, in dataDir and in dataLogDir.
-                3. On each of them make version-2 anew, and copy into it the log.* and snapshot.* files that
-                   this server has in %s
+                2. On each server, move version-2 out of dataDir and dataLogDir.
+                3. On each server, create a new version-2 and copy into it the log.* and snapshot.* files
+                   from this server's %s
                 4. Start all servers.
 
-                If you do not want it, delete the directory.
+                If you do not need this copy, delete the directory.
                 """, next, from, why.about, places(number));
     }
 

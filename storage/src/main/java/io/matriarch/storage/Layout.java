@@ -148,7 +148,7 @@ final class Layout {
             String name = path.substring(logDirectory.length() + 1);
             if (zxidIn(name, LOG_PREFIX, name.length()).isEmpty()) {
                 // Deviation: ZooKeeper reads log.5.bak as a log; we only read names that a server writes.
-                notices.add("ignored " + path + ": not a name of a log; ZooKeeper would read it, so move it away");
+                notices.add("ignored " + path + ": invalid log file name. ZooKeeper would read this file, so move it elsewhere");
             }
         }
     }
@@ -157,7 +157,7 @@ final class Layout {
         List<String> strays = pathsWith(directory, prefix);
         if (!strays.isEmpty()) {
             throw new StorageException(strays.get(0) + " is in the wrong directory; move it to " + home
-                    + " if it belongs to this server's history, else elsewhere");
+                    + " if it is part of this server's data, or else out of the data directories");
         }
     }
 

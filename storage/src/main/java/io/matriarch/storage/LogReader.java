@@ -139,7 +139,7 @@ final class LogReader implements Closeable {
         if (data == fileSize) {
             return hasHeader
                     ? LogEnd.of(EndKind.CLEAN, from, "")
-                    : LogEnd.of(EndKind.NO_HEADER, 0, "the file was created but its header never written");
+                    : LogEnd.of(EndKind.NO_HEADER, 0, "the file was created but its header was never written");
         }
         String reason = hasHeader ? describe(from) : "not a transaction log: bad magic";
         LogRecord later = search(Math.max(from, LogFormat.HEADER_BYTES));
@@ -180,7 +180,7 @@ final class LogReader implements Closeable {
         }
         int length = intAt(at + LENGTH_AT);
         if (length < TXN_HEADER_BYTES || length > LogFormat.MAX_PAYLOAD_BYTES) {
-            return "no record can have the length " + length;
+            return "invalid record length " + length;
         }
         long end = at + LogFormat.RECORD_OVERHEAD_BYTES + length;
         if (end > fileSize) {

@@ -202,7 +202,7 @@ final class LogReplay {
             }
             // All that is lost here is in the base.
             notices.add("ignored damage in " + file.path() + " at offset " + what.offset() + ": " + what.reason()
-                    + "; the snapshot holds everything up to " + base);
+                    + "; the snapshot contains everything up to " + base);
             reader.resumeAt(later);
         }
     }
@@ -224,9 +224,8 @@ final class LogReplay {
                     + ": no record is missing there");
             return;
         }
-        notices.add("the end of " + file.path() + " behind " + last + " is torn at offset " + what.offset()
-                + ", as a crash leaves it, and is dropped: " + what.reason()
-                + (isEmpty ? "; the file holds no record" : ""));
+        notices.add("the end of " + file.path() + " after " + last + " is torn at offset " + what.offset() + " (an incomplete write, normal after a crash) and is dropped: " + what.reason()
+                + (isEmpty ? "; the file contains no records" : ""));
     }
 
     private static String describe(NumberedFile file, LogEnd what) {
@@ -306,8 +305,8 @@ final class LogReplay {
         boolean isForgotten = first == null && remembered.size() == REMEMBERED;
         if (!isForgotten && !second.equals(first) && (first == null || second.type() != ERROR_TYPE)) {
             throw new DamagedLogException("log " + file.path() + " has a second, different record of zxid " + zxid
-                    + " at offset " + record.offset() + ", behind " + last);
+                    + " at offset " + record.offset() + ", after " + last);
         }
-        notices.add("skipped a second record of zxid " + zxid + " in " + file.path() + " at offset " + record.offset());
+        notices.add("skipped a duplicate record of zxid " + zxid + " in " + file.path() + " at offset " + record.offset());
     }
 }

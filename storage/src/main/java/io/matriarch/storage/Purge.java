@@ -34,7 +34,7 @@ public final class Purge {
     /** @param retained how many whole snapshots to keep, at least {@link #MIN_RETAINED} */
     public Purge(FileSystem files, StorageOptions options, int retained) {
         if (retained < MIN_RETAINED) {
-            throw new IllegalArgumentException("at least " + MIN_RETAINED + " snapshots are kept, not " + retained);
+            throw new IllegalArgumentException("at least " + MIN_RETAINED + " snapshots must be retained, not " + retained);
         }
         this.files = files;
         this.layout = new Layout(files, options);

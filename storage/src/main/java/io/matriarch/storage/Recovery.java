@@ -138,12 +138,12 @@ final class Recovery {
                 if (marks.isLoaded()) {
                     throw new DamagedLogException(
                             "there is no snapshot in " + layout.snapshotDirectory() + ", but log " + logWithRecords
-                                    + " holds transactions (snapshot.trust.empty=true replays them onto an empty tree)");
+                                    + " contains transactions (snapshot.trust.empty=true replays them onto an empty tree)");
                 }
                 throw new StorageException("there is no snapshot in " + layout.snapshotDirectory() + ", but log "
-                        + logWithRecords + " holds transactions: a part of the history is missing. Restore the"
-                        + " snapshots, or move the log away to start from an empty database; for a directory of"
-                        + " ZooKeeper 3.4 that never took a snapshot set snapshot.trust.empty=true once");
+                        + logWithRecords + " contains transactions, so part of the history is missing. Restore the snapshots, or move"
+                    + " the log away to start with an empty database. If the directory is from a ZooKeeper 3.4"
+                    + " server that never took a snapshot, set snapshot.trust.empty=true once");
             }
             sink.snapshotStarted(Zxid.ZERO);
             Position position = replay(Zxid.ZERO, new LinkedHashMap<>());
@@ -169,18 +169,17 @@ final class Recovery {
     /** Null if an empty directory may become an empty database. */
     private @Nullable String whyNoNewDatabase() throws IOException {
         if (!layout.asides().isEmpty()) {
-            return " but files set aside because they were damaged";
+            return ", only damaged files that were set aside";
         } else if (hasInitializeMarker()) {
             return null;
         } else if (!options.createsDatabase()) {
-            return ": neither db.autocreate nor a file named initialize allows an empty database";
+            return ", and an empty database requires db.autocreate or a file named initialize";
         }
         EpochFile current = new EpochFile(files, layout, EpochFile.CURRENT);
         boolean hadOne = !options.isAlone() && current.read(notices).orElse(0) > 0;
         return hadOne
-                ? ", though " + current.path()
-                        + " says that there was one; if this ensemble is to begin anew, create an"
-                        + " empty file named initialize in " + options.dataDir()
+                ? ", although " + current.path() + " shows that this server had data; to start the ensemble with an empty database,"
+                    + " create an empty file named initialize in " + options.dataDir()
                 : null;
     }
 
@@ -226,8 +225,8 @@ final class Recovery {
                 broken.put(candidate.zxid(), candidate.path());
             }
         }
-        throw new DamagedLogException("no snapshot can be read, so there is no base for the log: " + reasons.get(0)
-                + (reasons.size() > 1 ? ", and " + (reasons.size() - 1) + " older ones too" : ""));
+        throw new DamagedLogException("no snapshot can be read, so the log cannot be replayed: " + reasons.get(0)
+                + (reasons.size() > 1 ? ", and " + (reasons.size() - 1) + " older snapshots are also damaged" : ""));
     }
 
     /** Replays the log above {@code base}; the newer, broken snapshots must have been only copies of what it holds. */
@@ -245,8 +244,7 @@ final class Recovery {
         broken.keySet().removeIf(label -> label.counter() == 0 && marks.predecessorOf(label.next()) != null);
         if (!broken.isEmpty()) {
             Map.Entry<Zxid, String> newest = broken.entrySet().iterator().next();
-            String what = "snapshot " + newest.getValue() + " is damaged, and from the older one at zxid " + base
-                    + " the log leads to " + outcome.last() + " without passing zxid " + newest.getKey();
+            String what = "snapshot " + newest.getValue() + " is damaged, and replaying the log from the older snapshot at zxid " + base + " ends at " + outcome.last() + " without including zxid " + newest.getKey();
             replay.requireEnd(newest.getKey(), what, storedEpoch);
             throw new DamagedLogException(what);
         }
@@ -321,9 +319,9 @@ final class Recovery {
         OptionalLong storedAccepted = acceptedFile.readPromise(notices);
         OptionalLong storedCurrent = currentFile.read(notices);
         if (storedAccepted.isPresent() && storedAccepted.getAsLong() < storedCurrent.orElse(0)) {
-            throw new StorageException(acceptedFile.path() + " holds " + storedAccepted.getAsLong() + ", less than "
+            throw new StorageException(acceptedFile.path() + " contains " + storedAccepted.getAsLong() + ", less than "
                     + storedCurrent.getAsLong() + " in " + currentFile.path()
-                    + ": one of them was changed by hand or comes from another server; restore the right one");
+                    + ". One of the files was edited or copied from another server; restore the correct file");
         }
         // A damaged log is not loaded, but its file names still prove which epochs this server has promised.
         List<NumberedFile> logs = repair == null ? List.of() : layout.logs();
@@ -344,9 +342,9 @@ final class Recovery {
                     accepted, current, position.isTrusted(), ensemble, repair == null ? null : repair.damage()));
         } catch (MalformedException unusable) {
             throw new StorageException(
-                    "the snapshot and log in " + layout.snapshotDirectory() + " are whole, but make no database: "
+                    "the snapshot and log in " + layout.snapshotDirectory() + " are intact but do not form a valid database: "
                             + unusable.getMessage()
-                            + "; this is a defect of the server that wrote them: please report it",
+                            + "; this is a bug in the server that wrote them, please report it",
                     unusable);
         }
     }

@@ -34,7 +34,7 @@ public final class SavedText {
         if (e instanceof NoSuchFileException) {
             return "there is no such file";
         } else if (e instanceof AccessDeniedException) {
-            return "the user of this process may not read it";
+            return "permission denied";
         } else if (message == null) {
             return e.toString();
         }

@@ -48,7 +48,7 @@ final class SnappyBlock {
     private byte[] decode(int maxBytes) {
         long size = varint();
         if (size > maxBytes) {
-            throw new MalformedException("broken snappy: a block of " + size + " bytes");
+            throw new MalformedException("invalid snappy data: a block of " + size + " bytes is too large");
         }
         target = new byte[(int) size];
         while (at < end) {
@@ -62,7 +62,7 @@ final class SnappyBlock {
             }
         }
         if (filled < target.length) {
-            throw new MalformedException("broken snappy: a block ends early");
+            throw new MalformedException("invalid snappy data: a block is shorter than its declared length");
         }
         return target;
     }
@@ -70,7 +70,7 @@ final class SnappyBlock {
     private void literal(int upper) {
         int length = upper < LONG_LITERAL ? upper + 1 : unsigned(upper - LONG_LITERAL + 1) + 1;
         if (length <= 0 || length > end - at || length > target.length - filled) {
-            throw new MalformedException("broken snappy: a literal goes beyond its block");
+            throw new MalformedException("invalid snappy data: a literal extends beyond its block");
         }
         System.arraycopy(block, at, target, filled, length);
         at += length;
@@ -79,7 +79,7 @@ final class SnappyBlock {
 
     private void copy(int distance, int length) {
         if (distance <= 0 || distance > filled || length > target.length - filled) {
-            throw new MalformedException("broken snappy: a copy from or to outside of its block");
+            throw new MalformedException("invalid snappy data: a copy refers to bytes outside its block");
         }
         // One by one: source and target may overlap, which repeats a pattern.
         for (int i = 0; i < length; i++) {
@@ -97,13 +97,13 @@ final class SnappyBlock {
                 return value;
             }
         }
-        throw new MalformedException("broken snappy: no block has such a length");
+        throw new MalformedException("invalid snappy data: malformed block length");
     }
 
     /** The next {@code count} (1 to 4) bytes as a number, the low byte first; negative beyond 2^31 - 1. */
     private int unsigned(int count) {
         if (count > end - at) {
-            throw new MalformedException("broken snappy: a block is cut short");
+            throw new MalformedException("invalid snappy data: a block is truncated");
         }
         int value = 0;
         for (int i = 0; i < count; i++) {

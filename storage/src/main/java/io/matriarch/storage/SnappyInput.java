@@ -71,7 +71,7 @@ final class SnappyInput extends InputStream {
                 continue;
             }
             if (length <= 0 || length > MAX_COMPRESSED_BYTES) {
-                throw new MalformedException("broken snappy: no block has the length " + length);
+                throw new MalformedException("invalid snappy data: bad block length " + length);
             }
             byte[] compressed = in.readNBytes(length);
             if (compressed.length < length) {
@@ -90,7 +90,7 @@ final class SnappyInput extends InputStream {
         readInt();
         int compatible = readInt();
         if (compatible > READABLE_VERSION) {
-            throw new MalformedException("snappy stream of version " + compatible);
+            throw new MalformedException("unsupported snappy stream version " + compatible);
         }
     }
 
@@ -100,7 +100,7 @@ final class SnappyInput extends InputStream {
 
     private static int intOf(byte[] bytes) throws EOFException {
         if (bytes.length < Integer.BYTES) {
-            throw new EOFException("the file ends inside a length");
+            throw new EOFException("the file ends inside a length field");
         }
         return ByteBuffer.wrap(bytes).getInt();
     }

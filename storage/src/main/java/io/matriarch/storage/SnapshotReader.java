@@ -89,7 +89,7 @@ final class SnapshotReader {
             return read(in, file.zxid());
         } catch (ZipException | EOFException broken) {
             throw new MalformedException(
-                    "broken " + (file.isSnappy() ? "snappy" : "gzip") + ": " + broken.getMessage());
+                    "invalid " + (file.isSnappy() ? "snappy" : "gzip") + " data: " + broken.getMessage());
         }
     }
 

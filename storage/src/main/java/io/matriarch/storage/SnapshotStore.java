@@ -71,7 +71,7 @@ final class SnapshotStore {
             SnapshotReader.read(files, new NumberedFile(layout.snapshotDirectory(), name, zxid), piece -> {});
         } catch (MalformedException broken) {
             throw new StorageException(
-                    "snapshot " + writer.path() + " does not read back as it was written (" + broken.getMessage()
+                    "snapshot " + writer.path() + " failed verification after it was written (" + broken.getMessage()
                             + "); check the disk",
                     broken);
         }
@@ -122,7 +122,7 @@ final class SnapshotStore {
         if (!writer.isComplete()) {
             writer.close();
             throw new StorageException(
-                    "snapshot " + id + " in " + writer.path() + " was to be finished before its last piece");
+                    "snapshot " + id + " in " + writer.path() + " cannot be finished: its last piece was not written");
         }
         writer.finish();
     }

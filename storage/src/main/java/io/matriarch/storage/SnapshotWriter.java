@@ -59,7 +59,7 @@ final class SnapshotWriter {
     /** Writes the next piece; after the End piece nothing may follow. */
     void write(SnapshotPiece piece) throws IOException {
         if (isComplete) {
-            throw new IllegalStateException("a piece after the end of snapshot " + path);
+            throw new IllegalStateException("cannot write a piece after the end of snapshot " + path);
         }
         SnapshotEncoder.encode(piece, buffer);
         if (piece instanceof SnapshotPiece.End end) {

@@ -124,7 +124,7 @@ public final class StorageLane {
 
     /** Makes everything performed so far durable; answers the highest ticket that now is. */
     public long force() {
-        onDisk("forcing the log", () -> {
+        onDisk("fsyncing the log", () -> {
             log.force();
             marks.advance(lastLogged);
         });
@@ -144,7 +144,7 @@ public final class StorageLane {
         onDisk("finishing the snapshot at " + effect.zxid(), () -> {
             contiguity.snapshotComing(effect.zxid());
             if (!snapshots.finish(effect.snapshotId(), effect.zxid())) {
-                notices.add("snapshot at " + effect.zxid() + " was abandoned: the history was replaced meanwhile");
+                notices.add("snapshot at " + effect.zxid() + " was abandoned: the history was replaced while it was being written");
             }
         });
     }
@@ -224,9 +224,8 @@ public final class StorageLane {
         if (!zxid.isAfter(lastLogged) || lastLogged.equals(Zxid.NONE)) {
             throw new StorageException(
                     lastLogged.equals(Zxid.NONE)
-                            ? "zxid " + zxid + " was to be logged before there is any history to follow"
-                            : "zxid " + zxid + " was to be logged after " + lastLogged
-                                    + "; this is a defect of the server: please report it");
+                            ? "cannot append zxid " + zxid + ": this server has no history yet"
+                            : "cannot append zxid " + zxid + " after " + lastLogged + "; this is a bug, please report it");
         }
         log.append(effect.entry());
         if (zxid.counter() == 1) {
@@ -242,7 +241,7 @@ public final class StorageLane {
 
     private void storeConfiguration(Effect.StoreConfiguration store) throws IOException {
         if (configuration == null) {
-            throw new StorageException("there is no configuration file to keep the members in");
+            throw new StorageException("cannot store the membership: there is no configuration file");
         }
         log.force();
         configuration.store(store.committed(), store.lastSeen());
@@ -285,13 +284,13 @@ public final class StorageLane {
 
     private void onDisk(String what, DiskWork work) {
         if (failure != null) {
-            throw new StorageException("storage stopped earlier: " + failure);
+            throw new StorageException("storage stopped after an earlier failure: " + failure);
         }
         try {
             work.run();
         } catch (IOException e) {
             failure = what + " failed: " + e
-                    + "; check the disk (space, permissions, health), then start the server again";
+                    + "; check the disk (space, permissions, health), then restart the server";
             throw new StorageException(failure, e);
         } catch (StorageException e) {
             failure = e.getMessage();

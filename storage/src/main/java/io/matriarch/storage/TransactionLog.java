@@ -153,7 +153,7 @@ final class TransactionLog {
         NumberedFile created = layout.logStartingAt(first);
         if (files.exists(created.path())) {
             throw new StorageException("log " + created.path()
-                    + " exists already, though no record of it is known; move it away and start again");
+                    + " already exists but is not part of the recovered history; move it away and restart the server");
         }
         creation.coming(first);
         FileSystem.WritableFile opened = files.openForWriting(created.path());

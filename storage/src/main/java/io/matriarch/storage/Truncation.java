@@ -36,8 +36,8 @@ final class Truncation {
         }
         if (!isPossible) {
             notices.add("set logs and snapshots in " + layout.snapshotDirectory()
-                    + " aside: they were to be truncated to zxid " + to
-                    + ", which no snapshot and log lead to; waiting for a leader's snapshot");
+                    + " aside: cannot truncate to zxid " + to + ", because no snapshot and log can rebuild that state;"
+                    + " waiting for a leader's snapshot");
         }
         marks.forgetAbove(isPossible ? to : Zxid.NONE);
         pending.begin(isPossible ? PendingChange.Kind.TRUNCATE : PendingChange.Kind.ASIDE, to);

@@ -76,8 +76,8 @@ class EpochTest {
         put(files, CURRENT, "1\n");
         assertThatThrownBy(() -> Histories.recover(files))
                 .isInstanceOf(StorageException.class)
-                .hasMessageContaining(ACCEPTED + " does not hold a number")
-                .hasMessageContaining("Write into it the greatest number");
+                .hasMessageContaining(ACCEPTED + " does not contain a number")
+                .hasMessageContaining("highest acceptedEpoch");
         put(files, ACCEPTED, "7\n");
         expect(files, 7, 1);
     }

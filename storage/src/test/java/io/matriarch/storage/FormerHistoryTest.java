@@ -78,7 +78,7 @@ class FormerHistoryTest {
                 .singleElement()
                 .asString()
                 .contains(
-                        "another database was restored", "history up to 0x100000004; a copy of it is in " + SNAPSHOTS);
+                        "another database was restored", "history up to 0x100000004; a copy is saved in " + SNAPSHOTS);
     }
 
     @Test

@@ -127,7 +127,7 @@ class SnapshotFileTest {
         assertThatThrownBy(() -> Histories.recover(files))
                 .isInstanceOf(StorageException.class)
                 .hasMessageContaining(PATH)
-                .hasMessageContaining("leads to 0x100000004");
+                .hasMessageContaining("ends at 0x100000004");
     }
 
     @Test

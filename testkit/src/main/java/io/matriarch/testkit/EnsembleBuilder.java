@@ -42,7 +42,7 @@ public final class EnsembleBuilder {
     /** So many servers, 1 to 31; 1 if nothing is said, which is standalone. */
     public EnsembleBuilder servers(int count) {
         if (count < 1 || count > MAX_SERVERS) {
-            throw new IllegalArgumentException(count + " servers; possible are 1 to " + MAX_SERVERS);
+            throw new IllegalArgumentException("invalid number of servers " + count + ": expected 1 to " + MAX_SERVERS);
         }
         size = count;
         return this;
@@ -132,7 +132,7 @@ public final class EnsembleBuilder {
     }
 
     private static void onThreadOfItsOwn(Runnable task) {
-        Thread thread = new Thread(task, "test server starts");
+        Thread thread = new Thread(task, "test-server-start");
         thread.setDaemon(true);
         thread.start();
     }
@@ -222,7 +222,7 @@ public final class EnsembleBuilder {
                 Files.delete(file);
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("removing " + directory, e);
+            throw new UncheckedIOException("cannot delete " + directory, e);
         }
     }
 }

@@ -45,7 +45,7 @@ final class SessionEnd {
             return true;
         } catch (IOException e) {
             throw new UncheckedIOException(
-                    "session 0x" + Long.toHexString(sessionId) + " could not be ended at port " + port, e);
+                    "cannot close session 0x" + Long.toHexString(sessionId) + " through port " + port, e);
         }
     }
 

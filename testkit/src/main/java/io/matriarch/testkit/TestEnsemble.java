@@ -148,7 +148,7 @@ public final class TestEnsemble implements AutoCloseable {
                 return server;
             }
         }
-        throw new IllegalStateException("no follower runs: " + states());
+        throw new IllegalStateException("no follower is running: " + states());
     }
 
     /** Ends a server as {@code kill -9} would. */
@@ -172,7 +172,7 @@ public final class TestEnsemble implements AutoCloseable {
         MatriarchServer running = server.server().orElseThrow();
         try {
             if (!running.awaitServing(limit)) {
-                throw new IllegalStateException("server " + server.sid() + " does not serve: " + states());
+                throw new IllegalStateException("server " + server.sid() + " is not serving: " + states());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -248,7 +248,7 @@ public final class TestEnsemble implements AutoCloseable {
 
     /** Ends the faults of all links. Servers that are paused or do not run stay so. */
     public void heal() {
-        transcript.note("all links heal");
+        transcript.note("all links are healed");
         wiring.links().forEach(Link::heal);
     }
 
@@ -262,7 +262,7 @@ public final class TestEnsemble implements AutoCloseable {
      * @throws IllegalArgumentException if no server knows the session
      */
     public void expire(long sessionId) {
-        transcript.note("session 0x" + Long.toHexString(sessionId) + " is made to expire");
+        transcript.note("session 0x" + Long.toHexString(sessionId) + " is expired by the test");
         leader();
         boolean isEnded = servers.stream()
                 .filter(server -> server.status().filter(PeerStatus::isServing).isPresent())

@@ -98,7 +98,7 @@ public final class TestServer {
     public Link clientLink() {
         Link link = place.clients;
         if (link == null) {
-            throw new IllegalStateException("the ensemble was built with straight connections, which cannot fail");
+            throw new IllegalStateException("cannot inject link faults: the ensemble was built with straightConnections()");
         }
         return link;
     }
@@ -163,7 +163,7 @@ public final class TestServer {
     public synchronized void resume() {
         MatriarchServer server = running;
         if (server != null && isPaused) {
-            transcript.note("server " + sid() + " goes on");
+            transcript.note("server " + sid() + " resumes");
             server.resume();
             isPaused = false;
         }

@@ -41,7 +41,7 @@ final class Transcript {
     synchronized String text() {
         StringBuilder text = new StringBuilder();
         if (forgotten > 0) {
-            text.append("  ... ").append(forgotten).append(" lines before\n");
+            text.append("  ... ").append(forgotten).append(" earlier lines omitted\n");
         }
         for (Line line : lines) {
             String what = line.what instanceof TraceEvent.Warning warning ? warning.text() : line.what.toString();

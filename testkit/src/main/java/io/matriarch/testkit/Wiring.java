@@ -91,7 +91,7 @@ final class Wiring implements AutoCloseable {
     Clients clientsOf(long sid, int port, Relay.Target target) {
         Network used = network;
         if (used == null) {
-            throw new IllegalStateException("connections are straight");
+            throw new IllegalStateException("the ensemble uses direct connections and has no links");
         }
         Link link = used.link("between server " + sid + " and its clients");
         links.add(link);

@@ -58,7 +58,7 @@ class FaultsTest {
             assertThat(ensemble.leader()).isSameAs(next);
             assertThat(ensemble.transcript())
                     .contains("server " + old.sid() + " is paused")
-                    .contains("server " + old.sid() + " goes on");
+                    .contains("server " + old.sid() + " resumes");
         }
     }
 
@@ -213,7 +213,7 @@ class FaultsTest {
                 TestEnsemble.builder().straightConnections().start()) {
             assertThatThrownBy(() -> ensemble.server(1).clientLink())
                     .isInstanceOf(IllegalStateException.class)
-                    .hasMessage("the ensemble was built with straight connections, which cannot fail");
+                    .hasMessageContaining("straightConnections()");
         }
     }
 }

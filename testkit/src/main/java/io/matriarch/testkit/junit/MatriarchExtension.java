@@ -57,7 +57,7 @@ public final class MatriarchExtension
     public TestEnsemble ensemble() {
         TestEnsemble running = current;
         if (running == null) {
-            throw new IllegalStateException("the ensemble runs only during the tests");
+            throw new IllegalStateException("the ensemble is available only while tests are running");
         }
         return running;
     }
@@ -164,8 +164,8 @@ public final class MatriarchExtension
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
         TestEnsemble ensemble = find(context)
                 .orElseThrow(() -> new ParameterResolutionException(
-                        "no ensemble runs here: one of a test's own starts only after its instance was made, and after"
-                                + " @BeforeAll; take it as a parameter of the test, or of @BeforeEach"));
+                        "no ensemble is running yet: a per-test ensemble starts after the constructor and @BeforeAll."
+                    + " Declare the parameter on the test method or on a @BeforeEach method"));
         if (parameter.getParameter().getType() == TestEnsemble.class) {
             return ensemble;
         }
@@ -173,7 +173,7 @@ public final class MatriarchExtension
             throw new ParameterResolutionException(
                     "a parameter of type TestServer needs an ensemble of one server, not "
                             + ensemble.servers().size()
-                            + "; take the TestEnsemble, and ask it for leader() or server(1)");
+                            + "; declare a TestEnsemble parameter and call leader() or server(1)");
         }
         return ensemble.server(1);
     }

@@ -64,7 +64,7 @@ public final class Link {
     /** From now on everything takes so much longer, in each direction; zero ends that. */
     public void delay(Duration each) {
         if (each.isNegative()) {
-            throw new IllegalArgumentException("a delay of " + each);
+            throw new IllegalArgumentException("the delay must not be negative: " + each);
         }
         onLoop(() -> delayNanos = each.toNanos());
     }

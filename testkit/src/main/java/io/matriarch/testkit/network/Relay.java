@@ -96,7 +96,7 @@ public final class Relay {
             network.loop()
                     .schedule(
                             () -> answer.completeExceptionally(new ConnectException(
-                                    "no answer in " + timeoutMillis + " ms over the link " + link)),
+                                    "no response within " + timeoutMillis + " ms over the link " + link)),
                             timeoutMillis,
                             TimeUnit.MILLISECONDS);
             asking.add(0, () -> dial(channel -> ready(channel, answer), answer::completeExceptionally));
@@ -126,7 +126,7 @@ public final class Relay {
     private void dial(Consumer<Channel> connected, Consumer<Throwable> failed) {
         int port = target.port();
         if (port == 0) {
-            failed.accept(new ConnectException("Connection refused: nobody is there"));
+            failed.accept(new ConnectException("Connection refused: the target is not running"));
             return;
         }
         new Bootstrap()
