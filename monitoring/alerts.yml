@@ -1,5 +1,5 @@
-# Alerts for servers of Matriarch or ZooKeeper. Each scrape job with "zookeeper" in its name is one ensemble.
-# docs/monitoring.md tells how to load them.
+# Alerts for Matriarch or ZooKeeper servers. Each scrape job with "zookeeper" in its name is one ensemble.
+# docs/monitoring.md explains how to load them.
 groups:
   - name: zookeeper
     rules:
@@ -8,48 +8,48 @@ groups:
         for: 30s
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.job }} serves no client: there is no leader. Look for 'no leader for' in the servers' logs"
+          summary: "{{ $labels.job }} is not serving clients because it has no leader. Look for 'no leader for' in the servers' logs"
 
       - alert: ZooKeeperServerDown
         expr: up{job=~".*zookeeper.*"} == 0
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} does not answer"
+          summary: "{{ $labels.instance }} does not respond to scrapes"
 
       - alert: ZooKeeperServerNotServing
         expr: (up{job=~".*zookeeper.*"} == 1) unless on (job, instance) znode_count
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} runs and has not joined a leader; its log names the reason"
+          summary: "{{ $labels.instance }} is running but has not joined a leader; see its log for the reason"
 
       - alert: ZooKeeperFollowerMissing
         expr: max by (job) (synced_followers) < max by (job) (quorum_size) - 1
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.job }} has only {{ $value }} followers: the next loss may stop it"
+          summary: "{{ $labels.job }} has only {{ $value }} synced followers: another failure may cause an outage"
 
       - alert: ZooKeeperElections
         expr: increase(looking_count[30m]) > 3
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} looked for a leader {{ $value | humanize }} times in 30 minutes; ask matriarch explain"
+          summary: "{{ $labels.instance }} started {{ $value | humanize }} leader elections in 30 minutes; run matriarch explain"
 
       - alert: ZooKeeperSlowDisk
         expr: rate(fsynctime_sum[5m]) / rate(fsynctime_count[5m]) > 50
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} forces its log in {{ $value | humanize }} ms: every write waits for that"
+          summary: "{{ $labels.instance }} has an average fsync latency of {{ $value | humanize }} ms, which delays every write"
 
       - alert: ZooKeeperDiskFull
         expr: matriarch_disk_free_bytes / matriarch_disk_size_bytes < 0.1
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} has {{ $value | humanizePercentage }} of its disk for the {{ $labels.key }} left"
+          summary: "{{ $labels.instance }} has only {{ $value | humanizePercentage }} free space on its {{ $labels.key }} disk"
 
       - alert: ZooKeeperTreeNearMemoryLimit
         expr: matriarch_tree_heap_bytes / matriarch_tree_heap_limit_bytes > 0.8
@@ -69,27 +69,27 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} has {{ $value }} requests that wait for an answer"
+          summary: "{{ $labels.instance }} has {{ $value }} outstanding requests"
 
       - alert: ZooKeeperSlowWrites
         expr: rate(updatelatency_sum[5m]) / rate(updatelatency_count[5m]) > 100
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "a write through {{ $labels.instance }} takes {{ $value | humanize }} ms"
+          summary: "{{ $labels.instance }} has an average write latency of {{ $value | humanize }} ms"
 
       - alert: ZooKeeperOpenFiles
         expr: open_file_descriptor_count / max_file_descriptor_count > 0.8
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} has {{ $value | humanizePercentage }} of its files and connections open; raise ulimit -n"
+          summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its file descriptors; raise ulimit -n"
 
       - alert: ZooKeeperConnectionsRejected
         expr: increase(connection_rejected[5m]) > 0
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} turned clients away: maxClientCnxns, maxCnxns or ulimit -n is reached"
+          summary: "{{ $labels.instance }} rejected connections because it reached maxClientCnxns, maxCnxns or ulimit -n"
 
       - alert: ZooKeeperMemory
         expr: jvm_memory_bytes_used{area="heap"} / jvm_memory_bytes_max{area="heap"} > 0.9 and on (job, instance) znode_count
@@ -102,7 +102,7 @@ groups:
         expr: increase(digest_mismatches_count[10m]) > 0
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} had other data than its leader; look at its disk and memory"
+          summary: "{{ $labels.instance }} had a digest mismatch: its data differed from the leader's; check its disk and memory"
 
       - alert: ZooKeeperAwaitingRepair
         expr: matriarch_awaiting_repair > 0

@@ -1,4 +1,4 @@
-# Reads three servers with metricsProvider.className set; without it, take the admin port 8080 instead of 7000.
+# Scrapes three servers that have metricsProvider.className set. Without that setting, use the admin port 8080 instead of 7000.
 global:
   scrape_interval: 15s
 rule_files: [alerts.yml]

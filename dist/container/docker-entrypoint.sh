@@ -28,7 +28,7 @@ fail() {
 
 config=$ZOO_CONF_DIR/zoo.cfg
 if [ ! -f "$config" ]; then
-    [ -w "$ZOO_CONF_DIR" ] || fail "user $(id -u) cannot write $config; mount one, or a directory that this user may write"
+    [ -w "$ZOO_CONF_DIR" ] || fail "user $(id -u) cannot write $config; mount a zoo.cfg, or a directory that is writable by this user"
     {
         echo "dataDir=$ZOO_DATA_DIR"
         echo "dataLogDir=$ZOO_DATA_LOG_DIR"
@@ -53,7 +53,7 @@ if [ ! -f "$ZOO_DATA_DIR/myid" ]; then
     if [ "$id" = ordinal ]; then
         host=$(uname -n)
         ordinal=${host##*-}
-        case $ordinal in '' | *[!0-9]*) fail "ZOO_MY_ID is 'ordinal', but the host's name $host does not end in a dash and a number" ;; esac
+        case $ordinal in '' | *[!0-9]*) fail "ZOO_MY_ID is 'ordinal', but the hostname $host does not end in a dash and a number" ;; esac
         id=$((ordinal + 1))
     fi
     [ -w "$ZOO_DATA_DIR" ] || fail "user $(id -u) cannot write to $ZOO_DATA_DIR, where the server keeps its data"

@@ -82,13 +82,13 @@ refused() { ! helm upgrade zk matriarch --reuse-values --set "replicas=$1" > "$w
 
 helm install zk matriarch --set replicas=1,founders=1 > /dev/null || fail "helm install"
 within 60 exists zk-0 || fail "no pod comes about"
-refused 2 "not all are ready" || fail "takes a second server before the first is ready: $(cat "$work/refusal")"
+refused 2 "ready and up to date" || fail "takes a second server before the first is ready: $(cat "$work/refusal")"
 settle 1 || fail "one server"
-refused 3 "one by one" || fail "takes two servers at once: $(cat "$work/refusal")"
+refused 3 "one server at a time" || fail "takes two servers at once: $(cat "$work/refusal")"
 ok "two servers at once are refused, and one while another is not ready"
 for count in 2 3; do
     helm upgrade zk matriarch --reuse-values --set "replicas=$count" > /dev/null || fail "helm upgrade to $count"
     settle "$count" || fail "$count servers"
 done
-refused 1 "one by one" || fail "takes two servers away at once"
+refused 1 "one server at a time" || fail "takes two servers away at once"
 ok "from one server to three, one at a time: $(kubectl get configmap zk -o 'jsonpath={.data.zoo\.cfg}' | grep -c ^server) in the list"

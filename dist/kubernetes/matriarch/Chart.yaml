@@ -1,6 +1,6 @@
 apiVersion: v2
 name: matriarch
-description: An ensemble of coordination servers that speak ZooKeeper's protocols
+description: An ensemble of ZooKeeper-compatible coordination servers
 type: application
 version: 0.1.0
 appVersion: 0.1.0

@@ -9,7 +9,7 @@ usage() {
      -h, --help           Display this message
      --configfile=<file>  ZooKeeper config file; default $ZOOCFG
      --myid=#             Set the myid to be used, if any (1-255)
-     --force              Delete what the directories hold, and begin anew"
+     --force              Delete the existing data and reinitialize"
     exit 1
 }
 fail() {
@@ -37,18 +37,18 @@ while [ $# -gt 0 ]; do
     esac
     shift
 done
-case $sid in *[!0-9]*) fail "--myid takes a number, not '$sid'" ;; esac
+case $sid in *[!0-9]*) fail "--myid must be a number, not '$sid'" ;; esac
 
 [ -r "$ZOOCFG" ] || fail "Unable to find config file at $ZOOCFG"
 data=$(zoo_value dataDir)
 log=$(zoo_value dataLogDir)
 [ -n "$data" ] || fail "Unable to determine dataDir from $ZOOCFG"
 pid=$(cat "${ZOOPIDFILE:-$data/zookeeper_server.pid}" 2> /dev/null)
-if [ -n "$pid" ] && kill -0 "$pid" 2> /dev/null; then fail "A server, process $pid, uses $data; stop it first"; fi
+if [ -n "$pid" ] && kill -0 "$pid" 2> /dev/null; then fail "A server (process $pid) is using $data; stop it first"; fi
 
 for directory in "$data" ${log:+"$log"}; do
     if [ -d "$directory/version-2" ] && [ -z "$force" ]; then
-        fail "ZooKeeper data directory already exists at $directory (or use --force to delete what it holds)"
+        fail "ZooKeeper data directory already exists at $directory (or use --force to delete its contents)"
     fi
 done
 for directory in "$data" ${log:+"$log"}; do

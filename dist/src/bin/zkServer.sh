@@ -21,7 +21,7 @@ case ${2:-} in
 esac
 echo "Using config: $ZOOCFG" >&2
 if [ ! -r "$ZOOCFG" ]; then
-    echo "$0: cannot read $ZOOCFG; name a zoo.cfg behind '$1', or its directory by --config" >&2
+    echo "$0: cannot read $ZOOCFG; specify a zoo.cfg after '$1', or its directory with --config" >&2
     exit 2
 fi
 
@@ -158,7 +158,7 @@ stop() {
     while is_running; do
         tries=$((tries + 1))
         if [ "$tries" -gt 300 ]; then
-            echo "process $pid has not ended in 60 s"
+            echo "process $pid did not exit within 60 s"
             exit 1
         fi
         sleep 0.2
@@ -177,7 +177,7 @@ status() {
     mode=$(JVMFLAGS="$CLIENT_JVMFLAGS ${JVMFLAGS:-}" MATRIARCH_MAIN=org.apache.zookeeper.client.FourLetterWordMain \
         "$ZOOBINDIR/matriarch" ask "$host" "$port" srvr "$ssl" 2> /dev/null | grep Mode)
     if [ -z "$mode" ]; then
-        [ "$ssl" = false ] || echo "Give the client's ssl options in CLIENT_JVMFLAGS, such as -Dzookeeper.ssl.trustStore.location=..."
+        [ "$ssl" = false ] || echo "Set the client's TLS options in CLIENT_JVMFLAGS, such as -Dzookeeper.ssl.trustStore.location=..."
         echo "Error contacting service. It is probably not running."
         exit 1
     fi

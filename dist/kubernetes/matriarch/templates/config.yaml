@@ -1,19 +1,19 @@
 {{- $replicas := int .Values.replicas }}
 {{- $founders := int .Values.founders }}
 {{- if gt $founders $replicas }}
-{{- fail (printf "founders is %d, but there are only %d replicas: set founders to the number of servers that the ensemble begins with" $founders $replicas) }}
+{{- fail (printf "founders is %d, but there are only %d replicas: set founders to the number of servers that the ensemble is created with" $founders $replicas) }}
 {{- end }}
 {{- if and .Values.tls.only (not .Values.tls.secret) }}
-{{- fail "tls.only is true, but tls.secret names no certificate: no client could connect" }}
+{{- fail "tls.only is true, but tls.secret is not set, so no client could connect" }}
 {{- end }}
-{{- /* Two steps at once could leave a majority that has never heard of the last writes. */}}
+{{- /* Adding or removing two servers at once could create a majority that lacks the latest writes. */}}
 {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace .Release.Name }}
 {{- $former := int .spec.replicas }}
 {{- if gt (max (sub $replicas $former) (sub $former $replicas)) 1 }}
-{{- fail (printf "there are %d servers: go to %d one by one, and wait each time until all are ready" $former $replicas) }}
+{{- fail (printf "there are %d servers: scale to %d one server at a time, and wait until all are ready after each step" $former $replicas) }}
 {{- end }}
 {{- if and (ne $replicas $former) (or (ne $former (int .status.readyReplicas)) (ne .status.currentRevision .status.updateRevision)) }}
-{{- fail (printf "of %d servers not all are ready and up to date: wait for that before their number changes" $former) }}
+{{- fail (printf "not all %d servers are ready and up to date: wait until they are before you change replicas" $former) }}
 {{- end }}
 {{- end -}}
 apiVersion: v1

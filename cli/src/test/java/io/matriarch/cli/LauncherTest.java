@@ -73,7 +73,7 @@ class LauncherTest {
             throws IOException, InterruptedException {
         editSource();
         assertThat(run(jdk, "", line.split(" "))).containsSubsequence(line.split(" "));
-        assertThat(output()).contains("runs the last build", "'matriarch build'");
+        assertThat(output()).contains("using the last build", "'matriarch build'");
         assertThat(directory.resolve("built")).doesNotExist();
     }
 
