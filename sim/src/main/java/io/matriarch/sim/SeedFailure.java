@@ -3,15 +3,14 @@ package io.matriarch.sim;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A world in which something did not hold.
- *
- * @param seed of that world
- * @param invariant its name, and where it is specified
- * @param message who did what
- * @param virtualMillis when
- * @param world what the seed drew: sizes, limits, faults
- * @param replayCommand shows the same world again, with its trace
- * @param cause what the core threw; null if it did not throw
+ * A simulation run that violated an invariant.
+ * @param seed the seed of the run
+ * @param invariant the invariant's name and its rule in the specification
+ * @param message a description of the violation
+ * @param virtualMillis the virtual time of the violation
+ * @param world the parameters generated from the seed: sizes, limits and faults
+ * @param replayCommand the command that replays the run with a trace
+ * @param cause the exception that the core threw, or null
  */
 public record SeedFailure(
         long seed,

@@ -7,15 +7,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What to simulate.
- *
- * @param seeds how many worlds, at least 1
- * @param firstSeed the seed of the first; the others follow by one
- * @param durationMillis virtual time with faults in each world; healing and coming to rest take more
- * @param traceSink takes one text per step, of one or more lines; null for no trace
- * @param faults what may go wrong
- * @param limitMillis real time after which no further world is begun; {@link Long#MAX_VALUE} for none
- * @param jobs threads, each with a world of its own, at least 1
+ * The options of a simulation.
+ * @param seeds the number of runs, at least 1
+ * @param firstSeed the seed of the first run; later runs use consecutive seeds
+ * @param durationMillis the virtual time with faults in each run; recovery and convergence take additional time
+ * @param traceSink receives the text of each step, which can have several lines; null for no trace
+ * @param faults the faults that can be injected
+ * @param limitMillis the real time after which no new run starts; {@link Long#MAX_VALUE} for no limit
+ * @param jobs the number of runs to execute in parallel, at least 1
  */
 public record SimulationOptions(
         int seeds,
@@ -25,10 +24,10 @@ public record SimulationOptions(
         Set<Fault> faults,
         long limitMillis,
         int jobs) {
-    /** Virtual milliseconds with faults unless told otherwise. */
+    /** The default virtual time with faults. */
     public static final long DEFAULT_DURATION_MILLIS = 15_000;
 
-    /** Refuses what makes no sense. */
+    /** Validates the options. */
     public SimulationOptions {
         if (seeds < 1 || durationMillis < 0 || limitMillis < 0 || jobs < 1) {
             throw new IllegalArgumentException(
@@ -38,7 +37,7 @@ public record SimulationOptions(
         faults = Set.copyOf(faults);
     }
 
-    /** {@code seeds} worlds from {@code firstSeed} on, one at a time, with every fault and no trace. */
+    /** Returns options for {@code seeds} sequential runs starting at {@code firstSeed}, with all faults and no trace. */
     public static SimulationOptions of(int seeds, long firstSeed) {
         return new SimulationOptions(
                 seeds, firstSeed, DEFAULT_DURATION_MILLIS, null, EnumSet.allOf(Fault.class), Long.MAX_VALUE, 1);

@@ -1,11 +1,11 @@
 package io.matriarch.sim;
 
-/** Told after each world; called by the thread that runs the simulation. */
+/** A callback that is invoked after each run, on the thread that executed the run. */
 @FunctionalInterface
 public interface SimulationProgress {
-    /** Nobody is told. */
+    /** Ignores progress. */
     SimulationProgress NONE = report -> {};
 
-    /** {@code soFar} covers all worlds up to and including the last one. */
+    /** Reports progress. {@code soFar} covers all runs that have finished. */
     void seedFinished(SimulationReport soFar);
 }

@@ -4,15 +4,14 @@ import io.matriarch.sim.world.Tally;
 import java.util.List;
 
 /**
- * What came out of a run.
- *
- * @param seedsRun worlds that were simulated
- * @param failures those that failed, in the order of seeds
- * @param virtualMillis simulated in all
- * @param realMillis that it took
- * @param requests that clients sent
- * @param acknowledgedWrites of them
- * @param reached what the worlds reached, and how often; valid until the run goes on
+ * The result of a simulation.
+ * @param seedsRun the number of seeds simulated
+ * @param failures the failed runs, ordered by seed
+ * @param virtualMillis the total virtual time
+ * @param realMillis the elapsed real time
+ * @param requests the number of client requests
+ * @param acknowledgedWrites the number of acknowledged writes
+ * @param reached the coverage counters; they change if the simulation continues
  */
 public record SimulationReport(
         int seedsRun,

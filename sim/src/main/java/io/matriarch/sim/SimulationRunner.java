@@ -14,8 +14,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * Runs worlds, one per seed. The first seed of a run is run twice, and the two must agree in every effect of every
- * step: what is not deterministic cannot be replayed. Worlds share nothing, so several threads may each run one.
+ * Executes one simulation run per seed. The first seed runs twice, and both runs must produce the same effects in every step, because only
+ * deterministic runs can be replayed. Runs share no state, so they can execute in parallel.
  */
 public final class SimulationRunner {
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -36,12 +36,12 @@ public final class SimulationRunner {
         this.parts = parts;
     }
 
-    /** Runs all seeds; failing ones do not stop the run. */
+    /** Runs all seeds, continuing after failures. */
     public static SimulationReport run(SimulationOptions options, SimulationProgress progress) {
         return run(options, WorldParts.CORRECT, progress);
     }
 
-    /** For tests: with parts that may be broken on purpose. */
+    /** Runs all seeds with components that a test may have broken on purpose. */
     static SimulationReport run(SimulationOptions options, WorldParts parts, SimulationProgress progress) {
         return new SimulationRunner(options, parts).runAll(progress);
     }
@@ -67,7 +67,7 @@ public final class SimulationRunner {
         }
     }
 
-    /** The index of the next world to run, or -1. */
+    /** Returns the index of the next run, or -1 if there is none. */
     private synchronized int next() {
         boolean isOver = begun == options.seeds() || realMillis() >= options.limitMillis();
         return isOver && begun > 0 ? -1 : begun++;

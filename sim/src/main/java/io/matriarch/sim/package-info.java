@@ -1,7 +1,6 @@
 /**
- * The simulator: whole ensembles with their clients in virtual time, each from one seed. {@link
- * io.matriarch.sim.SimulationRunner} runs seeds; {@code world} is one of them; {@code check} says what must hold.
- *
+ * The deterministic simulator, which runs ensembles and their clients in virtual time, each from one seed. {@link
+ * io.matriarch.sim.SimulationRunner} runs the seeds, {@code world} implements one run, and {@code check} contains the invariants.
  * <p>Source: docs/testing.md. May use: all packages of {@code sim}.
  */
 package io.matriarch.sim;

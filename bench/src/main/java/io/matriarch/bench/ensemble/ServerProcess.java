@@ -153,10 +153,10 @@ public final class ServerProcess implements AutoCloseable {
     }
 
     /**
-     * SIGTERM; returns when the process is gone.
+     * Sends SIGTERM and waits for the process to exit.
      *
-     * @return its exit code; 143 is a JVM ended by the signal
-     * @throws IllegalStateException if it did not exit within ten seconds; it was killed then
+     * @return the exit code; 143 if the signal terminated the JVM
+     * @throws IllegalStateException if the process did not exit within ten seconds and had to be killed
      */
     public int stop() {
         if (process == null) {

@@ -13,19 +13,19 @@ import io.matriarch.wire.txn.Txn;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a learner of Apache's does with the configurations that its leader sends: with proposals, with NEWLEADER, and with
- * COMMITANDACTIVATE and INFORMANDACTIVATE (ZAB-8.3, ZAB-10.2, ZAB-14). Lives as long as the learner.
+ * Models how a ZooKeeper learner handles the configurations that its leader sends in proposals, NEWLEADER, COMMITANDACTIVATE and
+ * INFORMANDACTIVATE (ZAB-8.3, ZAB-10.2, ZAB-14). Has the same lifetime as the learner.
  */
 final class ApacheActivation {
     private final ApacheMembership membership;
-    /** What NEWLEADER carried. */
+    /** The configuration received with NEWLEADER. */
     private @Nullable Configuration offered;
 
     ApacheActivation(ApacheMembership membership) {
         this.membership = membership;
     }
 
-    /** The data of the two packets: who leads from now on, and for an observer the transaction. */
+    /** Encodes the data of an activation packet: the designated leader and, for an observer, the transaction. */
     static Bytes data(int designated, @Nullable Bytes transaction) {
         JuteWriter out = new JuteWriter(Long.BYTES + (transaction == null ? 0 : transaction.length()));
         out.writeLong(designated);
@@ -35,18 +35,18 @@ final class ApacheActivation {
         return out.toBytes();
     }
 
-    /** Who leads from now on. */
+    /** Returns the designated leader in an activation packet. */
     static int designatedIn(QuorumPacket packet) {
         return (int) new JuteReader(requireNonNull(packet.data())).readLong();
     }
 
-    /** The INFORM that an INFORMANDACTIVATE holds. */
+    /** Returns the transaction in an INFORMANDACTIVATE packet. */
     static LogEntry entryIn(QuorumPacket informed) {
         Bytes data = requireNonNull(informed.data());
         return new LogEntry(new Zxid(informed.zxid()), data.slice(Long.BYTES, data.length()));
     }
 
-    /** A configuration in a proposal is the one seen last, and on disk before the proposal is logged. */
+    /** Stores a proposed configuration as the last seen one, before the proposal is logged. */
     void proposed(LogEntry entry) {
         Configuration proposed = configurationIn(entry);
         if (proposed != null) {
@@ -54,7 +54,7 @@ final class ApacheActivation {
         }
     }
 
-    /** NEWLEADER: what the leader saw last, which may be older than what this server saw. */
+    /** Handles the leader's last seen configuration from NEWLEADER, which can be older than this server's. */
     void offered(@Nullable Bytes text) {
         if (membership.mayChange() && text != null && text.length() > 1) {
             Configuration seen = Configuration.parse(text.asUtf8());
@@ -63,13 +63,13 @@ final class ApacheActivation {
         }
     }
 
-    /** Whether this is a configuration that this server has not agreed to yet. */
+    /** Returns whether the entry contains a configuration that this server has not committed yet. */
     boolean isNews(@Nullable LogEntry entry) {
         Configuration next = entry == null ? null : configurationIn(entry);
         return next != null && next.version() > membership.version();
     }
 
-    /** {@code packet} activates what {@code entry} proposed. Says whether the role is over with it. */
+    /** Activates the configuration that {@code entry} proposed. Returns whether this ends the current role. */
     boolean activated(QuorumPacket packet, LogEntry entry) {
         Configuration next = configurationIn(entry);
         int designated = designatedIn(packet);
@@ -77,8 +77,8 @@ final class ApacheActivation {
     }
 
     /**
-     * UPTODATE: what NEWLEADER carried is agreed, unless the leader has only proposed it (see {@link ApacheServer}): it is newer
-     * than its epoch, and than what is {@code committed}. Says whether the role is over with it.
+     * Commits the configuration from NEWLEADER when UPTODATE arrives, unless it is only proposed (see {@link ApacheServer}). It is only
+     * proposed if its version is after both the start of the epoch and {@code committed}. Returns whether this ends the current role.
      */
     boolean upToDate(long epoch, Zxid committed) {
         Configuration agreed = offered;

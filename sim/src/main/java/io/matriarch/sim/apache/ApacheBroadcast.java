@@ -30,18 +30,18 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Apache's leader once it serves (ZAB-10.1, ZAB-12, ZAB-13). */
+/** Models a ZooKeeper leader in the broadcast phase (ZAB-10.1, ZAB-12, ZAB-13). */
 final class ApacheBroadcast {
 
-    /** Proposed and not committed. */
+    /** A proposal that is not committed yet. */
     private static final class Outstanding {
         final LogEntry entry;
         final Txn txn;
-        /** Of every configuration that was active when it was proposed; those stay, whatever is agreed later. */
+        /** The quorum rules of all configurations that were active when it was proposed. Later reconfigurations do not change them. */
         final List<Quorums> rules;
 
         final Set<Integer> acks = new TreeSet<>();
-        /** Whose acknowledgement was taken for that of NEWLEADER. */
+        /** The servers whose ack of this proposal was mistaken for the ack of NEWLEADER. */
         final Set<Integer> mistaken = new TreeSet<>();
 
         Outstanding(LogEntry entry, Txn txn, List<Quorums> rules) {
@@ -60,7 +60,7 @@ final class ApacheBroadcast {
         }
     }
 
-    /** A sync that waits for {@code after}, and for a ping sent later to have been answered by a quorum. */
+    /** A sync that waits until {@code after} is committed and a quorum has responded to a later ping. */
     private record Sync(LearnerHandler handler, Zxid after, Map<Integer, Long> pings) {}
 
     private final ApacheServer server;
@@ -75,7 +75,7 @@ final class ApacheBroadcast {
     private Zxid lastProposed;
     private Zxid lastCommitted;
     private boolean isTick;
-    /** Until a configuration gives the lead to another. */
+    /** True until a reconfiguration designates another leader. */
     private boolean mayCommit;
 
     ApacheBroadcast(
@@ -115,14 +115,14 @@ final class ApacheBroadcast {
         return lastCommitted;
     }
 
-    /** This learner's first acknowledgement was taken for that of NEWLEADER (ZAB-D5). */
+    /** Records that this learner's first ack was treated as the ack of NEWLEADER (ZAB-D5). */
     void mistook(LearnerHandler handler, long zxid) {
         outstanding.stream()
                 .filter(proposal -> proposal.entry.zxid().value() == zxid && !handler.isObserver)
                 .forEach(proposal -> proposal.mistaken.add(handler.sid));
     }
 
-    /** Whether nothing is committed any more because of that. */
+    /** Returns whether a mistaken ack blocks all further commits. */
     boolean isStuck() {
         Outstanding head = outstanding.peekFirst();
         return mayCommit && head != null && !head.isOnQuorums() && head.wouldBeOnQuorums();
@@ -133,9 +133,9 @@ final class ApacheBroadcast {
     }
 
     /**
-     * A learner comes back over {@code current}: what it acknowledged before may be cut now, and is acknowledged anew; so is
-     * what it acknowledged on an older connection and has not arrived yet. Ours cuts nothing of that: it counts, as it does at
-     * a real leader.
+     * Discards the earlier acks of a learner that reconnects through {@code current}, including acks still in flight on older connections.
+     * The learner may now truncate those proposals, and acknowledges them again. A Matriarch learner truncates none of them, so its acks
+     * still count, as on a real leader.
      */
     void forgetAcks(LearnerHandler current) {
         if (around.isOurs(current.sid)) {
@@ -147,7 +147,7 @@ final class ApacheBroadcast {
                 .forEach(older -> older.isSuperseded = true);
     }
 
-    /** Proposals without a COMMIT that {@code handler} lacks; an observer waits for INFORM. */
+    /** Sends the uncommitted proposals that the learner lacks. An observer waits for INFORM instead. */
     void catchUp(LearnerHandler handler, Zxid sent) {
         for (Outstanding proposal : outstanding) {
             if (!handler.isObserver && proposal.entry.zxid().isAfter(sent)) {
@@ -214,7 +214,7 @@ final class ApacheBroadcast {
         answerSyncs();
     }
 
-    /** COMMITANDACTIVATE and INFORMANDACTIVATE: with the configuration goes the name of who leads in it (ZAB-14). */
+    /** Sends COMMITANDACTIVATE and INFORMANDACTIVATE, which designate the leader of the new configuration (ZAB-14). */
     private void activate(Outstanding proposal, Configuration next) {
         Zxid zxid = proposal.entry.zxid();
         List<Set<Integer>> behind = new ArrayList<>();

@@ -16,16 +16,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an Apache server has on disk, as far as its peers can tell: a log whose end may not be forced, snapshots, two
- * epochs. Outlives processes.
+ * Models the disk of a ZooKeeper server, as far as it affects peers: a log whose tail may not be fsynced, snapshots, and two epochs. It
+ * outlives the server's processes.
  */
 public final class ApacheDisk {
     private static final int PIECE_BYTES = 64 << 10;
 
-    /** A snapshot file: {@code label} is its name, {@code tree} what is in it. */
+    /** A snapshot file. {@code label} is the zxid in its name, and {@code tree} is its content. */
     private record Snapshot(Zxid label, List<SnapshotPiece> tree) {}
 
-    /** What a start or a reload finds. */
+    /** The state that a start or a reload recovers. */
     record Loaded(DataTree tree, Zxid snapshotZxid, List<LogEntry> replayed) {
         Zxid last() {
             return replayed.isEmpty()
@@ -36,7 +36,7 @@ public final class ApacheDisk {
 
     private final List<LogEntry> log = new ArrayList<>();
     private final List<Snapshot> snapshots = new ArrayList<>();
-    /** The newest snapshot that was written instead of a leader's transactions: before it the log may have a hole. */
+    /** The newest snapshot that replaced transactions from a leader. The log can have a gap before this zxid. */
     private Zxid wholeAbove = Zxid.ZERO;
 
     private int forced;
@@ -45,7 +45,7 @@ public final class ApacheDisk {
     private @Nullable Configuration committed;
     private @Nullable Configuration lastSeen;
 
-    /** What a file of this name reads: {@code acceptedEpoch} or {@code currentEpoch}. */
+    /** Returns the content of the file {@code acceptedEpoch} or {@code currentEpoch}. */
     public long epoch(String name) {
         return name.equals("acceptedEpoch") ? acceptedEpoch : currentEpoch;
     }
@@ -58,35 +58,35 @@ public final class ApacheDisk {
         return currentEpoch;
     }
 
-    /** Durable at once: written aside, forced, renamed. */
+    /** Stores the epoch durably, like an fsync followed by an atomic rename. */
     void storeAcceptedEpoch(long epoch) {
         acceptedEpoch = epoch;
     }
 
-    /** Durable at once. */
+    /** Stores the epoch durably. */
     void storeCurrentEpoch(long epoch) {
         currentEpoch = epoch;
     }
 
-    /** The members that the dynamic file names; null if none was ever written. */
+    /** Returns the configuration in the dynamic file, or null if that file was never written. */
     @Nullable
     Configuration committed() {
         return committed;
     }
 
-    /** Those in the file {@code .next}, or the committed ones if there is none. */
+    /** Returns the configuration in the {@code .next} file, or the committed one if there is no such file. */
     @Nullable
     Configuration lastSeen() {
         return lastSeen;
     }
 
-    /** Durable at once. */
+    /** Stores both configurations durably. */
     public void storeConfigurations(Configuration agreed, Configuration proposed) {
         committed = agreed;
         lastSeen = proposed;
     }
 
-    /** The file {@code .next} is gone. */
+    /** Deletes the {@code .next} file. */
     public void forgetProposed() {
         lastSeen = committed;
     }
@@ -99,14 +99,14 @@ public final class ApacheDisk {
         forced = log.size();
     }
 
-    /** The machine stops: of what was not forced, some is lost. */
+    /** Simulates a power loss, which drops a random suffix of the records that were not fsynced. */
     public void losePower(Chance chance) {
         int kept = forced + chance.below(log.size() - forced + 1);
         log.subList(kept, log.size()).clear();
         forced = kept;
     }
 
-    /** Writes a snapshot of {@code tree}; durable when this returns. */
+    /** Writes a snapshot of {@code tree}, which is durable on return. */
     void takeSnapshot(DataTree tree, Zxid label) {
         snapshots.removeIf(snapshot -> snapshot.label.equals(label));
         snapshots.add(new Snapshot(label, pieces(tree)));
@@ -123,10 +123,9 @@ public final class ApacheDisk {
     }
 
     /**
-     * TRUNC. Apache cuts behind the first record at or above {@code to}, so one above it stays where {@code to} is no
-     * record, and it leaves newer snapshots where they are (ZAB-R12).
-     *
-     * @param isPrecise without these two faults
+     * Handles TRUNC. ZooKeeper truncates after the first record at or above {@code to}, so one record too many remains if {@code to} is not
+     * in the log. It also keeps newer snapshots (ZAB-R12).
+     * @param isPrecise whether to truncate without these two bugs
      */
     void truncate(Zxid to, boolean isPrecise) {
         int keep = 0;
@@ -145,14 +144,14 @@ public final class ApacheDisk {
                     .min(Comparator.comparing(Snapshot::label));
             snapshots.removeIf(snapshot -> snapshot.label.isAfter(to));
             if (!isRecord) {
-                // It came from a leader, whose history ended at or before this, under the zxid at which its epoch
-                // began.
+                // The snapshot came from a leader whose history ended at or before this zxid. It was labeled with the
+                // start of that leader's epoch.
                 above.ifPresent(snapshot -> snapshots.add(new Snapshot(to, snapshot.tree)));
             }
         }
     }
 
-    /** Drops what the log holds above {@code label}: see {@link ApacheServer}. */
+    /** Drops the log records above {@code label}; see {@link ApacheServer}. */
     void forgetTail(Zxid label) {
         while (!log.isEmpty() && log.get(log.size() - 1).zxid().isAfter(label)) {
             log.remove(log.size() - 1);
@@ -160,18 +159,15 @@ public final class ApacheDisk {
         forced = Math.min(forced, log.size());
     }
 
-    /** What a leader sent is in a snapshot and not in the log, which stays as it was before (ZAB-R11, ZOOKEEPER-2846). */
+    /** Records that the leader's transactions are in a snapshot and not in the log, which is unchanged (ZAB-R11, ZOOKEEPER-2846). */
     void installed(Zxid label) {
         wholeAbove = label;
     }
 
-    /**
-     * What the log holds up to and with the record {@code upTo}, if it reaches back to {@code p} or further without a hole (ZAB-8.1,
-     * case 5); null if not.
-     */
+    /** Returns the log up to and including {@code upTo}, or null if it does not reach back to {@code p} without a gap (ZAB-8.1, case 5). */
     @Nullable
     List<LogEntry> entriesUpTo(Zxid upTo, Zxid p) {
-        boolean isWhole = wholeAbove.equals(Zxid.ZERO) || p.isAfter(wholeAbove); // the label itself is no record
+        boolean isWhole = wholeAbove.equals(Zxid.ZERO) || p.isAfter(wholeAbove); // the label itself is not a log record
         boolean isLongEnough = !log.isEmpty() && !log.get(0).zxid().isAfter(p) && isWhole;
         if (!isLongEnough) {
             return null;
@@ -193,7 +189,7 @@ public final class ApacheDisk {
         return List.copyOf(log.subList(from, log.size()));
     }
 
-    /** The newest snapshot, and the log above it. */
+    /** Loads the newest snapshot and replays the log after it. */
     Loaded load() {
         Snapshot newest =
                 snapshots.stream().max(Comparator.comparing(Snapshot::label)).orElse(null);

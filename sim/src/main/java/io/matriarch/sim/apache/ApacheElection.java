@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * FastLeaderElection as Apache runs it (ELECTION-2.4, ELECTION-3.6 to ELECTION-3.8): a final wait of 200 ms from the last message, in
- * which whatever is not a better vote is consumed and forgotten; a resend interval that doubles and is never reset; no
- * answer to a worse vote of the same round.
+ * Models ZooKeeper's FastLeaderElection (ELECTION-2.4, ELECTION-3.6 to ELECTION-3.8). The finalize wait lasts 200 ms from the last message
+ * and discards every message that is not a better vote. The resend interval doubles and is never reset. A worse vote in the same round gets
+ * no response.
  */
 final class ApacheElection {
     private static final long MILLI = 1_000_000;
@@ -27,12 +27,15 @@ final class ApacheElection {
 
     private long round;
     private boolean isLooking;
-    /** It learned of other members and hears nothing more; the loop notices when its wait is over (ELECTION-3.11). */
+    /**
+     * True after the server learned of a membership change. It then receives nothing, and the election loop notices when its wait ends
+     * (ELECTION-3.11).
+     */
     private boolean isStopped;
 
     private Word ownVote;
     private Word proposal;
-    /** The last decision, which askers are told while this server does not look. */
+    /** The last decision, which is sent in response to notifications while this server is not looking. */
     private Word current;
 
     private boolean isFinal;
@@ -56,12 +59,12 @@ final class ApacheElection {
         return round;
     }
 
-    /** Whom the last decision named. */
+    /** Returns the leader from the last decision. */
     int leader() {
         return (int) current.leader();
     }
 
-    /** A configuration with other members: everything begins anew, the connections too (ELECTION-3.11). */
+    /** Restarts the election and its connections after a membership change (ELECTION-3.11). */
     void restart() {
         round = 0;
         isStopped = false;
@@ -71,12 +74,12 @@ final class ApacheElection {
         server.around().restartElection();
     }
 
-    /** A configuration names who leads from now on (ELECTION-4.4). */
+    /** Records the leader that a reconfiguration designated (ELECTION-4.4). */
     void name(int designated, Zxid reconfiguration) {
         current = new Word(PeerState.LOOKING, designated, reconfiguration.value(), -1, -1, VERSION);
     }
 
-    /** Enters LOOKING with this own vote. */
+    /** Enters LOOKING with this initial vote. */
     void look(Word vote) {
         isLooking = true;
         round++;
@@ -90,14 +93,14 @@ final class ApacheElection {
         arm(intervalMillis);
     }
 
-    /** After synchronization the epoch that everybody is told is the new one (ELECTION-2.3). */
+    /** Updates the epoch that notifications report, after synchronization (ELECTION-2.3). */
     void refreshEpoch(long epoch) {
         current = new Word(current.state(), current.leader(), current.zxid(), epoch, current.round(), VERSION);
     }
 
-    // --- hearing -----------------------------------------------------------------------------------------------------
+    // --- receiving ---------------------------------------------------------------------------------------------------
 
-    /** ELECTION-2.4. */
+    /** Handles a notification (ELECTION-2.4). */
     void heard(int from, Notification notification) {
         if (isStopped) {
             return;
@@ -124,7 +127,7 @@ final class ApacheElection {
         }
     }
 
-    /** The peer's connection ended. */
+    /** Forgets a peer's notifications after its connection closed. */
     void forgetWords(int peer) {
         finalWait.forget(peer);
     }
@@ -180,7 +183,7 @@ final class ApacheElection {
         }
     }
 
-    /** ELECTION-3.8. */
+    /** Handles a notification from a server that is following or leading (ELECTION-3.8). */
     private void settled(int from, Word word) {
         boolean isLeadersWordLate = server.release() == ApacheRelease.R3_5_10;
         if (word.round() == round) {
@@ -257,7 +260,7 @@ final class ApacheElection {
         server.decided(as, (int) vote.leader());
     }
 
-    // --- saying ------------------------------------------------------------------------------------------------------
+    // --- sending -----------------------------------------------------------------------------------------------------
 
     private void broadcast() {
         for (int voter : membership.voters()) {

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Apache's Leader up to the moment it serves: discovery and synchronization (ZAB-7.2, ZAB-8.1, ZAB-8.2). */
+/** Models a ZooKeeper leader during discovery and synchronization (ZAB-7.2, ZAB-8.1, ZAB-8.2). */
 final class ApacheLeader implements LearnerMaster {
     private static final long MILLI = 1_000_000;
 
@@ -63,9 +63,11 @@ final class ApacheLeader implements LearnerMaster {
         return "leader in " + phase + " of epoch " + epoch + " with " + supporters;
     }
 
-    // --- life --------------------------------------------------------------------------------------------------------
+    // --- lifecycle ---------------------------------------------------------------------------------------------------
 
-    /** Data are loaded and a snapshot is written, whatever it holds (ZAB-D21), and then the port opens: late (6.2). */
+    /**
+     * Opens the quorum port after a delay (6.2). ZooKeeper first loads its data and writes a snapshot, even of uncommitted state (ZAB-D21).
+     */
     void start() {
         long millis = around.chance().hits(0.9)
                 ? around.chance().between(1, 25)
@@ -210,7 +212,7 @@ final class ApacheLeader implements LearnerMaster {
         }
     }
 
-    /** Whoever is no voter does not matter to a quorum. */
+    /** Counts the learner toward the quorum, unless it is an observer. */
     private void supports(LearnerHandler handler) {
         if (!handler.isObserver) {
             supporters.add(handler.sid);
@@ -324,7 +326,7 @@ final class ApacheLeader implements LearnerMaster {
         return phase == Phase.OVER;
     }
 
-    /** What is outstanding above {@code sent}, live traffic from now on, and NEWLEADER among it. */
+    /** Sends the outstanding proposals above {@code sent} and NEWLEADER, and starts forwarding live traffic. */
     @Override
     public void forward(LearnerHandler handler, Zxid sent) {
         if (broadcast != null) {
@@ -337,12 +339,12 @@ final class ApacheLeader implements LearnerMaster {
                 Bytes.utf8(server.membership().lastSeen().text()));
     }
 
-    /** Whether it serves and commits nothing any more, for it took acknowledgements for others (ZAB-D5). */
+    /** Returns whether the leader is serving but cannot commit, because it mistook acks for the ack of NEWLEADER (ZAB-D5). */
     boolean isStuck() {
         return broadcast != null && broadcast.isStuck();
     }
 
-    /** The first packet counts as the acknowledgement, whatever it acknowledges (ZAB-D5). */
+    /** Treats the first ack as the ack of NEWLEADER, whatever its zxid (ZAB-D5). */
     private void newLeaderAck(LearnerHandler handler, QuorumPacket packet) {
         if (packet.type() != PacketType.ACK) {
             drop(handler, PacketType.name(packet.type()) + " instead of ACK");
@@ -377,7 +379,7 @@ final class ApacheLeader implements LearnerMaster {
         }
     }
 
-    /** What was seen last went out with NEWLEADER, and is agreed now. Says whether this server leads in it (ZAB-14). */
+    /** Commits the last seen configuration, which NEWLEADER carried. Returns whether this server remains leader in it (ZAB-14). */
     private boolean complete() {
         ApacheMembership membership = server.membership();
         if (!membership.mayChange()) {

@@ -19,7 +19,7 @@ import io.matriarch.wire.quorum.QuorumPacket;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
-/** Apache's Learner, as follower or observer: its connection, and discovery (ZAB-2.1, ZAB-7.1). */
+/** Models the connection and the discovery phase of a ZooKeeper follower or observer (ZAB-2.1, ZAB-7.1). */
 final class ApacheLearner implements StreamEnd, VirtualNetwork.Dialler, Inbound.Reader {
     private static final long MILLI = 1_000_000;
     private static final int CONNECT_TRIES = 5;
@@ -34,9 +34,9 @@ final class ApacheLearner implements StreamEnd, VirtualNetwork.Dialler, Inbound.
 
     private final ApacheServer server;
     private final ApacheSurroundings around;
-    /** Whom it is connected to: who was elected, or an observer master, whoever it follows. */
+    /** The server to connect to: the elected leader or an observer master. */
     private final int leader;
-    /** To its port for observers, at which a leader refuses. */
+    /** Whether the connection is to the observer master port, on which a leader refuses connections. */
     private final boolean isToMaster;
 
     private final ApacheActivation activation;
@@ -53,7 +53,8 @@ final class ApacheLearner implements StreamEnd, VirtualNetwork.Dialler, Inbound.
     private long limitNanos;
 
     /**
-     * @param leader whom to connect to: an observer master, or who was elected
+     * Creates a learner.
+     * @param leader the server to connect to: the elected leader or an observer master
      */
     ApacheLearner(ApacheServer server, int leader) {
         this.server = server;
@@ -65,7 +66,7 @@ final class ApacheLearner implements StreamEnd, VirtualNetwork.Dialler, Inbound.
         this.limitNanos = server.setup().initNanos();
     }
 
-    /** Whether it serves observers. */
+    /** Returns whether this follower accepts observers. */
     boolean isListening() {
         return broadcast != null && broadcast.isListening() && phase == Phase.BROADCAST;
     }
@@ -152,7 +153,7 @@ final class ApacheLearner implements StreamEnd, VirtualNetwork.Dialler, Inbound.
         });
     }
 
-    // --- the end -----------------------------------------------------------------------------------------------------
+    // --- shutdown ----------------------------------------------------------------------------------------------------
 
     void leave(String why) {
         if (phase == Phase.OVER) {
@@ -171,7 +172,7 @@ final class ApacheLearner implements StreamEnd, VirtualNetwork.Dialler, Inbound.
         server.leave(why, isSpoiled);
     }
 
-    /** Something that would not happen under a leader that keeps to the rules. */
+    /** Handles an event that a correct leader never causes. It violates an invariant if the upstream server is Matriarch. */
     void harmed(String what) {
         if (around.isOurs(leader)) {
             throw new InvariantViolation(
@@ -182,7 +183,7 @@ final class ApacheLearner implements StreamEnd, VirtualNetwork.Dialler, Inbound.
         leave(what);
     }
 
-    /** The same, where whoever leads has to answer for it too: an observer master of Apache's passes on all in order. */
+    /** Like {@link #harmed}, but blames the leader even through a ZooKeeper observer master, which forwards everything in order. */
     void misled(String what) {
         if (isLedByOurs()) {
             throw new InvariantViolation(
@@ -193,13 +194,15 @@ final class ApacheLearner implements StreamEnd, VirtualNetwork.Dialler, Inbound.
         leave(what);
     }
 
-    /** Whoever leads the observer master may be another than was elected when this server looked. */
+    /**
+     * Returns whether the leader is a Matriarch server. An observer master may follow another leader than the one that this server elected.
+     */
     boolean isLedByOurs() {
         Integer leads = isToMaster ? around.checks().leaderOf(epoch) : Integer.valueOf(leader);
         return leads != null && around.isOurs(leads);
     }
 
-    /** The process ends itself (ZAB-8.3, ZAB-10.2). */
+    /** Exits the process, as ZooKeeper does (ZAB-8.3, ZAB-10.2). */
     void exit(String what) {
         harmed(what);
         around.exit(what);
@@ -238,7 +241,7 @@ final class ApacheLearner implements StreamEnd, VirtualNetwork.Dialler, Inbound.
         handle(packet);
     }
 
-    /** The thread forces something before it goes on. */
+    /** Blocks the learner thread for one fsync and then runs {@code work}. */
     void afterForce(Runnable work) {
         inbound.afterWait(around.forceNanos(), work);
     }
@@ -279,9 +282,9 @@ final class ApacheLearner implements StreamEnd, VirtualNetwork.Dialler, Inbound.
         link().send(PacketType.ACKEPOCH, server.last().value(), new AckEpoch(reported).encode());
     }
 
-    // --- for what follows discovery ----------------------------------------------------------------------------------
+    // --- for the phases after discovery ------------------------------------------------------------------------------
 
-    /** What a PROPOSAL or an INFORM holds. */
+    /** Returns the log entry in a PROPOSAL or an INFORM. */
     static LogEntry entryIn(QuorumPacket packet) {
         return new LogEntry(new Zxid(packet.zxid()), requireNonNull(packet.data()));
     }
@@ -294,7 +297,7 @@ final class ApacheLearner implements StreamEnd, VirtualNetwork.Dialler, Inbound.
         return epoch;
     }
 
-    /** NEWLEADER is behind it: its leader pings from now on. */
+    /** Switches to the syncLimit timeout, because the leader sends pings after NEWLEADER. */
     void expectPings() {
         limitNanos = server.setup().syncNanos();
     }
@@ -315,7 +318,7 @@ final class ApacheLearner implements StreamEnd, VirtualNetwork.Dialler, Inbound.
         }
     }
 
-    /** UPTODATE came: it acknowledges NEWLEADER once more, and serves. */
+    /** Handles UPTODATE: acknowledges NEWLEADER again and starts serving. */
     LearnerBroadcast serve(ArrayDeque<LogEntry> pending) {
         LearnerBroadcast begun = new LearnerBroadcast(this, server, link(), activation, pending);
         broadcast = begun;

@@ -8,13 +8,13 @@ import io.matriarch.wire.Bytes;
 import io.matriarch.wire.quorum.QuorumPacket;
 import org.jspecify.annotations.Nullable;
 
-/** One connection on a quorum port, and what the checks are told of it. */
+/** A quorum port connection of a modeled ZooKeeper server, which reports its packets to the invariant checks. */
 final class ApacheLink {
     private final ApacheServer server;
     private final LinkId id;
     private final Stream stream;
     private final int side;
-    /** An observer acknowledges NEWLEADER before it has logged anything, and nobody counts it (ZAB-8.3, ZAB-15). */
+    /** False on an observer, which acknowledges NEWLEADER before logging anything. That ack is not counted (ZAB-8.3, ZAB-15). */
     private final boolean isChecked;
 
     ApacheLink(ApacheServer server, Stream stream, int side) {
@@ -39,12 +39,12 @@ final class ApacheLink {
         send(new QuorumPacket(type, zxid, data, null));
     }
 
-    /** What an old release says too early, without our doing (ZOOKEEPER-4685). */
+    /** Sends a packet unchecked. Old releases send it too early, which Matriarch cannot prevent (ZOOKEEPER-4685). */
     void sendEarly(QuorumPacket packet) {
         stream.send(side, server.around().coded(packet));
     }
 
-    /** Something other than a packet. */
+    /** Sends data that is not a quorum packet. */
     void sendRaw(Object message) {
         stream.send(side, message);
     }

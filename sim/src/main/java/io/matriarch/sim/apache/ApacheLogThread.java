@@ -8,13 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Apache's SyncRequestProcessor: appends what is queued, forces it in groups, and then lets each be acknowledged (ZAB-10.2).
- * A process that dies loses what is queued and not written.
+ * Models ZooKeeper's SyncRequestProcessor: it appends queued entries, fsyncs them in groups, and then triggers their acks (ZAB-10.2). If
+ * the process dies, queued entries that are not yet written are lost.
  */
 final class ApacheLogThread {
     private static final long WAKE_UP_NANOS = 20_000;
 
-    /** {@code isPromised}: NEWLEADER was acknowledged as if this were on disk already (ZOOKEEPER-4646). */
+    /** A queued entry. {@code isPromised} means that NEWLEADER was acknowledged as if it were already on disk (ZOOKEEPER-4646). */
     private record Item(LogEntry entry, boolean isPromised, Runnable whenDurable) {}
 
     private final ApacheDisk disk;
@@ -34,7 +34,7 @@ final class ApacheLogThread {
         enqueue(new Item(entry, false, whenDurable));
     }
 
-    /** As {@link #append}; the checks take it for durable at once, and the machine is not hurt before it is. */
+    /** Like {@link #append}, but the checks treat the entry as durable immediately. No crash is injected until it really is. */
     void appendPromised(LogEntry entry, Runnable whenDurable) {
         Effect.Append append = new Effect.Append(0, entry);
         ServerChecks checks = around.checks();
@@ -45,12 +45,12 @@ final class ApacheLogThread {
         enqueue(new Item(entry, true, whenDurable));
     }
 
-    /** Whether something is not durable that this server has acknowledged. */
+    /** Returns whether this server has acknowledged an entry that is not durable yet. */
     boolean owesPromise() {
         return queue.stream().anyMatch(Item::isPromised) || underWay.stream().anyMatch(Item::isPromised);
     }
 
-    /** Writes and forces everything at once; nobody is told. */
+    /** Writes and fsyncs all entries immediately, without running their callbacks. */
     void flush() {
         queue.forEach(this::write);
         queue.clear();

@@ -18,18 +18,18 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The two configurations of an Apache server, committed and last seen, as QuorumPeer holds them and keeps them in
- * {@code zoo.cfg.dynamic.VERSION} and {@code zoo.cfg.dynamic.next} (ZAB-14, ELECTION-4.4, SURFACE-2).
+ * Models the committed and the last seen configuration of a ZooKeeper server. QuorumPeer stores them in {@code zoo.cfg.dynamic.VERSION} and
+ * {@code zoo.cfg.dynamic.next} (ZAB-14, ELECTION-4.4, SURFACE-2).
  */
 final class ApacheMembership {
     private final ApacheServer server;
     private final boolean mayChange;
     private final Membership known;
     private List<Quorums> active;
-    /** Whom to follow, or what to be, is known without an election (QuorumPeer's reconfigFlag). */
+    /** Whether the next leader or role is known without an election (QuorumPeer's reconfigFlag). */
     private boolean isSettled;
 
-    /** Reads what is on disk. */
+    /** Loads the configurations from disk. */
     ApacheMembership(ApacheServer server, ApacheDisk disk) {
         ApacheServer.Setup setup = server.setup();
         this.server = server;
@@ -50,13 +50,16 @@ final class ApacheMembership {
                 : List.of(Quorums.of(known.committed()));
     }
 
-    // --- what it says ------------------------------------------------------------------------------------------------
+    // --- queries -----------------------------------------------------------------------------------------------------
 
     boolean mayChange() {
         return mayChange;
     }
 
-    /** For {@link io.matriarch.core.request.MembershipChange}, which answers a reconfig in Apache's order. */
+    /**
+     * Returns the membership for {@link io.matriarch.core.request.MembershipChange}, which validates a reconfig in the same order as
+     * ZooKeeper.
+     */
     Membership known() {
         return known;
     }
@@ -65,17 +68,17 @@ final class ApacheMembership {
         return known.committed();
     }
 
-    /** What NEWLEADER carries. */
+    /** Returns the configuration that NEWLEADER carries. */
     Configuration lastSeen() {
         return known.lastSeen();
     }
 
-    /** What FOLLOWERINFO carries; without reconfiguration the version never leaves 0. */
+    /** Returns the version that FOLLOWERINFO carries. It is always 0 if reconfiguration is disabled. */
     long version() {
         return known.committed().version();
     }
 
-    /** Who votes in the committed configuration or in the one last seen. */
+    /** Returns the voters of the committed and the last seen configuration. */
     Set<Integer> voters() {
         Set<Integer> voters = new TreeSet<>();
         active.forEach(quorums -> voters.addAll(quorums.voters()));
@@ -91,45 +94,45 @@ final class ApacheMembership {
         return active.get(0).isVoter(server.sid());
     }
 
-    /** Whoever is no member at all follows without a vote (ZAB-4). */
+    /** Returns whether this server is an observer. A server that is not a member at all is a non-voting follower (ZAB-4). */
     boolean isObserver() {
         return mayChange ? known.isObserver() : !isCandidate();
     }
 
-    /** Whether it knows where to reach this server (ELECTION-4.1). */
+    /** Returns whether this server knows the address of {@code sid} (ELECTION-4.1). */
     boolean isMember(int sid) {
         return !mayChange || known.committed().member(new ServerId(sid)) != null;
     }
 
-    /** Whether what was seen last has no quorum without this server. */
+    /** Returns whether a pending configuration has no quorum without this server. */
     boolean isNeeded() {
         return known.isPending() && !Quorums.of(known.lastSeen()).isQuorum(sid -> sid != server.sid());
     }
 
-    /** Of the committed configuration; one that a majority decides gives everybody 1 (ELECTION-5.3). */
+    /** Returns a server's weight in the committed configuration. With majority quorums, every weight is 1 (ELECTION-5.3). */
     long weight(int sid) {
         return mayChange ? 1 : active.get(0).weight(sid);
     }
 
-    /** The rules by which a proposal that is made now is decided; later changes do not matter to it. */
+    /** Returns the quorum rules for a proposal made now. Later changes do not affect the returned list. */
     List<Quorums> active() {
         return active;
     }
 
-    /** A quorum of the committed configuration, and of a newer one last seen too. */
+    /** Returns whether the servers form a quorum of the committed configuration and of any pending one. */
     boolean isQuorum(IntPredicate has) {
         return active.stream().allMatch(quorums -> quorums.isQuorum(has));
     }
 
     // --- changes -----------------------------------------------------------------------------------------------------
 
-    /** The configuration that a transaction proposes; null if it is no reconfig. */
+    /** Returns the configuration that a transaction proposes, or null if it is not a reconfig. */
     static @Nullable Configuration in(Txn txn) {
         boolean isReconfig = txn.header().type() == OpCode.RECONFIG && txn.body() instanceof SetDataTxn;
         return isReconfig ? Configuration.parse(((SetDataTxn) txn.body()).data().asUtf8()) : null;
     }
 
-    /** A configuration was proposed, or came with NEWLEADER, perhaps an older one than that seen before. */
+    /** Stores a configuration from a proposal or NEWLEADER as the last seen one, even if it is older than the previous one. */
     void see(Configuration proposed) {
         if (mayChange && proposed.version() != known.lastSeen().version()) {
             known.see(proposed);
@@ -137,7 +140,7 @@ final class ApacheMembership {
         }
     }
 
-    /** A leader's first configuration gets the zxid of its NEWLEADER for a version (ELECTION-4.4). */
+    /** Assigns the zxid of NEWLEADER as the version of the initial configuration (ELECTION-4.4). */
     void labelFirst(long epoch) {
         if (known.lastSeen().version() == 0) {
             see(known.committed().withVersion(Zxid.of(epoch, 0).value()));
@@ -145,10 +148,9 @@ final class ApacheMembership {
     }
 
     /**
-     * A configuration is agreed (QuorumPeer.processReconfig). Says whether the server has another role or another leader now.
-     *
-     * @param designated who leads in it; null if nobody was named
-     * @param zxid of the reconfiguration
+     * Commits a configuration (QuorumPeer.processReconfig). Returns whether the server's role or leader has changed.
+     * @param designated the designated leader, or null if there is none
+     * @param zxid the zxid of the reconfiguration
      */
     boolean commit(Configuration agreed, @Nullable Integer designated, Zxid zxid) {
         Configuration before = known.committed();
@@ -177,8 +179,8 @@ final class ApacheMembership {
     }
 
     /**
-     * Whoever looks for a leader takes over a newer configuration that it is told of (ELECTION-2.4, step 3). Says whether its
-     * members are others.
+     * Adopts a newer configuration that a looking server receives in a notification (ELECTION-2.4, step 3). Returns whether the members
+     * have changed.
      */
     boolean learn(@Nullable String text) {
         Configuration before = known.committed();
@@ -192,14 +194,14 @@ final class ApacheMembership {
         return !newer.isSameBut(before);
     }
 
-    /** Whether the role that ends now is followed by another without an election; asked once. */
+    /** Returns whether the next role starts without an election, and clears that flag. */
     boolean takeSettled() {
         boolean was = isSettled;
         isSettled = false;
         return was;
     }
 
-    /** Durable at once: written aside, forced, renamed. */
+    /** Stores both configurations durably, like an fsync followed by an atomic rename. */
     private void stored() {
         activate();
         server.disk().storeConfigurations(known.committed(), known.lastSeen());
@@ -212,11 +214,10 @@ final class ApacheMembership {
     }
 
     /**
-     * Who leads from now on: this server, if it stays a voter at the same place; else one of the new voters that acknowledged
-     * the reconfiguration and most of what is outstanding behind it (Leader.getDesignatedLeader).
-     *
-     * @param acks of the reconfiguration, or of NEWLEADER
-     * @param behind the acknowledgements of what was proposed after it, in order
+     * Chooses the leader of a new configuration (Leader.getDesignatedLeader). This server stays leader if it remains a voter at the same
+     * address. Otherwise the choice is a new voter that acknowledged the reconfiguration and the most proposals after it.
+     * @param acks the servers that acknowledged the reconfiguration or NEWLEADER
+     * @param behind the acks of each later proposal, in order
      */
     int designated(Configuration next, Set<Integer> acks, List<Set<Integer>> behind) {
         if (known.committed().keepsAsVoter(known.self(), next)) {

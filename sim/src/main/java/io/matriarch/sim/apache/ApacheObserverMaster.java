@@ -25,8 +25,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Apache's ObserverMaster: the observers of a follower, from its UPTODATE until it leaves its leader (ZAB-15). It waits for
- * no quorum, and gives what its follower commits.
+ * Models ZooKeeper's ObserverMaster, which serves observers from a follower's UPTODATE until it leaves its leader (ZAB-15). It waits for no
+ * quorum and forwards the transactions that the follower commits.
  */
 final class ApacheObserverMaster implements LearnerMaster {
     private final ApacheServer server;
@@ -35,24 +35,26 @@ final class ApacheObserverMaster implements LearnerMaster {
     private final Consumer<QuorumPacket> toLeader;
     private final ApacheSynchronization synchronization;
     private final List<LearnerHandler> handlers = new ArrayList<>();
-    /** Whose syncs the leader has not answered, in order; empty for one of the follower's own clients. */
+    /** The senders of pending syncs, in order. An empty entry stands for one of the follower's own clients. */
     private final ArrayDeque<Optional<LearnerHandler>> syncs = new ArrayDeque<>();
 
-    /** A session that an observer asked for, and the leader has not said anything about. */
+    /** A session revalidation from an observer that the leader has not responded to yet. */
     private record Asked(Revalidation question, LearnerHandler by) {}
 
     private final ArrayDeque<Asked> revalidations = new ArrayDeque<>();
     private final Map<Long, Integer> touched = new TreeMap<>();
-    /** What was proposed before this began is committed and never told of; an observer of Apache's would not see the hole. */
+    /**
+     * Proposals up to this zxid predate the observer master and are committed without being forwarded. A ZooKeeper observer would not
+     * notice the gap.
+     */
     private final Zxid blindUpTo;
 
     private boolean isOver;
 
     /**
-     * Serves observers from now on.
-     *
-     * @param epoch which the follower has entered
-     * @param toLeader sends what observers ask
+     * Starts serving observers.
+     * @param epoch the follower's current epoch
+     * @param toLeader forwards the observers' requests to the leader
      */
     ApacheObserverMaster(ApacheServer server, long epoch, Consumer<QuorumPacket> toLeader) {
         this.server = server;
@@ -73,7 +75,7 @@ final class ApacheObserverMaster implements LearnerMaster {
         return handler;
     }
 
-    /** The follower leaves its leader. */
+    /** Disconnects all observers when the follower leaves its leader. */
     void stop(String why) {
         isOver = true;
         List.copyOf(handlers).forEach(handler -> drop(handler, why));
@@ -99,7 +101,7 @@ final class ApacheObserverMaster implements LearnerMaster {
         return isOver;
     }
 
-    /** The first limit is for all that comes before the acknowledgement of NEWLEADER. */
+    /** Checks timeouts and sends pings. initLimit applies until the ack of NEWLEADER, and syncLimit afterward. */
     private void watch() {
         around.after(server.setup().tickNanos() / 2, () -> {
             if (isOver) {
@@ -183,12 +185,11 @@ final class ApacheObserverMaster implements LearnerMaster {
         handler.send(PacketType.UPTODATE, -1, null);
     }
 
-    // --- what the leader says ----------------------------------------------------------------------------------------
+    // --- packets from the leader -------------------------------------------------------------------------------------
 
     /**
-     * The follower commits {@code entry}.
-     *
-     * @param designated who leads from now on; null if that is no reconfiguration
+     * Forwards a transaction that the follower has committed.
+     * @param designated the designated leader, or null if the transaction is not a reconfiguration
      */
     void committed(LogEntry entry, @Nullable Integer designated) {
         QuorumPacket inform = designated == null
@@ -205,12 +206,12 @@ final class ApacheObserverMaster implements LearnerMaster {
         }
     }
 
-    /** The follower asks for a sync of its own. */
+    /** Records a sync from one of the follower's own clients. */
     void ownSync() {
         syncs.addLast(Optional.empty());
     }
 
-    /** SYNC came. Says whether it was for an observer. */
+    /** Handles SYNC from the leader. Returns whether it was for an observer. */
     boolean synced() {
         Optional<LearnerHandler> head = syncs.isEmpty() ? Optional.empty() : syncs.removeFirst();
         head.filter(handler -> handler.state != LearnerHandler.State.GONE)
@@ -218,7 +219,7 @@ final class ApacheObserverMaster implements LearnerMaster {
         return head.isPresent();
     }
 
-    /** An answer belongs to the oldest question, or to none. */
+    /** Matches a response with the oldest pending revalidation, and ignores it if the session differs. */
     void revalidated(QuorumPacket packet) {
         RevalidationAnswer answer = RevalidationAnswer.decode(packet.data());
         Asked head = revalidations.peekFirst();
@@ -234,7 +235,7 @@ final class ApacheObserverMaster implements LearnerMaster {
         }
     }
 
-    /** The sessions that observers heard of since the last call. */
+    /** Returns the sessions that observers reported as active since the last call. */
     List<SessionTouch> touches() {
         List<SessionTouch> touches = new ArrayList<>();
         touched.forEach((sessionId, timeoutMillis) -> touches.add(new SessionTouch(sessionId, timeoutMillis)));
@@ -242,7 +243,7 @@ final class ApacheObserverMaster implements LearnerMaster {
         return touches;
     }
 
-    // --- what observers ask ------------------------------------------------------------------------------------------
+    // --- packets from observers --------------------------------------------------------------------------------------
 
     private void served(LearnerHandler handler, QuorumPacket packet) {
         switch (packet.type()) {

@@ -21,8 +21,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Apache's ReadOnlyZooKeeperServer: one search for a leader, which after a while serves clients that only read, from whatever
- * the log holds, until it is over (CLIENT-19, ELECTION-4.4).
+ * Models ZooKeeper's ReadOnlyZooKeeperServer for one election. After a delay, it serves read-only clients from the logged state until the
+ * election ends (CLIENT-19, ELECTION-4.4).
  */
 final class ApacheReaders {
     private static final long MILLI = 1_000_000;
@@ -36,7 +36,7 @@ final class ApacheReaders {
     private boolean isOpen;
     private boolean isOver;
 
-    /** The search begins. */
+    /** Starts the delay at the beginning of an election. */
     ApacheReaders(ApacheServer server) {
         this.server = server;
         this.around = server.around();
@@ -45,7 +45,7 @@ final class ApacheReaders {
         around.after(waitMillis * MILLI, () -> isOpen = !isOver);
     }
 
-    /** Whether it serves. */
+    /** Returns whether read-only clients are accepted. */
     boolean isOpen() {
         return isOpen;
     }
@@ -56,14 +56,14 @@ final class ApacheReaders {
         return reader;
     }
 
-    /** The search is over: whoever reads has to come again. */
+    /** Disconnects all read-only clients at the end of the election. */
     void end() {
         isOver = true;
         isOpen = false;
         List.copyOf(readers).forEach(reader -> reader.close("the election is over"));
     }
 
-    /** One client. */
+    /** The connection of one read-only client. */
     private final class Reader implements StreamEnd {
         private final LinkId id = new LinkId(server.nextLink());
         private final Stream stream;
@@ -96,7 +96,7 @@ final class ApacheReaders {
             }
         }
 
-        /** Without local sessions nothing that a client understands is answered since 3.7 (ZOOKEEPER-3863). */
+        /** Since 3.7, ZooKeeper sends no valid response unless local sessions are enabled (ZOOKEEPER-3863). */
         private void handshake(ConnectRequest asked) {
             if (!asked.readOnly() || asked.lastZxidSeen() > lastApplied() || asked.sessionId() != 0) {
                 close("no client for a server without a quorum");

@@ -1,23 +1,28 @@
 package io.matriarch.sim.apache;
 
-/** What tells the releases of Apache ZooKeeper apart on the wire (ZAB-8.4). */
+/** The differences in protocol behavior between ZooKeeper releases (ZAB-8.4). */
 public enum ApacheRelease {
-    /** 3.5.10: as 3.6, but slower to reconnect, and it looks for a leader's word where the current one is not yet. */
+    /**
+     * 3.5.10: like 3.6, but reconnects more slowly, and looks up the leader's notification in a table that does not contain the current one
+     * yet.
+     */
     R3_5_10(1000, SyncLog.ASYNCHRONOUS, true, false, false, true),
-    /** 3.6.3 to 3.8.4, 3.9.0, 3.9.1: what it was sent before NEWLEADER is logged while it acknowledges (ZOOKEEPER-4646, ZOOKEEPER-4785). */
+    /**
+     * 3.6.3 to 3.8.4, 3.9.0 and 3.9.1: acknowledges NEWLEADER while still logging the preceding proposals (ZOOKEEPER-4646, ZOOKEEPER-4785).
+     */
     R3_6_TO_3_8_4(100, SyncLog.ASYNCHRONOUS, true, false, true, false),
-    /** 3.8.5, 3.8.6, 3.9.2: everything queued is durable first; a COMMIT behind NEWLEADER still crashes it (ZOOKEEPER-4394). */
+    /** 3.8.5, 3.8.6 and 3.9.2: makes all queued proposals durable first, but still crashes on a COMMIT after NEWLEADER (ZOOKEEPER-4394). */
     R3_8_5(100, SyncLog.ALL_FORCED, true, false, true, false),
     /** 3.9.4, 3.9.5. */
     R3_9_5(100, SyncLog.COMMITTED_FORCED, false, true, true, false);
 
-    /** What is on disk when NEWLEADER is acknowledged. */
+    /** The state that is on disk when NEWLEADER is acknowledged. */
     enum SyncLog {
-        /** currentEpoch; the transactions are with the log thread. */
+        /** Only currentEpoch. The transactions are queued for the log thread. */
         ASYNCHRONOUS,
-        /** All that was proposed. */
+        /** All proposals. */
         ALL_FORCED,
-        /** All that was committed; the rest waits for UPTODATE. */
+        /** All committed proposals. The rest are logged after UPTODATE. */
         COMMITTED_FORCED
     }
 
@@ -26,7 +31,7 @@ public enum ApacheRelease {
     final boolean breaksOnCommitAfterNewLeader;
     final boolean refusesGaps;
     private final boolean servesObservers;
-    /** Readers without a quorum get a session even where there are no local ones: before 3.7 (CLIENT-19). */
+    /** Whether read-only clients get a session even if local sessions are disabled, as before 3.7 (CLIENT-19). */
     final boolean grantsReaders;
 
     ApacheRelease(
@@ -44,7 +49,7 @@ public enum ApacheRelease {
         this.grantsReaders = grantsReaders;
     }
 
-    /** Whether a follower may serve observers: since 3.6.0 (ZAB-2). */
+    /** Returns whether a follower can serve observers, as it can since 3.6.0 (ZAB-2). */
     public boolean servesObservers() {
         return servesObservers;
     }

@@ -19,53 +19,52 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One life of an Apache server: what it looks like from its peers' side. It serves no clients of its own but readers without a quorum.
- *
- * <p>What an old release breaks without our doing is left out by construction, since no peer could help it:
- *
+ * Models one process of a ZooKeeper server, as its peers see it. The only clients that it serves are read-only clients.
+ * <p>The model omits the following ZooKeeper bugs, because no peer could prevent them:
  * <ul>
- *   <li>a crash between the acknowledgement of NEWLEADER and the force of what it acknowledged, in releases before 3.8.5
- *       (ZOOKEEPER-4646, ZOOKEEPER-4785): whoever would hurt the machine then waits until the log thread is done;
- *   <li>the faults of TRUNC (ZAB-R12) under a leader that is an Apache server itself; under one of ours they are there;
- *   <li>currentEpoch raised after the first NEWLEADER left (ZAB-R2), and a crash between a snapshot and currentEpoch
- *       (ZAB-16);
- *   <li>a deposed leader that answers sync: this one waits for a round of pings, as ZAB-R27 asks;
- *   <li>an acknowledgement that still counts although the follower, one of Apache's, came back and was told to cut what it
- *       acknowledged; one of ours keeps that, and so it counts;
- *   <li>a tail of this epoch that stays in the log under a snapshot of the same epoch, is sent and logged once more, and is
- *       replayed twice, half of it perhaps after a crash;
- *   <li>what a killed process had written and not forced, taken for durable at the next start and lost with the power then;
- *   <li>DIFF from a log with a hole (ZOOKEEPER-2846): as leader it reads back to its newest snapshot from a leader and no further;
- *   <li>memory kept after an interrupted synchronization (ZOOKEEPER-5094): the database is read from disk again;
- *   <li>a learner that comes while a reconfiguration is proposed takes it for agreed at UPTODATE (ZAB-8.3, ZAB-14): this one does
- *       not, so that no two configurations are active that have disjoint quorums;
- *   <li>a start deletes {@code zoo.cfg.dynamic.next} once it is read, so that the start after it has forgotten a configuration that
- *       this server acknowledged (seen on 3.9.5): this one keeps it;
- *   <li>promises of a quorum of the committed configuration alone while another is pending (ZAB-7.2): of both;
- *   <li>an election that ends in the moment in which the server learned of other members, after which it hears nobody until it
- *       looks again (ELECTION-3.11): it begins anew;
- *   <li>an observer master that never tells of what was proposed before it began, under observers of Apache's, which do not see
- *       the hole; those of ours are not spared; and one that leaves handlers behind that still synchronize when it ends;
- *   <li>committed transactions in memory that service without a quorum mistakes (ZOOKEEPER-3526), a session taken for expired there, or
- *       kept, because this server has not heard of its end or beginning, and refusals there that overtake other answers;
- *   <li>a session that has just ended taken for a local one, if a request of it was on its way (ZAB-18.31).
+ * <li>Before 3.8.5, a crash between the ack of NEWLEADER and the fsync of the acknowledged entries loses them (ZOOKEEPER-4646,
+ * ZOOKEEPER-4785). The simulator delays such a crash until the log thread is done.
+ * <li>TRUNC is imprecise (ZAB-R12). The model has this bug only under a Matriarch leader.
+ * <li>currentEpoch is raised after the first NEWLEADER is sent (ZAB-R2), and a crash can occur between writing a snapshot and currentEpoch
+ * (ZAB-16).
+ * <li>A deposed leader responds to sync. The model waits for a round of pings, as ZAB-R27 requires.
+ * <li>An ack still counts after a ZooKeeper follower reconnected and was told to truncate the acknowledged proposal. A Matriarch follower
+ * keeps the proposal, so its ack does count.
+ * <li>A log tail of the current epoch survives under a snapshot of the same epoch. It is sent and logged again and then replayed twice,
+ * possibly only in part after a crash.
+ * <li>Data that a killed process wrote without an fsync is treated as durable at the next start, and then lost in a power failure.
+ * <li>A DIFF is sent from a log with a gap (ZOOKEEPER-2846). As leader, the model reads back only to the newest snapshot that it received
+ * from a leader.
+ * <li>The in-memory state is kept after an interrupted synchronization (ZOOKEEPER-5094). The model reloads it from disk.
+ * <li>A learner that joins during a pending reconfiguration treats it as committed at UPTODATE (ZAB-8.3, ZAB-14). The model does not, so
+ * two configurations with disjoint quorums are never both active.
+ * <li>Startup deletes {@code zoo.cfg.dynamic.next} after reading it, so the next start forgets an acknowledged configuration (observed on
+ * 3.9.5). The model keeps the file.
+ * <li>Epoch promises from a quorum of only the committed configuration suffice while another is pending (ZAB-7.2). The model requires
+ * quorums of both.
+ * <li>If an election ends just as the server learns of a membership change, the server receives nothing until it looks again
+ * (ELECTION-3.11). The model restarts the election.
+ * <li>An observer master never forwards proposals made before it started. The model has this bug only toward Matriarch observers, because
+ * ZooKeeper observers do not notice the gap. A real observer master also leaks handlers that are still synchronizing when it stops.
+ * <li>Read-only mode mishandles committed transactions in memory (ZOOKEEPER-3526). It expires or keeps a session because it missed the
+ * session's creation or close, and its rejections overtake other responses.
+ * <li>A session that has just closed is treated as a local session if one of its requests was in flight (ZAB-18.31).
  * </ul>
- *
  */
 public final class ApacheServer {
     private static final long MILLI = 1_000_000;
 
     /**
-     * What its configuration says.
-     *
-     * @param electorate who decides, as long as the members do not change
-     * @param configuration the members at the start
-     * @param isReconfigurable whether they may change
-     * @param commitLogCount how many committed transactions are in memory for DIFF
-     * @param hasObserverPort {@code observerMasterPort} is set: as follower it serves observers, as observer it goes to followers
-     * @param hasClient whether it passes on requests ({@link PassedOn}) to leaders of ours
-     * @param sessionRules as at every server of the ensemble
-     * @param sessionTimeoutMillis of those clients
+     * The configuration of a modeled server.
+     * @param electorate the quorum rule while the membership is unchanged
+     * @param configuration the initial members
+     * @param isReconfigurable whether reconfiguration is enabled
+     * @param commitLogCount the number of committed transactions kept in memory for DIFF
+     * @param hasObserverPort whether {@code observerMasterPort} is set, so that a follower serves observers and an observer connects to
+     *     followers
+     * @param hasClient whether it forwards synthetic client requests ({@link PassedOn}) to Matriarch leaders
+     * @param sessionRules the session settings, which are the same on all servers
+     * @param sessionTimeoutMillis the session timeout of the synthetic client
      */
     public record Setup(
             int sid,
@@ -111,7 +110,7 @@ public final class ApacheServer {
     private @Nullable ApacheReaders readers;
     private int links;
 
-    /** Reads what is on {@code disk}. */
+    /** Creates a server from the state on {@code disk}. */
     public ApacheServer(Setup setup, ApacheDisk disk, ApacheSurroundings around) {
         this.setup = setup;
         this.disk = disk;
@@ -144,18 +143,18 @@ public final class ApacheServer {
                                 true));
     }
 
-    /** Begins to look for a leader. */
+    /** Starts an election. */
     public void start() {
         look();
     }
 
-    // --- for the world -----------------------------------------------------------------------------------------------
+    // --- for the simulator -------------------------------------------------------------------------------------------
 
     public void heard(int from, Notification notification) {
         election.heard(from, notification);
     }
 
-    /** The election connection to this peer ended. */
+    /** Forgets a peer's notifications after its election connection closed. */
     public void forgetWords(int peer) {
         election.forgetWords(peer);
     }
@@ -172,7 +171,7 @@ public final class ApacheServer {
         return leader.accept(stream);
     }
 
-    /** Whether the port for observers is open. */
+    /** Returns whether the observer master port is open. */
     public boolean isListeningForObservers() {
         return learner != null && learner.isListening();
     }
@@ -184,7 +183,7 @@ public final class ApacheServer {
         return learner.accept(stream);
     }
 
-    /** Whether it looks for a leader and serves clients that only read meanwhile. */
+    /** Returns whether the server is looking and accepts read-only clients. */
     public boolean isListeningForReaders() {
         return readers != null && readers.isOpen();
     }
@@ -200,7 +199,7 @@ public final class ApacheServer {
         return leader != null ? leader.isServing() : learner != null && learner.isServing();
     }
 
-    /** Whether it serves as leader. */
+    /** Returns whether the server is an established leader. */
     public boolean isEstablished() {
         return leader != null && leader.isServing();
     }
@@ -209,37 +208,36 @@ public final class ApacheServer {
         return tree;
     }
 
-    /** The members, as far as it knows. */
+    /** Returns the committed configuration that this server knows. */
     public Configuration configuration() {
         return membership.committed();
     }
 
-    /** What it says in notifications. */
+    /** Returns the state that the server reports in notifications. */
     public PeerState state() {
         return state;
     }
 
-    /** What it is; between two roles, when it still says that it is the former, it looks. */
+    /** Returns the actual role. Between two roles it is LOOKING, although notifications still report the previous role. */
     public PeerState role() {
         return learner == null && leader == null ? PeerState.LOOKING : state;
     }
 
     /**
-     * The version of a configuration that keeps it from joining whoever leads without it, if nobody agreed to that one: 0 if
-     * none does. It does not count itself among those who say whom they follow, and wants a quorum of both configurations
-     * (ELECTION-3.5, ELECTION-3.8).
+     * Returns the version of a pending configuration that prevents this server from joining a leader, or 0 if there is none. The server
+     * requires a quorum of both configurations and does not count itself among the leader's followers (ELECTION-3.5, ELECTION-3.8).
      */
     public long lockedOutBy() {
         boolean isLockedOut = state == PeerState.LOOKING && membership.isNeeded();
         return isLockedOut ? membership.lastSeen().version() : 0;
     }
 
-    /** Whether it leads, and commits nothing any more because it took acknowledgements for others (ZAB-D5, ZOOKEEPER-4685). */
+    /** Returns whether this is a leader that cannot commit, because it mistook acks for the ack of NEWLEADER (ZAB-D5, ZOOKEEPER-4685). */
     public boolean isStuckLeader() {
         return leader != null && leader.isStuck();
     }
 
-    /** Whether a crash now would break what only this release breaks. */
+    /** Returns whether a crash now would trigger a known bug of this release. */
     public boolean mayNotCrash() {
         return log.owesPromise();
     }
@@ -265,12 +263,12 @@ public final class ApacheServer {
         }
     }
 
-    /** Where an observer goes that has a port of its own for them: to the voters, one after the other, of whom one leads. */
+    /** Returns the server to connect to. With observer masters, an observer tries all voters in turn, including the leader. */
     private int masterUnder(int elected) {
         return usesObserverMasters() ? masters.next() : elected;
     }
 
-    /** The role is over; the threads take a moment to end, and until then peers hear of the old role. */
+    /** Ends the current role. Its threads take a moment to stop, and until then notifications report the old role. */
     void leave(String why, boolean isSpoiled) {
         around.trace(() -> "looks again: " + why);
         learner = null;
@@ -285,7 +283,7 @@ public final class ApacheServer {
         around.after(around.chance().between(5, 35) * MILLI, this::next);
     }
 
-    /** Looks for a leader, unless a new configuration named one, or made this server another thing (QuorumPeer.updateServerState). */
+    /** Starts an election, unless a reconfiguration designated a leader or changed this server's role (QuorumPeer.updateServerState). */
     private void next() {
         if (membership.takeSettled()) {
             boolean isNamed = election.leader() == setup.sid;
@@ -323,12 +321,12 @@ public final class ApacheServer {
 
     // --- the database ------------------------------------------------------------------------------------------------
 
-    /** Everything on disk is in memory when an election begins, committed or not. */
+    /** Applies all logged entries, committed or not, before an election starts. */
     private void rollForward() {
         disk.entriesAbove(tree.lastApplied()).forEach(this::apply);
     }
 
-    /** Reads everything from disk again. */
+    /** Reloads the database from disk. */
     void reload() {
         ApacheDisk.Loaded loaded = disk.load();
         tree = loaded.tree();
@@ -336,14 +334,14 @@ public final class ApacheServer {
         remember(loaded.replayed());
     }
 
-    /** A snapshot from a leader is the database now. */
+    /** Replaces the database with a snapshot from a leader. */
     void replaceTree(DataTree received, Zxid label) {
         tree = received;
         last = label;
         committed.clear();
     }
 
-    /** After TRUNC, whatever was read from disk. */
+    /** Sets the last zxid after TRUNC, regardless of what was loaded from disk. */
     void relabel(Zxid zxid) {
         last = zxid;
     }
@@ -370,7 +368,7 @@ public final class ApacheServer {
         }
     }
 
-    /** What follows a snapshot in a synchronization is applied whatever its label says, once more if need be (ZAB-8.3). */
+    /** Applies an entry that follows a snapshot during synchronization, even if the snapshot already contains it (ZAB-8.3). */
     void applyAfterSnapshot(LogEntry entry) {
         if (entry.zxid().isAfter(tree.lastApplied())) {
             apply(entry);
@@ -383,7 +381,7 @@ public final class ApacheServer {
         return committed;
     }
 
-    /** The last zxid logged, or the label of what was loaded. */
+    /** Returns the last logged zxid, or the label of the loaded snapshot. */
     Zxid last() {
         return last;
     }
@@ -424,7 +422,7 @@ public final class ApacheServer {
         return membership;
     }
 
-    /** Whether it learns from followers, and never from a leader. */
+    /** Returns whether this is an observer that connects to followers and never to the leader. */
     boolean usesObserverMasters() {
         return setup.hasObserverPort && isObserver();
     }

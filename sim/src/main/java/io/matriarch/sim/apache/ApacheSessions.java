@@ -14,17 +14,17 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Apache's LeaderSessionTracker: the sessions that all servers know, and what passes for one that only the server knows which it
- * comes through (ZAB-12).
+ * Models ZooKeeper's LeaderSessionTracker. It tracks global sessions and decides which unknown sessions are treated as local to a learner
+ * (ZAB-12).
  */
 final class ApacheSessions {
     private final ServerId self;
     private final SessionRules rules;
     private final SessionTracker global;
-    /** What ended does not pass for local here (see {@link ApacheServer}). */
+    /** Closed sessions, which the model never treats as local (see {@link ApacheServer}). */
     private final Set<Long> ended = new HashSet<>();
 
-    /** All those of {@code tree}, which have their full time from {@code now} on. */
+    /** Tracks all sessions in {@code tree}, each with its full timeout from {@code now}. */
     ApacheSessions(ApacheServer.Setup setup, DataTree tree, Now now) {
         this.self = new ServerId(setup.sid());
         this.rules = setup.sessionRules();
@@ -36,7 +36,7 @@ final class ApacheSessions {
         global.touch(now, sessionId, timeoutMillis);
     }
 
-    /** REVALIDATE: nobody but its own server answers for a local one. Says whether the session lives. */
+    /** Handles REVALIDATE and returns whether the session is alive. A local session is valid only on its own server. */
     boolean revalidate(Now now, long sessionId, int timeoutMillis, ServerId through) {
         boolean isAlive = global.touch(now, sessionId, timeoutMillis);
         if (isAlive) {
@@ -45,7 +45,7 @@ final class ApacheSessions {
         return isAlive;
     }
 
-    /** OK, or the error that the session of {@code request} has. */
+    /** Returns the session error for {@code request}, or OK. */
     int refusal(Now now, WriteRequest request, ServerId through) {
         long id = request.sessionId();
         if (request.opcode() == OpCode.CREATE_SESSION || mayBeLocalElsewhere(id)) {
@@ -69,7 +69,7 @@ final class ApacheSessions {
         return global.isKnown(sessionId);
     }
 
-    /** One that was local, or is new. */
+    /** Tracks a new session or an upgraded local session. */
     void created(Now now, long sessionId, int timeoutMillis, ServerId through) {
         global.track(now, sessionId, timeoutMillis);
         global.setOwner(sessionId, through);
@@ -80,7 +80,7 @@ final class ApacheSessions {
         ended.add(sessionId);
     }
 
-    /** Those whose time has passed, each once. */
+    /** Returns the expired sessions. Each is returned only once. */
     List<Long> expired(Now now) {
         return global.expired(now);
     }

@@ -7,46 +7,46 @@ import io.matriarch.sim.time.Chance;
 import io.matriarch.wire.election.Notification;
 import java.util.function.Supplier;
 
-/** The world as one life of a modelled server sees it. Nothing happens from within a call; everything comes later. */
+/** The environment of one process of a modeled ZooKeeper server. Calls only schedule work and never invoke callbacks directly. */
 public interface ApacheSurroundings {
     /** The machine's clocks. */
     Now now();
 
-    /** Does {@code work} later, unless this life has ended then. */
+    /** Runs {@code work} after the delay, unless the process has ended by then. */
     void after(long nanos, Runnable work);
 
-    /** How long forcing something to disk takes this time. */
+    /** Returns the duration of the next fsync. */
     long forceNanos();
 
     Chance chance();
 
-    /** Gives a notification to a peer; only the newest undelivered one counts. */
+    /** Sends a notification to a peer, replacing any undelivered one. */
     void tell(int peer, Notification notification);
 
-    /** Every connection on the election port ends, and what waits to be sent over one is forgotten. */
+    /** Closes all election connections and discards their queued notifications. */
     void restartElection();
 
-    /** Dials a leader's quorum port. */
+    /** Connects to a leader's quorum port. */
     void dial(int leader, VirtualNetwork.Dialler dialler);
 
-    /** Dials a follower's port for observers. */
+    /** Connects to a follower's observer master port. */
     void dialObserverMaster(int master, VirtualNetwork.Dialler dialler);
 
-    /** What is on the wire passed through the codecs, if this world does that. */
+    /** Encodes and decodes the message if this run exercises the codecs. Otherwise returns it unchanged. */
     Object coded(Object message);
 
-    /** Whether a peer is of our kind, and so answerable for what it does to this server. */
+    /** Returns whether a peer is a Matriarch server, which must not harm this server. */
     boolean isOurs(int sid);
 
-    /** The process ends with an exit code; it is started again. */
+    /** Exits the process. The simulator restarts it later. */
     void exit(String why);
 
-    /** A client is served without a quorum. */
+    /** Counts a read-only session. */
     void countReader();
 
-    /** One line of the trace, if anybody reads it. */
+    /** Adds a line to the trace, if tracing is enabled. */
     void trace(Supplier<String> what);
 
-    /** The checks of this server, told in the words of our own core. */
+    /** Returns this server's invariant checks, which take the events and effects of Matriarch's core. */
     ServerChecks checks();
 }

@@ -9,10 +9,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** How Apache's leader, or a follower that serves observers, brings a learner to its history: DIFF from memory or from disk, TRUNC, or SNAP (ZAB-8.1, ZAB-8.2). */
+/** Models how a ZooKeeper leader or observer master synchronizes a learner: DIFF from memory or disk, TRUNC, or SNAP (ZAB-8.1, ZAB-8.2). */
 final class ApacheSynchronization {
     private static final long MILLI = 1_000_000;
-    /** How often the files of a log are shorter than a third of the newest snapshot (ZAB-8.1). */
+    /** The probability that the log files are smaller than a third of the newest snapshot (ZAB-8.1). */
     private static final double SHORT_LOGS = 0.7;
 
     private final LearnerMaster master;
@@ -25,7 +25,7 @@ final class ApacheSynchronization {
         this.around = server.around();
     }
 
-    /** Sends what the learner lacks, and NEWLEADER. */
+    /** Sends the history that the learner lacks, followed by NEWLEADER. */
     void begin(LearnerHandler handler) {
         Zxid last = master.lastCommitted();
         ArrayDeque<LogEntry> window = server.committed();
@@ -47,7 +47,7 @@ final class ApacheSynchronization {
         }
     }
 
-    /** Over the log on disk, if it is not too long beside a snapshot, and then over what is in memory. */
+    /** Sends transactions from the log on disk and then from memory, unless the log is too large relative to a snapshot. */
     private boolean walkFromDisk(LearnerHandler handler, Zxid p, Zxid min, Zxid max) {
         List<LogEntry> onDisk = server.disk().entriesUpTo(min, p);
         if (onDisk == null || !around.chance().hits(SHORT_LOGS)) {
@@ -58,7 +58,7 @@ final class ApacheSynchronization {
         return walk(handler, entries, p, max);
     }
 
-    /** Over committed transactions; false if they do not help. */
+    /** Sends the committed transactions that the learner lacks. Returns false if they cannot synchronize it. */
     private boolean walk(LearnerHandler handler, Collection<LogEntry> entries, Zxid p, Zxid max) {
         boolean isBegun = false;
         Zxid before = Zxid.ZERO;
@@ -87,7 +87,7 @@ final class ApacheSynchronization {
         return isBegun;
     }
 
-    /** What is forwarded from the decision on comes behind the snapshot, which may hold it already (fuzzy). */
+    /** Sends a snapshot. Packets forwarded from now on follow it, although the fuzzy snapshot may already contain their transactions. */
     private void snapshot(LearnerHandler handler) {
         Zxid from = master.lastCommitted();
         handler.snapshotBegins();

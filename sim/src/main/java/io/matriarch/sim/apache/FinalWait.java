@@ -7,17 +7,17 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches that our servers leave an Apache server alone while it waits for silence (ELECTION-F10, ELECTION-8.18): every
- * message, also one that says nothing new, makes its 200 ms begin again.
+ * Checks that Matriarch servers do not prolong the finalize wait of a ZooKeeper server (ELECTION-F10, ELECTION-8.18). Every notification
+ * restarts that 200 ms wait, even a redundant one.
  */
 final class FinalWait {
-    /** A broadcast and an answer may say the same, and so may the first word of a new connection. */
+    /** The allowed redundant notifications: a broadcast, a response and the first message on a new connection can be identical. */
     private static final int NEEDLESS_WORDS = 3;
 
     private final ApacheServer server;
-    /** What each peer said last. */
+    /** The last notification from each peer. */
     private final Map<Integer, Word> lastWords = new TreeMap<>();
-    /** Words of each peer in this wait that said nothing new. */
+    /** The number of redundant notifications from each peer during this wait. */
     private final Map<Integer, Integer> needless = new TreeMap<>();
 
     private long lastNanos;
@@ -41,25 +41,25 @@ final class FinalWait {
         lastWords.put(from, word);
     }
 
-    /** The peer's connection ended: its next process knows nothing of what this one said. */
+    /** Forgets a peer after its connection closed, because its next process does not know what this one sent. */
     void forget(int peer) {
         lastWords.remove(peer);
         needless.remove(peer);
     }
 
-    /** All connections ended. */
+    /** Forgets all peers after all connections closed. */
     void forgetAll() {
         lastWords.clear();
         needless.clear();
     }
 
-    /** A message that made the wait begin again. */
+    /** Checks a notification that restarted the wait. */
     void consumed(int from, Word word) {
         Word before = lastWords.put(from, word);
         Word vote = agreed;
-        boolean hasSettled = before != null && before.state() != word.state(); // seed 12006195: it leads by now
+        boolean hasSettled = before != null && before.state() != word.state(); // seed 12006195: the sender has become leader
         long nanos = server.around().now().nanos();
-        boolean prolongs = nanos > lastNanos; // what came during a pause is read all at once (seed 630245)
+        boolean prolongs = nanos > lastNanos; // messages that arrived during a pause are read all at once (seed 630245)
         lastNanos = nanos;
         boolean isNews =
                 before == null || vote == null || hasSettled || !word.agreesWith(vote) || !before.agreesWith(vote);

@@ -10,16 +10,15 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What comes from a leader, read one after the other by the thread that waits for the disk too: while it does, the rest waits
- * for it.
+ * The queue of messages from a leader. One thread reads them in order and also waits for the disk, so an fsync delays all later messages.
  */
 final class Inbound {
-    /** The last thing that is read from a connection. */
+    /** The last item that is read from a connection. */
     private record Closed(String reason) {}
 
-    /** Whom it is read for. */
+    /** The consumer of the messages. */
     interface Reader {
-        /** Whether nothing is read any more. */
+        /** Returns whether reading has stopped. */
         boolean isOver();
 
         void packet(QuorumPacket packet);
@@ -53,12 +52,12 @@ final class Inbound {
         received(new Closed(reason));
     }
 
-    /** What is no packet is a piece of a snapshot from now on. */
+    /** Starts decoding raw bytes as snapshot pieces. */
     void snapshotBegins() {
         decoder = new SnapshotDecoder(SnapshotDecoder.Source.WIRE, QuorumPacket.DEFAULT_LENGTH_LIMIT);
     }
 
-    /** The thread does nothing else for so long, then {@code work}, and then it reads on. */
+    /** Blocks the thread for {@code nanos}, runs {@code work}, and then continues reading. */
     void afterWait(long nanos, Runnable work) {
         isBusy = true;
         around.after(nanos, () -> {
@@ -70,12 +69,12 @@ final class Inbound {
         });
     }
 
-    /** As if something had been read just now. */
+    /** Resets the read timeout. */
     void hear() {
         heardNanos = around.now().nanos();
     }
 
-    /** Whether it has waited for the other side for longer than that. */
+    /** Returns whether the thread has waited for a message for longer than {@code nanos}. */
     boolean isSilentFor(long nanos) {
         return !isBusy && around.now().nanos() - heardNanos > nanos;
     }

@@ -16,7 +16,7 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A learner of Apache's from UPTODATE on (ZAB-10.2, ZAB-15). */
+/** Models a ZooKeeper learner after UPTODATE (ZAB-10.2, ZAB-15). */
 final class LearnerBroadcast {
     private static final long MILLI = 1_000_000;
 
@@ -26,12 +26,15 @@ final class LearnerBroadcast {
     private final ApacheLink link;
     private final ApacheActivation activation;
     private final PassedOn passedOn;
-    /** Handed to the log thread and not yet committed. */
+    /** Entries that were passed to the log thread and are not committed yet. */
     private final ArrayDeque<LogEntry> pending;
 
     private @Nullable ApacheObserverMaster observers;
 
-    /** @param pending what is with the log thread, and not committed */
+    /**
+     * Creates the broadcast phase.
+     * @param pending entries that were passed to the log thread and are not committed yet
+     */
     LearnerBroadcast(
             ApacheLearner learner,
             ApacheServer server,
@@ -47,7 +50,7 @@ final class LearnerBroadcast {
         this.passedOn = new PassedOn(server.setup(), around.now().nanos());
     }
 
-    /** What came before UPTODATE and waited for it: {@code proposed}, and of that and what is pending what is {@code committed}. */
+    /** Processes the work deferred until UPTODATE: logs {@code proposed}, and then commits the zxids in {@code committed}. */
     void begin(Collection<LogEntry> proposed, List<Long> committed) {
         proposed.forEach(this::log);
         committed.forEach(zxid -> commitHead(zxid, null));
@@ -59,7 +62,7 @@ final class LearnerBroadcast {
         }
     }
 
-    /** Whether it serves observers. */
+    /** Returns whether this follower accepts observers. */
     boolean isListening() {
         return observers != null;
     }
@@ -74,7 +77,7 @@ final class LearnerBroadcast {
         }
     }
 
-    /** What this server's clients write and sync, a burst at a time. */
+    /** Forwards the synthetic client's writes and syncs, one burst at a time. */
     private void passOn() {
         if (!learner.isOver() && passedOn.hasMore()) {
             for (QuorumPacket request : passedOn.burst()) {
@@ -180,7 +183,7 @@ final class LearnerBroadcast {
     private void commitHead(long zxid, @Nullable Integer designated) {
         LogEntry head = pending.peekFirst();
         if (head == null) {
-            return; // a warning, no more
+            return; // ZooKeeper only logs a warning
         }
         if (head.zxid().value() == zxid) {
             server.apply(pending.removeFirst());

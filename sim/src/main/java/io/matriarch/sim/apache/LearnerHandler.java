@@ -10,7 +10,7 @@ import io.matriarch.wire.quorum.QuorumPacket;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
-/** Apache's LearnerHandler: one connection of a leader or an observer master, and what it knows of the learner behind it. */
+/** Models ZooKeeper's LearnerHandler: the connection from a leader or observer master to one learner, and that learner's state. */
 final class LearnerHandler implements StreamEnd {
     enum State {
         CONNECTED,
@@ -25,13 +25,13 @@ final class LearnerHandler implements StreamEnd {
 
     final ApacheLink link;
     private final LearnerMaster master;
-    /** While a snapshot is written, what is to follow it. */
+    /** Packets that are queued while a snapshot is being sent. */
     private final ArrayDeque<QuorumPacket> behindSnapshot = new ArrayDeque<>();
 
     State state = State.CONNECTED;
     int sid;
     boolean isObserver;
-    /** The learner has come back since, and was told what to cut: what is still on its way from before counts no more. */
+    /** True if the learner has reconnected and may have truncated its log. Acks still in flight on this connection no longer count. */
     boolean isSuperseded;
 
     Zxid history = Zxid.ZERO;
@@ -39,7 +39,7 @@ final class LearnerHandler implements StreamEnd {
     private boolean isSnapshotUnderWay;
 
     long heardNanos;
-    /** When the oldest proposal that is not acknowledged was sent. */
+    /** The send times of the unacknowledged proposals, oldest first. */
     final ArrayDeque<Long> unackedSinceNanos = new ArrayDeque<>();
 
     long pingsSent;
@@ -78,7 +78,7 @@ final class LearnerHandler implements StreamEnd {
         }
     }
 
-    /** From now on packets wait for {@link #snapshotWritten}. */
+    /** Queues packets until {@link #snapshotWritten}. */
     void snapshotBegins() {
         isSnapshotUnderWay = true;
     }

@@ -3,20 +3,20 @@ package io.matriarch.sim.apache;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.quorum.QuorumPacket;
 
-/** Whoever serves learners: a leader, or a follower that serves observers (ZAB-8, ZAB-15). */
+/** A server that serves learners: a leader, or a follower that acts as observer master (ZAB-8, ZAB-15). */
 interface LearnerMaster {
-    /** A packet of this learner, in whatever state it is. */
+    /** Handles a packet from a learner in any state. */
     void received(LearnerHandler handler, QuorumPacket packet);
 
-    /** The connection of this learner ended. */
+    /** Handles the close of a learner's connection. */
     void gone(LearnerHandler handler, String why);
 
-    /** The newest that it knows to be committed. */
+    /** Returns the highest zxid that is known to be committed. */
     Zxid lastCommitted();
 
-    /** Whether it serves nobody any more. */
+    /** Returns whether this server has stopped serving learners. */
     boolean isOver();
 
-    /** The learner has, or will have, all up to {@code sent}: what follows it, and NEWLEADER. */
+    /** Sends NEWLEADER and everything after {@code sent} to a learner that has, or will have, the history up to {@code sent}. */
     void forward(LearnerHandler handler, Zxid sent);
 }

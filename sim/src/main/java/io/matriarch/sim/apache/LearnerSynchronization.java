@@ -14,12 +14,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A learner of Apache's from its ACKEPOCH to UPTODATE (ZAB-8.3, ZAB-8.4). */
+/** Models a ZooKeeper learner from ACKEPOCH to UPTODATE (ZAB-8.3, ZAB-8.4). */
 final class LearnerSynchronization {
     private static final long MILLI = 1_000_000;
 
     private enum Step {
-        /** DIFF, TRUNC or SNAP comes. */
+        /** Waiting for DIFF, TRUNC or SNAP. */
         METHOD,
         STREAM,
         AWAITING_UPTODATE
@@ -31,9 +31,9 @@ final class LearnerSynchronization {
     private final ApacheActivation activation;
     private final Inbound inbound;
     private final long epoch;
-    /** Proposed and not yet handed to the log thread. */
+    /** Proposals that were not passed to the log thread yet. */
     private final ArrayDeque<LogEntry> notLogged = new ArrayDeque<>();
-    /** Handed to the log thread and not yet committed. */
+    /** Proposals that were passed to the log thread and are not committed yet. */
     private final ArrayDeque<LogEntry> pending = new ArrayDeque<>();
 
     private final List<Long> committed = new ArrayList<>();
@@ -45,7 +45,10 @@ final class LearnerSynchronization {
     private boolean isSnapshotNeeded;
     private long lastQueued;
 
-    /** @param epoch which the leader has told */
+    /**
+     * Starts the synchronization.
+     * @param epoch the leader's epoch
+     */
     LearnerSynchronization(
             ApacheLearner learner, ApacheServer server, ApacheActivation activation, Inbound inbound, long epoch) {
         this.learner = learner;
@@ -56,7 +59,7 @@ final class LearnerSynchronization {
         this.epoch = epoch;
     }
 
-    /** Whether memory is not what is on disk. */
+    /** Returns whether the in-memory state may differ from the disk. */
     boolean isSpoiled() {
         return step == Step.STREAM;
     }
@@ -169,7 +172,7 @@ final class LearnerSynchronization {
         } else if (isLate || !isSnapshotNeeded) {
             committed.add(packet.zxid());
         } else if (requireNonNull(head).zxid().value() == packet.zxid()) {
-            // After TRUNC and SNAP what is committed goes to memory, and to disk with the snapshot that follows.
+            // After TRUNC or SNAP, committed entries are applied in memory and reach the disk with the next snapshot.
             notLogged.removeFirst();
             take(head);
         } else {
@@ -270,7 +273,7 @@ final class LearnerSynchronization {
         step = Step.AWAITING_UPTODATE;
     }
 
-    /** The acknowledgement of NEWLEADER leaves after a moment, in which the log thread may be faster (ZOOKEEPER-4685). */
+    /** Sends the ack of NEWLEADER after a delay, during which acks from the log thread can overtake it (ZOOKEEPER-4685). */
     private void acked(long afterNanos) {
         learner.expectPings();
         inbound.afterWait(afterNanos, learner::ackNewLeader);

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Where an observer of Apache's looks for an observer master: at all voters, the leader among them, in an order of its own. */
+/** Chooses an observer master for a ZooKeeper observer. It cycles through all voters, including the leader, in random order. */
 final class ObserverMasters {
     private final ApacheMembership membership;
     private final Chance chance;
@@ -18,7 +18,7 @@ final class ObserverMasters {
         this.chance = chance;
     }
 
-    /** The next one; other voters are put in a new order. */
+    /** Returns the next server to try. Reshuffles if the voters have changed. */
     int next() {
         if (!voters.equals(membership.voters())) {
             voters = membership.voters();

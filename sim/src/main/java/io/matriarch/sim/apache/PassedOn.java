@@ -22,18 +22,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a learner of Apache's passes on for a client of its own: writes that fail, so that no tree shows them, syncs among
- * them, and a check, which no transaction may be (ZAB-D17). It matches what is committed, and SYNC, with them in order:
- * what comes out of turn is applied and never answered (ZAB-13).
- *
- * <p>The client's session is one that no leader knows. Where local sessions are enabled its writes are judged all the same; and,
- * if it may, it becomes known to all when the client creates an ephemeral znode, the session going ahead (ZAB-12). Then it is
- * reported as touched, until the client closes it, or falls silent and lets it expire.
+ * Generates the requests that a ZooKeeper learner forwards for a synthetic client. They are writes that fail and so change no tree, syncs,
+ * and a standalone check, which must not become a transaction (ZAB-D17). Commits and SYNC packets must match the requests in order, because
+ * ZooKeeper applies an out-of-order commit but never responds to it (ZAB-13).
+ * <p>The leader does not know the client's session. If local sessions are enabled, it must process the writes anyway. If upgrades are
+ * allowed, the session becomes global just before the client creates an ephemeral znode (ZAB-12). It is then reported as active until the
+ * client closes it or lets it expire.
  */
 final class PassedOn {
     static final int PAUSE_MILLIS = 150;
     private static final int BURSTS = 6;
-    /** The burst before which the session is made known to all. */
+    /** The burst before which the session is upgraded to a global session. */
     private static final int UPGRADE = 2;
 
     private static final int[] BURST = {
@@ -43,15 +42,15 @@ final class PassedOn {
     private static final int SID_SHIFT = 56;
 
     private enum Status {
-        /** No leader knows it. */
+        /** No leader knows the session. */
         UNKNOWN,
-        /** The creation of the session is passed on. */
+        /** The createSession request has been forwarded. */
         GLOBAL,
-        /** Its end is passed on, or was committed. */
+        /** The client has stopped using the session, or its close was committed. */
         OVER
     }
 
-    /** Something without an outcome. */
+    /** A pending request. */
     private record Open(int opcode, int cxid) {}
 
     private final SessionRules rules;
@@ -61,13 +60,16 @@ final class PassedOn {
     private final ArrayDeque<Open> open = new ArrayDeque<>();
 
     private Status status = Status.UNKNOWN;
-    /** The session's end is committed, whoever wanted it. */
+    /** Whether the close of the session is committed, either on request or by expiry. */
     private boolean isEnded;
 
     private int bursts;
     private int lastCxid;
 
-    /** @param nanos of the virtual clock, so that no two learners of a server are one client */
+    /**
+     * Creates the synthetic client.
+     * @param nanos the virtual time, which makes the session id unique among the learners of one server
+     */
     PassedOn(ApacheServer.Setup setup, long nanos) {
         this.rules = setup.sessionRules();
         this.timeoutMillis = setup.sessionTimeoutMillis();
@@ -80,7 +82,7 @@ final class PassedOn {
                 && ForwardedRequest.decode(packet.data()).opcode() == OpCode.SYNC;
     }
 
-    // --- what it sends -----------------------------------------------------------------------------------------------
+    // --- requests ----------------------------------------------------------------------------------------------------
 
     boolean hasMore() {
         return bursts < BURSTS;
@@ -134,20 +136,20 @@ final class PassedOn {
         return new QuorumPacket(PacketType.REQUEST, -1, forwarded.encode(), List.of());
     }
 
-    /** As if the client had come from another server: that is asked of a leader, whatever the session is. */
+    /** Builds a REVALIDATE, as if the client had moved from another server. ZooKeeper sends one for any kind of session. */
     private QuorumPacket question() {
 
         return new QuorumPacket(PacketType.REVALIDATE, -1, new Revalidation(sessionId, timeoutMillis).encode(), null);
     }
 
-    /** The session, if the client is to be reported. */
+    /** Returns the session if it must be reported as active. */
     List<SessionTouch> touches() {
         return status == Status.GLOBAL ? List.of(new SessionTouch(sessionId, timeoutMillis)) : List.of();
     }
 
-    // --- what comes --------------------------------------------------------------------------------------------------
+    // --- responses ---------------------------------------------------------------------------------------------------
 
-    /** What is wrong with what is committed; null if it comes in its turn and as it must be, or is nothing of ours. */
+    /** Checks a committed entry. Returns the problem, or null if the entry is correct and in order or belongs to another session. */
     @Nullable
     String committed(LogEntry entry) {
         Txn txn = Txn.decode(entry.payload());
@@ -181,13 +183,13 @@ final class PassedOn {
                 };
     }
 
-    /** Whether a sync was next. */
+    /** Handles SYNC and returns whether the oldest pending request was a sync. */
     boolean synced() {
         Open head = open.pollFirst();
         return head != null && head.opcode == OpCode.SYNC;
     }
 
-    /** What is wrong with the answer whether a session lives; null if nothing, or if it was not asked here. */
+    /** Checks a revalidation response. Returns the problem, or null if the response is correct or is for another session. */
     @Nullable
     String revalidated(RevalidationAnswer answer) {
         boolean isOurs = answer.sessionId() == sessionId;

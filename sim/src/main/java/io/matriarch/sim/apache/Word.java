@@ -4,9 +4,8 @@ import io.matriarch.wire.election.Notification;
 import io.matriarch.wire.election.PeerState;
 
 /**
- * A vote and what its sender was doing, as Apache keeps it in its tables.
- *
- * @param version of the notification; what is kept of this round's votes counts as 0 (ELECTION-3.4)
+ * A vote and its sender's state, as ZooKeeper stores them in its vote tables.
+ * @param version the notification version; votes stored for the current round have version 0 (ELECTION-3.4)
  */
 record Word(PeerState state, long leader, long zxid, long peerEpoch, long round, int version) {
     static Word of(Notification heard) {
@@ -23,7 +22,7 @@ record Word(PeerState state, long leader, long zxid, long peerEpoch, long round,
         return new Word(state, leader, zxid, peerEpoch, round, other);
     }
 
-    /** ELECTION-3.3, without weights. */
+    /** Compares two votes, ignoring weights (ELECTION-3.3). */
     boolean isGreaterThan(Word other) {
         if (peerEpoch != other.peerEpoch) {
             return peerEpoch > other.peerEpoch;
@@ -35,7 +34,7 @@ record Word(PeerState state, long leader, long zxid, long peerEpoch, long round,
         return leader == other.leader && zxid == other.zxid && peerEpoch == other.peerEpoch;
     }
 
-    /** ELECTION-3.4. */
+    /** Returns whether two votes count as equal (ELECTION-3.4). */
     boolean agreesWith(Word other) {
         if (state == PeerState.LOOKING || other.state == PeerState.LOOKING) {
             return isSameVote(other) && round == other.round;

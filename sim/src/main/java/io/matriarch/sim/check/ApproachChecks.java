@@ -7,13 +7,13 @@ import io.matriarch.core.port.TraceEvent;
 import io.matriarch.wire.election.PeerState;
 import org.jspecify.annotations.Nullable;
 
-/** How long one server tries to reach a leader that it decided for, by its own clock, and whom it decides for when it could not. */
+/** Checks how long a server tries to connect to the elected leader, by its own clock, and which server it elects after a failure. */
 final class ApproachChecks {
     private static final long USUAL_MILLIS = 2_000;
-    /** The pause of an observer before it connects. */
+    /** The delay before an observer connects. */
     private static final long PAUSE_MILLIS = 1_500;
 
-    /** So long at least it leaves to others whom it could not join, and for so many rounds. */
+    /** The minimum time for which a server avoids a leader that it could not reach. */
     private static final long PASSED_OVER_MILLIS = 1_000;
 
     private static final long PASSED_OVER_ROUNDS = 3;
@@ -26,7 +26,7 @@ final class ApproachChecks {
     private boolean hasTimePassed;
     private long usualMillis = USUAL_MILLIS;
     private TraceEvent.@Nullable Vote decided;
-    /** Whom it tried to reach for all the time it had. */
+    /** The last elected leader that the server could not reach before the timeout. */
     private TraceEvent.@Nullable Vote failed;
 
     private long failedNanos;
@@ -35,7 +35,7 @@ final class ApproachChecks {
         this.sid = sid;
     }
 
-    /** Two seconds, or two ticks if that is longer. */
+    /** Sets the connect timeout to two seconds or two ticks, whichever is longer. */
     void hasTick(int tickMillis) {
         usualMillis = Math.max(USUAL_MILLIS, 2L * tickMillis);
         boundMillis = usualMillis + PAUSE_MILLIS;
@@ -45,7 +45,7 @@ final class ApproachChecks {
         sinceNanos = NONE;
     }
 
-    /** A new process does not know whom the one before could not join. */
+    /** Resets the state, because a new process does not know which leader its predecessor could not reach. */
     void restarted() {
         ended();
         failed = null;
@@ -64,19 +64,20 @@ final class ApproachChecks {
                 || event instanceof TraceEvent.RoleChanged
                 || event instanceof TraceEvent.ElectionStarted) {
             boolean isTimeOver = sinceNanos != NONE && (localNanos - sinceNanos) / 1_000_000 >= usualMillis;
-            // On slow machines a leader is joined, or heard to look itself, behind that time: neither is a failure.
+            // On a slow machine, the server can join the leader or see it looking after the timeout. Neither is a
+            // failure.
             if (isTimeOver && hasTimePassed) {
                 failed = decided;
                 failedNanos = localNanos;
             }
-            ended(); // a configuration that it learned of makes it look anew as well (seed 7784)
+            ended(); // learning a new configuration also restarts the election (seed 7784)
             if (event instanceof TraceEvent.RoleChanged changed && changed.to() != PeerState.LOOKING) {
-                failed = null; // it may be the one that is followed, after a hand-over (seed 200067)
+                failed = null; // after a leadership transfer, the server may follow that same leader (seed 200067)
             }
         }
     }
 
-    /** The leader's own word and a quorum that follows it are another matter: then it works for others. */
+    /** Checks that the server avoids the unreachable leader. It may still join that leader if a quorum reports following it. */
     private void decidesForAnother(TraceEvent.LeaderDecided decision, long localNanos) {
         TraceEvent.Vote before = failed;
         TraceEvent.Vote now = decision.vote();
@@ -92,7 +93,7 @@ final class ApproachChecks {
                         + before);
     }
 
-    /** Whoever did not run for a while learns in the next step in which time passes that it is late. */
+    /** Checks the timeout. A server that was paused can notice it only in its next TimePassed step. */
     void stepped(long localNanos) {
         if (hasTimePassed && sinceNanos != NONE) {
             long millis = (localNanos - sinceNanos) / 1_000_000;

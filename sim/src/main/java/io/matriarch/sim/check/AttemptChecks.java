@@ -9,18 +9,18 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** One server while it looks for a leader: that it follows whom it may, and tells how long it looked. */
+/** Checks that a looking server joins an established leader when it can, and reports the correct election time. */
 final class AttemptChecks {
     private static final long NONE = Long.MAX_VALUE;
 
     private final int sid;
     private final Electorate quorums;
-    /** What servers that follow or lead said last since this one began its round. */
+    /** The last notification from each following or leading server since this round started. */
     private final Map<Integer, TraceEvent.VoteReceived> settled = new TreeMap<>();
 
     private long sinceNanos = NONE;
     private boolean hasDecided;
-    /** What such a server said in this step. */
+    /** The notification from a following or leading server in this step, if any. */
     private TraceEvent.@Nullable VoteReceived latest;
 
     AttemptChecks(int sid, Electorate quorums) {
@@ -55,7 +55,7 @@ final class AttemptChecks {
         }
     }
 
-    /** Whoever looks neither follows nor leads any more, whether or not its vote is counted. */
+    /** A looking sender no longer follows or leads, whether or not its vote is counted. */
     void heard(int from, Notification word) {
         if (word.state() == PeerState.LOOKING) {
             settled.remove(from);
@@ -77,7 +77,7 @@ final class AttemptChecks {
                 () -> "server " + sid + " reports an election time of " + told + " ms, expected " + looked + " ms");
     }
 
-    /** Where members change, what is a quorum may be another than this server knew when it began to look. */
+    /** Skips the check after a reconfiguration, because the quorum rule may have changed since the election started. */
     void stepped() {
         TraceEvent.VoteReceived word = latest;
         latest = null;

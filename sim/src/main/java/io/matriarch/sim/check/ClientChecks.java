@@ -11,7 +11,7 @@ import io.matriarch.wire.client.Request;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What clients see, held against what was delivered. Records their history on the way. */
+/** Checks the replies that clients receive against the delivered history, and records the client history. */
 public final class ClientChecks {
     private final DeliveredHistory history;
     private final ReplyRules rules;
@@ -20,14 +20,14 @@ public final class ClientChecks {
     private int sent;
     private long acknowledgedWrites;
 
-    /** {@code homes}: by session that no transaction opened, the server that granted it. */
+    /** {@code homes} maps each local session to the server that created it. */
     ClientChecks(DeliveredHistory history, Map<Long, Integer> homes, boolean mayUpgrade, int maxTxnBytes) {
         this.history = history;
         this.homes = homes;
         this.rules = new ReplyRules(history, homes.keySet(), mayUpgrade, maxTxnBytes);
     }
 
-    /** A client sends a request; {@code sync} is the sync sent right before a read that relies on it. */
+    /** Records a request. For a read that relies on a sync, {@code sync} is the sync sent directly before it. */
     public Operation sent(int client, long sessionId, int xid, Request request, long nanos, @Nullable Operation sync) {
         Operation operation = new Operation(client, sessionId, xid, request, nanos, sync, history.last());
         seen.sent(operation);
@@ -35,7 +35,7 @@ public final class ClientChecks {
         return operation;
     }
 
-    /** The same for a client whose reads show all that was delivered when it asked, as if each followed a sync. */
+    /** Records a request from a client with linearizable reads. Each read is checked as if it followed a sync. */
     public Operation sentFresh(int client, long sessionId, int xid, Request request, long nanos) {
         boolean isRead = !ReplyRules.isWrite(request) && !(request instanceof Request.Sync);
         Operation sync = isRead
@@ -44,18 +44,18 @@ public final class ClientChecks {
         return sent(client, sessionId, xid, request, nanos, sync);
     }
 
-    /** This session's client counts its xids from one again on each connection, as kazoo does. */
+    /** Records that this session restarts its xids at 1 on each connection, as kazoo does. */
     public void reusesXids(long sessionId) {
         history.reusesXids(sessionId);
     }
 
-    /** A new set of watches, for one connection. */
+    /** Returns an empty set of watches for a new connection. */
     public ConnectionWatches watches(int client) {
         seen.connected(client);
         return new ConnectionWatches(client, history, seen);
     }
 
-    /** The reply to the oldest unanswered request arrived; {@code lastZxidSeen} is the client's highest before it. */
+    /** Checks the reply to the oldest pending request. {@code lastZxidSeen} is the highest zxid that the client saw before it. */
     public void replied(Operation operation, Reply reply, long nanos, long lastZxidSeen, ConnectionWatches watches) {
         seen.replied(operation, reply, nanos);
         require(
@@ -74,13 +74,13 @@ public final class ClientChecks {
         }
     }
 
-    /** The violation that a reply is to which nothing unanswered belongs. */
+    /** Returns the violation for a reply that has no pending request. */
     public InvariantViolation unasked(int client, int xid) {
         return new InvariantViolation(
                 Invariant.CLIENT_ORDER, "client " + client + " gets a reply to " + xid + " but has no pending request");
     }
 
-    /** A reply is none that its request can have. */
+    /** Returns the violation for a reply that cannot be decoded for its request. */
     public InvariantViolation malformed(Operation operation, boolean isReadOnly, Exception cause) {
         return new InvariantViolation(
                 isReadOnly ? Invariant.READ_ONLY : Invariant.CORRECT_REPLY,
@@ -88,12 +88,12 @@ public final class ClientChecks {
                 cause);
     }
 
-    /** A client sends a request to a server without a quorum. */
+    /** Records a request to a read-only server. */
     public Operation sentReadOnly(int client, long sessionId, int xid, Request request, long nanos) {
         return new Operation(client, sessionId, xid, request, nanos, null, 0);
     }
 
-    /** The reply to it: in order, and no change is acknowledged. What is read may be anything that server has. */
+    /** Checks that a read-only server replies in order and acknowledges no write. Read results are not checked. */
     public void repliedReadOnly(Operation operation, Reply reply, long lastZxidSeen) {
         require(
                 reply.xid() == operation.xid() && reply.zxid() >= lastZxidSeen,
@@ -108,10 +108,9 @@ public final class ClientChecks {
     }
 
     /**
-     * A server says that the session is gone: it is, or a leader has proposed to close it (CLIENT-3.2), or only the server
-     * that granted it knows it.
-     *
-     * @param isGlobal whether the client knows that it was made known to all, because it owned an ephemeral znode
+     * Checks a session that a server reports as expired. A leader must have proposed to close it (CLIENT-3.2), or it must be a local
+     * session.
+     * @param isGlobal whether the client knows that the session is global, because it owned an ephemeral znode
      */
     public void refused(long sessionId, boolean isGlobal) {
         require(
@@ -120,12 +119,12 @@ public final class ClientChecks {
                 () -> "session 0x" + Long.toHexString(sessionId) + " is rejected although it was not closed");
     }
 
-    /** Whether this session lives, as far as anybody has delivered. */
+    /** Returns whether the session is open in the delivered history. */
     public boolean isOpen(long sessionId) {
         return history.tree().isOpen(sessionId);
     }
 
-    /** Checks that need the whole history: each key by itself. */
+    /** Runs the checks that need the complete client history. */
     public void atEnd() {
         HistoryReport report = new HistoryChecker(seen).check();
         if (!report.violations().isEmpty()) {

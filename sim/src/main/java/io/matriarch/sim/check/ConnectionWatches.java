@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one-shot watches that one connection has set (CLIENT-13). An event must tell the first change after its watch
- * was set, and must come before any reply from a state that has the change.
+ * Checks the one-time watches of one connection (CLIENT-13). An event must report the first change after its watch was set, and must arrive
+ * before any reply that reflects the change.
  */
 public final class ConnectionWatches {
     private record Watch(String path, boolean isOfChildren) implements Comparable<Watch> {
@@ -29,7 +29,7 @@ public final class ConnectionWatches {
     private final int client;
     private final DeliveredHistory history;
     private final ClientHistory seen;
-    /** Each watch, and the zxid of the state it was set in. */
+    /** Maps each watch to the zxid at which it was set. */
     private final Map<Watch, Long> armed = new TreeMap<>();
 
     ConnectionWatches(int client, DeliveredHistory history, ClientHistory seen) {
@@ -38,7 +38,7 @@ public final class ConnectionWatches {
         this.seen = seen;
     }
 
-    /** Paths whose node was there when its data watch was set. */
+    /** Returns the paths that existed when their data watch was set. */
     public List<String> dataPaths() {
         return armed.entrySet().stream()
                 .filter(entry -> !entry.getKey().isOfChildren && existed(entry))
@@ -46,7 +46,7 @@ public final class ConnectionWatches {
                 .toList();
     }
 
-    /** Paths watched for being created. */
+    /** Returns the paths that are watched for creation. */
     public List<String> existPaths() {
         return armed.entrySet().stream()
                 .filter(entry -> !entry.getKey().isOfChildren && !existed(entry))
@@ -54,7 +54,7 @@ public final class ConnectionWatches {
                 .toList();
     }
 
-    /** Paths watched for children. */
+    /** Returns the paths with a child watch. */
     public List<String> childPaths() {
         return armed.keySet().stream()
                 .filter(Watch::isOfChildren)
@@ -66,14 +66,14 @@ public final class ConnectionWatches {
         return history.tree().node(entry.getKey().path).at(entry.getValue()).exists();
     }
 
-    /** The watches of an old connection are claimed again by setWatches, as of {@code zxid}. */
+    /** Takes over the watches of an old connection, as setWatches does, relative to {@code zxid}. */
     public void claim(ConnectionWatches old, long zxid) {
         for (Watch watch : old.armed.keySet()) {
             armed.put(watch, zxid);
         }
     }
 
-    /** An event arrived with the transaction's zxid, or -1 if setWatches made it. */
+    /** Checks an event. {@code zxid} is that of the transaction, or -1 if setWatches triggered the event. */
     public void event(long zxid, WatchEvent event) {
         seen.told(client, zxid, event);
         boolean isOfChildren = event.type() == WatchEvent.NODE_CHILDREN_CHANGED;
@@ -127,7 +127,7 @@ public final class ConnectionWatches {
         arm(operation.request(), reply);
     }
 
-    /** A path that is absent again when an exists watch is set again: what came and went is not told (CLIENT-13.7). */
+    /** A restored exists watch does not fire if the znode was created and deleted again in the meantime (CLIENT-13.7). */
     private boolean isUnseenByReclaim(Watch watch, Request.SetWatches request, long zxid) {
         return !watch.isOfChildren
                 && request.exist().contains(watch.path)
@@ -149,7 +149,7 @@ public final class ConnectionWatches {
 
     private NodeHistory.@Nullable Change firstChange(Watch watch, long since) {
         List<NodeHistory.Change> changes = history.tree().node(watch.path).changes(watch.isOfChildren);
-        // Watches are short-lived: the change, if any, is near the end.
+        // Search backward, because watches are short-lived and the change is near the end.
         NodeHistory.Change first = null;
         for (int i = changes.size() - 1; i >= 0 && changes.get(i).zxid() > since; i--) {
             first = changes.get(i);

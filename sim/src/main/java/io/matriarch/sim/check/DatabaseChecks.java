@@ -4,7 +4,7 @@ import static io.matriarch.sim.check.InvariantViolation.require;
 
 import io.matriarch.core.port.Effect;
 
-/** Of what one server writes snapshots, and when it reads its database anew. */
+/** Checks the contents of a server's snapshots, and when it reloads its database. */
 final class DatabaseChecks {
     private final int sid;
     private final DeliveredHistory history;
@@ -19,12 +19,12 @@ final class DatabaseChecks {
         isCut = false;
     }
 
-    /** The history could not be loaded, so it is read again after its repair. */
+    /** Allows a reload, because a damaged history is loaded again after its repair. */
     void damaged() {
         isCut = true;
     }
 
-    /** A snapshot is complete some steps after it began, when what it holds has long been delivered here, if at all. */
+    /** Checks an effect. A snapshot finishes several steps after it starts, so any committed content is already recorded as delivered. */
     void emitted(Effect effect) {
         if (effect instanceof Effect.Truncate) {
             isCut = true;

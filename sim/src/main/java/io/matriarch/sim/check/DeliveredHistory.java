@@ -18,11 +18,11 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one sequence of transactions that the ensemble has delivered to anybody so far, and what it means. Every server
- * that serves must have delivered a prefix of it.
+ * The single sequence of transactions that the ensemble has delivered so far, and the resulting state. Every serving server must have
+ * delivered a prefix of it.
  */
 public final class DeliveredHistory {
-    /** Who asked for a transaction. */
+    /** Identifies the client request that caused a transaction. */
     private record Request(long sessionId, int cxid) {}
 
     private final Proposals proposals;
@@ -34,10 +34,10 @@ public final class DeliveredHistory {
     private final Set<Long> reusing = new HashSet<>();
     private final Map<Long, Integer> lastCxid = new HashMap<>();
     private final Map<Long, Long> digests = new HashMap<>();
-    /** Whether an operator brought a database, of which only the servers know what is in it. */
+    /** Whether an operator restored a database, whose contents the checks do not know. */
     private boolean isRestored;
 
-    /** {@code logs}: those of servers 1, 2, … in this order. */
+    /** {@code logs} contains the logs of servers 1, 2, … in order. */
     public DeliveredHistory(Proposals proposals, List<ServerLog> logs, Electorate quorums, boolean hasLocalSessions) {
         this.tree = new SequentialTree(hasLocalSessions);
         this.quorums = quorums;
@@ -45,7 +45,7 @@ public final class DeliveredHistory {
         this.logs = new ArrayList<>(logs);
     }
 
-    /** The last zxid that anybody delivered. */
+    /** Returns the last zxid that any server delivered. */
     public long last() {
         return delivered.lastOr(0);
     }
@@ -66,18 +66,18 @@ public final class DeliveredHistory {
         return proposals.txn(zxid);
     }
 
-    /** The client of this session counts its xids from one again on each connection, as kazoo does. */
+    /** Records that this session restarts its xids at 1 on each connection, as kazoo does. */
     void reusesXids(long sessionId) {
         reusing.add(sessionId);
     }
 
-    /** The zxid of the transaction that this request became, or null. */
+    /** Returns the zxid of this request's transaction, or null. */
     @Nullable
     Long zxidOf(long sessionId, int cxid) {
         return byRequest.get(new Request(sessionId, cxid));
     }
 
-    /** Server {@code sid}, serving, has everything from {@code above} (exclusive) to {@code upTo} in its tree. */
+    /** Checks a serving server that has applied the transactions from {@code above} (exclusive) to {@code upTo}. */
     void served(int sid, ServerLog log, long above, long upTo) {
         int mine = log.entries().firstAbove(above);
         int theirs = delivered.firstAbove(above);
@@ -102,7 +102,7 @@ public final class DeliveredHistory {
                 () -> "server " + sid + " is at " + Zxids.show(upTo) + " without " + Zxids.show(missing));
     }
 
-    /** Server {@code sid}, serving, has everything up to {@code upTo} in its tree, of which its log may hold less. */
+    /** Checks a serving server that has applied everything up to {@code upTo}, although its log may end earlier. */
     void servedFromMemory(int sid, long upTo) {
         boolean isDelivered = upTo == 0 || Zxids.counter(upTo) == 0 || delivered.contains(upTo);
         require(
@@ -111,7 +111,7 @@ public final class DeliveredHistory {
                 () -> "server " + sid + ", an observer, is at " + Zxids.show(upTo) + ", which no server has delivered");
     }
 
-    /** A tree at {@code zxid} has this digest. */
+    /** Checks that all servers have the same digest at {@code zxid}. */
     void digest(int sid, long zxid, long digest) {
         Long known = digests.putIfAbsent(zxid, digest);
         require(
@@ -151,10 +151,9 @@ public final class DeliveredHistory {
     }
 
     /**
-     * A server takes a configuration for agreed. Most are delivered with a transaction; the first one, and one whose
-     * transaction was lost and that a later leader completed all the same, are agreed with its NEWLEADER alone.
-     *
-     * @param log of the server
+     * Records that a server committed a configuration. Most are delivered as transactions. Two kinds are committed by NEWLEADER alone: the
+     * initial one, and one that a later leader completes although its transaction was lost.
+     * @param log the server's log
      */
     void agreed(Configuration configuration, ServerLog log) {
         boolean isNewer = configuration.version() > quorums.lastSeenVersion();
@@ -163,7 +162,7 @@ public final class DeliveredHistory {
         }
     }
 
-    /** A configuration is delivered: quorums of both hold it (ZAB-18.37), and from here on its own decide. */
+    /** Checks that quorums of both configurations have logged a delivered reconfiguration (ZAB-18.37), and switches to the new one. */
     private void reconfigured(int sid, long zxid, IntPredicate holds) {
         Txn txn = proposals.txn(zxid);
         if (txn.header().type() == OpCode.RECONFIG && txn.body() instanceof SetDataTxn set) {

@@ -9,8 +9,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who votes and what is a quorum, to the knowledge of one server, or by all that was delivered. While a configuration is
- * pending there, a quorum is one in both (ZAB-14).
+ * The voters and the quorum rule, according to one server or to the delivered history. While a configuration is pending, a quorum must be
+ * one in both configurations (ZAB-14).
  */
 public final class Electorate {
     private Quorums committed;
@@ -19,7 +19,7 @@ public final class Electorate {
     private long version;
     private long pendingVersion;
 
-    /** One that does not change, or has not yet: whoever does not vote observes. */
+    /** Creates the initial electorate, in which every non-voter is an observer. */
     public Electorate(Quorums initial, int servers) {
         this.committed = initial;
         this.observers = IntStream.rangeClosed(1, servers)
@@ -28,7 +28,7 @@ public final class Electorate {
                 .toList();
     }
 
-    /** Both as the server knows them from now on; a version never falls while it lives (ZAB-18.40). */
+    /** Updates both configurations, and checks that the version never decreases within one process (ZAB-18.40). */
     void knows(int sid, Configuration agreed, Configuration lastSeen) {
         require(
                 agreed.version() >= version,
@@ -38,7 +38,7 @@ public final class Electorate {
         recovers(agreed, lastSeen);
     }
 
-    /** What a server starts with. */
+    /** Sets the configurations with which a server starts. */
     void recovers(Configuration agreed, Configuration lastSeen) {
         version = agreed.version();
         committed = Quorums.of(agreed);
@@ -50,7 +50,7 @@ public final class Electorate {
                 .toList();
     }
 
-    /** The newest version known here, agreed or not. */
+    /** Returns the newest known version, committed or not. */
     long lastSeenVersion() {
         return Math.max(version, pendingVersion);
     }
@@ -64,13 +64,16 @@ public final class Electorate {
         return committed.isVoter(sid);
     }
 
-    /** Whether it votes, or will if what is pending is agreed: then its vote counts for that. */
+    /** Returns whether the server is a voter in the committed or the pending configuration. */
     boolean mayVote(int sid) {
         Quorums next = pending;
         return committed.isVoter(sid) || (next != null && next.isVoter(sid));
     }
 
-    /** Whether it is not that of the beginning. A leader that becomes an observer leads on for a moment, and commits nothing. */
+    /**
+     * Returns whether the configuration differs from the initial one. A leader that becomes an observer briefly keeps its role, but commits
+     * nothing.
+     */
     boolean hasChanged() {
         return version > 0;
     }
@@ -84,13 +87,13 @@ public final class Electorate {
         return committed.isQuorum(has) && (both == null || both.isQuorum(has));
     }
 
-    /** The same by votes alone: an oracle's word, which may change at any time, does not count. */
+    /** Like {@link #isQuorum}, but ignores the oracle, whose answer can change at any time. */
     boolean isQuorumOfVotes(IntPredicate has) {
         Quorums both = pending;
         return committed.isQuorumOfGroups(has) && (both == null || both.isQuorumOfGroups(has));
     }
 
-    /** For messages: the voters for which {@code has} holds. */
+    /** Returns the voters that match {@code has}, for error messages. */
     List<Integer> who(IntPredicate has) {
         return committed.who(has);
     }

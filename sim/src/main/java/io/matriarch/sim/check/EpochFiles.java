@@ -6,36 +6,36 @@ import io.matriarch.wire.Bytes;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The two epochs of a server as its disk would show them after a power loss at this moment. */
+/** Checks a server's two epoch files, as they would be after a power loss at this moment. */
 public final class EpochFiles {
     private final int sid;
     private final Function<String, @Nullable Bytes> durableFile;
     private long highestAccepted;
     private long highestCurrent;
 
-    /** {@code durableFile}: the durable content of {@code acceptedEpoch} or {@code currentEpoch}, null if missing. */
+    /** {@code durableFile} returns the durable content of {@code acceptedEpoch} or {@code currentEpoch}, or null if the file is missing. */
     public EpochFiles(int sid, Function<String, @Nullable Bytes> durableFile) {
         this.sid = sid;
         this.durableFile = durableFile;
     }
 
-    /** 0 if there is no file. */
+    /** Returns the durable acceptedEpoch, or 0 if the file is missing. */
     long accepted() {
         return read("acceptedEpoch");
     }
 
-    /** 0 if there is no file. */
+    /** Returns the durable currentEpoch, or 0 if the file is missing. */
     long current() {
         return read("currentEpoch");
     }
 
-    /** The files are gone with their disk. */
+    /** Resets the checks after the disk was replaced. */
     void diskLost() {
         highestAccepted = 0;
         highestCurrent = 0;
     }
 
-    /** To be called whenever something on the disk may have changed. */
+    /** Checks the epochs. Call this whenever the disk may have changed. */
     public void check(ServerLog log) {
         long accepted = accepted();
         long current = current();

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * No session expires before its timeout after the last touch that its leader knows of (ZAB-18.36). Times are the
- * leader's own monotonic ones. Touches seen here: what a session wrote, and what learners report.
+ * Checks that no session expires until its timeout has passed since the last activity known to the leader (ZAB-18.36). Times are from the
+ * leader's monotonic clock. Activity means a write by the session or a report from a learner.
  */
 public final class ExpiryChecks {
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -26,35 +26,35 @@ public final class ExpiryChecks {
     private final Set<LinkId> hungUp = new HashSet<>();
     private long leadingSinceNanos;
 
-    /** {@code timeouts}: by session, shared by all servers of a world. */
+    /** {@code timeouts} maps sessions to their timeouts and is shared by all servers of a run. */
     public ExpiryChecks(int sid, Map<Long, Integer> timeouts) {
         this.sid = sid;
         this.timeouts = timeouts;
     }
 
-    /** The server begins to serve as leader: every session's clock starts anew. */
+    /** Restarts all session timers when the server starts serving as leader. */
     public void leads(long localNanos) {
         touchedNanos.clear();
         hungUp.clear();
         leadingSinceNanos = localNanos;
     }
 
-    /** The leader heard of this session. */
+    /** Records activity of this session on the leader. */
     public void touched(long sessionId, long localNanos) {
         touchedNanos.put(sessionId, localNanos);
     }
 
-    /** The leader closed this link: what had arrived on it, and was not looked at, is not heard (seed 30039369). */
+    /** Records that the leader closed this connection. Unprocessed messages on it do not count as activity (seed 30039369). */
     public void hungUp(LinkId link) {
         hungUp.add(link);
     }
 
-    /** Whether the leader listens to this link. */
+    /** Returns whether the leader still reads from this connection. */
     public boolean isHeard(LinkId link) {
         return !hungUp.contains(link);
     }
 
-    /** The leader made this transaction. */
+    /** Checks a transaction that the leader proposed. */
     public void proposed(LogEntry entry, long localNanos) {
         Txn txn = Txn.decode(entry.payload());
         TxnHeader header = txn.header();

@@ -8,9 +8,9 @@ import io.matriarch.wire.Bytes;
 import java.util.Map;
 import java.util.Set;
 
-/** A server's tree at the end, when everything has come to rest. */
+/** Checks a server's tree at the end of a run, after the ensemble has converged. */
 record FinalTree(int sid, DataTree tree) {
-    /** Where the configuration never changed. */
+    /** Checks /zookeeper/config. Valid only if the configuration never changed. */
     void showsConfiguration(String configuration) {
         Znode node = tree.find(DataTree.CONFIG);
         Bytes shown = node == null ? null : node.data();
@@ -21,7 +21,7 @@ record FinalTree(int sid, DataTree tree) {
                         + configuration);
     }
 
-    /** When all servers are at the same zxid: the whole tree against the naive one. */
+    /** Compares the tree with the reference model. All servers must be at the same zxid. */
     void isThatOf(SequentialTree expected) {
         require(
                 tree.sessions().keySet().equals(expected.openSessions()),

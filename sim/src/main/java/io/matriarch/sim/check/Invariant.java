@@ -1,6 +1,6 @@
 package io.matriarch.sim.check;
 
-/** Everything that is checked, with its place in the specifications. */
+/** The invariants that the simulator checks, with their rules in the specification. */
 public enum Invariant {
     ONE_LEADER_PER_EPOCH("ZAB-18.1, ZAB-18.2; ELECTION-8.13"),
     ONE_LEADER_ANSWERS(
@@ -94,7 +94,7 @@ public enum Invariant {
         this.source = source;
     }
 
-    /** Where it is written, and what it says. */
+    /** Returns the rule IDs and a description. */
     public String source() {
         return source;
     }

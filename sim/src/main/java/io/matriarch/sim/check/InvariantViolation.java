@@ -2,7 +2,7 @@ package io.matriarch.sim.check;
 
 import java.util.function.Supplier;
 
-/** An invariant does not hold. The message says who did what; the world adds when. */
+/** Thrown when an invariant is violated. The message describes the violation, and the runner adds the virtual time. */
 public final class InvariantViolation extends RuntimeException {
     private static final long serialVersionUID = 1;
 

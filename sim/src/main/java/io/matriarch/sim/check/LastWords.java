@@ -9,28 +9,28 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What each server said last to each other one, in its life: a connection may end with it under way, so a new one begins with
- * it, or with what was said since (ELECTION-1.6).
+ * Tracks the last notification that each server process sent to each peer. It can be lost when a connection closes, so a new connection
+ * must start with it or with a newer one (ELECTION-1.6).
  */
 public final class LastWords {
     private record Way(int from, int to) {}
 
     private final Map<Way, Notification> said = new HashMap<>();
-    /** Connected, and nothing is written yet of what was said. */
+    /** The new connections on which the last notification has not been resent yet. */
     private final Set<Way> owing = new HashSet<>();
 
-    /** The process {@code from} has this to say to {@code to}. */
+    /** Records a notification that {@code from} queued for {@code to}. */
     public void said(int from, int to, Notification word) {
         said.put(new Way(from, to), word);
     }
 
-    /** What it said is forgotten with it. */
+    /** Forgets the notifications of a process that has ended. */
     public void processGone(int sid) {
         said.keySet().removeIf(way -> way.from == sid);
         owing.removeIf(way -> way.from == sid || way.to == sid);
     }
 
-    /** There is a new connection. */
+    /** Records a new connection. */
     public void connected(int from, int to) {
         Way way = new Way(from, to);
         if (said.containsKey(way)) {
@@ -40,7 +40,7 @@ public final class LastWords {
         }
     }
 
-    /** This goes out on the connection. */
+    /** Checks a notification that is written to the connection. */
     public void written(int from, int to, Notification word) {
         Way way = new Way(from, to);
         if (owing.remove(way)) {
@@ -52,12 +52,12 @@ public final class LastWords {
         }
     }
 
-    /** Nothing gets through at the moment, though something waits. */
+    /** Suspends the check, because a partition blocks the queued notification. */
     public void heldUp(int from, int to) {
         owing.remove(new Way(from, to));
     }
 
-    /** The connection is there for long enough that it has begun. */
+    /** Checks that the last notification was resent. Call this once the connection has been open long enough. */
     public void requireBegun(int from, int to) {
         Way way = new Way(from, to);
         require(

@@ -10,8 +10,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The sessions that one server granted by itself (ZAB-12): nobody else serves them before they are made known to all, and
- * they do not expire early by that server's clock.
+ * Checks the local sessions of one server (ZAB-12). No other server may serve them before they are upgraded, and they must not expire early
+ * by this server's clock.
  */
 final class LocalSessionChecks {
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -20,7 +20,7 @@ final class LocalSessionChecks {
     private final SessionRules rules;
     private final DeliveredHistory history;
 
-    /** By session, the server that granted it; shared by all servers of a world. */
+    /** Maps each local session to the server that created it. Shared by all servers of a run. */
     private final Map<Long, Integer> homes;
 
     private final Map<LinkId, Long> sessionOf = new HashMap<>();
@@ -40,7 +40,7 @@ final class LocalSessionChecks {
         heardNanos.clear();
     }
 
-    /** The server tells a client that it has this session. */
+    /** Checks a successful connect response. */
     void welcomed(LinkId link, long sessionId, int timeoutMillis, boolean isReadOnly, long localNanos) {
         if (history.isCreated(sessionId)) {
             return;
@@ -59,12 +59,12 @@ final class LocalSessionChecks {
         heardNanos.put(sessionId, localNanos);
     }
 
-    /** The server closes this link: what still comes on it, it does not read. */
+    /** Records that the server closed this connection and ignores further frames on it. */
     void closed(LinkId link) {
         sessionOf.remove(link);
     }
 
-    /** A frame came on this link. */
+    /** Records activity on this connection. */
     void heard(LinkId link, long localNanos) {
         Long sessionId = sessionOf.get(link);
         if (sessionId != null) {
@@ -72,7 +72,7 @@ final class LocalSessionChecks {
         }
     }
 
-    /** The server ends a session for its silence, perhaps a local one. */
+    /** Checks the expiry of a session, which may be local. */
     void expired(long sessionId, long localNanos) {
         if (history.isCreated(sessionId)) {
             require(

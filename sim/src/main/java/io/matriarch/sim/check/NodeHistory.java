@@ -3,9 +3,9 @@ package io.matriarch.sim.check;
 import java.util.ArrayList;
 import java.util.List;
 
-/** All states of one path, and what would fire which watch. */
+/** All past states of one path, and the changes that trigger its watches. */
 final class NodeHistory {
-    /** What a watch can be told (CLIENT-13.2), in the numbers of the wire. */
+    /** A change that triggers a watch. {@code type} is the event type in the wire protocol (CLIENT-13.2). */
     record Change(long zxid, int type) {}
 
     private final ZxidList zxids = new ZxidList();

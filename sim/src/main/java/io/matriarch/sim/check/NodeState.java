@@ -4,12 +4,11 @@ import io.matriarch.wire.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A znode after one transaction, as the second, naive tree has it.
- *
- * @param exists whether it is there; the rest means nothing if not
- * @param created how many children it ever had
- * @param ttlMillis its time to live; 0 for any
- * @param changedMillis when its data was changed last, by the clock of the leader then
+ * The state of a znode in the reference model after one transaction.
+ * @param exists whether the znode exists; if not, the other fields are meaningless
+ * @param created the number of children ever created
+ * @param ttlMillis the TTL, or 0 for none
+ * @param changedMillis the time of the last data change, by the clock of the leader at that time
  */
 record NodeState(
         boolean exists,

@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What the checks of one world share: the history, and one {@link ServerChecks} per server. */
+/** The state that all checks of one run share: the history, and one {@link ServerChecks} per server. */
 public final class Observed {
     private final Proposals proposals;
     private final List<ServerLog> logs = new ArrayList<>();
@@ -23,10 +23,11 @@ public final class Observed {
     private final Map<Long, Integer> homes = new HashMap<>();
 
     /**
-     * @param epochFiles those of servers 1, 2, … in this order
-     * @param quorums which of them vote at first, and which sets of those decide; what the others hold counts for nothing
-     * @param sessionRules of all servers
-     * @param hasHeartbeats whether short heartbeats tell a leader that it is alone
+     * Creates the checks for a run.
+     * @param epochFiles the epoch files of servers 1, 2, … in order
+     * @param quorums the initial voters and quorum rule; the logs of other servers do not count
+     * @param sessionRules the session settings of all servers
+     * @param hasHeartbeats whether a leader uses short heartbeats to detect that it is isolated
      */
     public Observed(
             List<EpochFiles> epochFiles,
@@ -55,23 +56,23 @@ public final class Observed {
         return clients;
     }
 
-    /** Whether {@code sid} has promised a later epoch than the one that {@code leader} is in. */
+    /** Returns whether {@code sid} has accepted a later epoch than the current epoch of {@code leader}. */
     public boolean hasPromisedAbove(int sid, int leader) {
         return epochs.get(sid - 1).accepted() > epochs.get(leader - 1).current();
     }
 
-    /** The epoch in which {@code sid} leads or follows, or did last. */
+    /** Returns the currentEpoch of {@code sid}. */
     public long epochOf(int sid) {
         return epochs.get(sid - 1).current();
     }
 
-    /** Whether the disk of {@code sid} holds whatever was delivered, and has entered {@code epoch}. */
+    /** Returns whether the disk of {@code sid} has all delivered transactions and a currentEpoch of at least {@code epoch}. */
     public boolean hasAllUpTo(int sid, long epoch) {
         boolean hasDelivered = history.last() == 0 || logs.get(sid - 1).hasForced(history.last());
         return hasDelivered && epochs.get(sid - 1).current() >= epoch;
     }
 
-    /** The checks of one server, for as long as its disk lasts. */
+    /** Creates the checks of one server. They persist across restarts. */
     public ServerChecks server(int sid) {
         ServerLog log = logs.get(sid - 1);
         EpochFiles files = epochs.get(sid - 1);

@@ -4,9 +4,9 @@ import io.matriarch.sim.history.Call;
 import io.matriarch.wire.client.Request;
 import org.jspecify.annotations.Nullable;
 
-/** A call of a simulated client, and what the ensemble had delivered by then. */
+/** A request of a simulated client, with the last zxid that was delivered when it was sent. */
 public final class Operation extends Call {
-    /** What was delivered anywhere when this was sent; for a read after a sync, when the sync was. */
+    /** The last zxid that any server had delivered when this request, or the sync before this read, was sent. */
     private final long floor;
 
     Operation(

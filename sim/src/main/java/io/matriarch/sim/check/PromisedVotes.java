@@ -8,7 +8,10 @@ import io.matriarch.wire.election.PeerState;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Whom one server told last, while it looked, that it votes for it: such a server may lead by that vote (ELECTION-F9). */
+/**
+ * Tracks the candidates whose last notification from this server is a vote for them. They may try to lead on the basis of that vote
+ * (ELECTION-F9).
+ */
 final class PromisedVotes {
     private final int sid;
     private final Electorate quorums;
@@ -32,7 +35,7 @@ final class PromisedVotes {
         decidedFor = leader;
     }
 
-    /** The server follows whom it decided for. */
+    /** Checks that the server withdrew its votes from other candidates before following. */
     void follows() {
         candidates.remove(decidedFor);
         candidates.removeIf(candidate -> !quorums.isVoter(candidate));
@@ -43,7 +46,7 @@ final class PromisedVotes {
                         + candidates);
     }
 
-    /** The server begins anew. */
+    /** Resets the state for a new election. */
     void ended() {
         candidates.clear();
     }

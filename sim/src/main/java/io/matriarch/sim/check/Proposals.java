@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The meaning of every zxid: the first server that logs one is its leader, everybody else must log the same. */
+/** Maps each zxid to its transaction. The leader logs it first, and every other server must log the same transaction. */
 public final class Proposals {
     private final Map<Long, Bytes> payloads = new HashMap<>();
     private final Map<Long, Txn> decoded = new HashMap<>();
@@ -51,7 +51,7 @@ public final class Proposals {
         }
     }
 
-    /** A leader proposes this. */
+    /** Checks the size of a proposal. */
     void proposed(LogEntry entry) {
         int sizeBytes = entry.payload().length();
         InvariantViolation.require(
@@ -60,7 +60,7 @@ public final class Proposals {
                 () -> entry.zxid() + " has " + sizeBytes + " bytes, above the limit of " + bounds.mostBytes());
     }
 
-    /** What a snapshot with this label that goes over the wire holds; a label stands for one history. */
+    /** Records the contents of a snapshot sent to a learner. Snapshots with the same label must have the same history. */
     void snapshotSent(long label, ZxidList content) {
         ZxidList known = snapshots.putIfAbsent(label, content);
         InvariantViolation.require(
@@ -78,7 +78,7 @@ public final class Proposals {
         return content;
     }
 
-    /** The newest proposed configuration up to {@code zxid}; 0 if there is none. */
+    /** Returns the zxid of the newest proposed reconfiguration up to {@code zxid}, or 0 if there is none. */
     long reconfigurationUpTo(long zxid) {
         Long newest = reconfigurations.floor(zxid);
         return newest == null ? 0 : newest;

@@ -6,14 +6,13 @@ import java.util.List;
 import java.util.function.IntPredicate;
 
 /**
- * What a quorum is, told once more and as simply as ELECTION-5.3 puts it, so that the core is not judged by itself.
- *
- * @param groups per group, the servers in it, each as often as it weighs; groups without weight are left out
- * @param voters who votes
- * @param named the servers that an oracle lets go on alone, at the moment (ELECTION-3.9)
+ * An independent, minimal implementation of the quorum rule (ELECTION-5.3), so that the core is not checked against itself.
+ * @param groups the servers in each group, repeated according to their weights; groups with zero weight are omitted
+ * @param voters the ids of the voters
+ * @param named matches the servers that the oracle currently allows to continue alone (ELECTION-3.9)
  */
 public record Quorums(List<Integer> voters, List<List<Integer>> groups, IntPredicate named) {
-    /** Servers 1 up to {@code voters}, one group, one vote each. */
+    /** Returns the majority rule for servers 1 to {@code voters}. */
     public static Quorums majorityOf(int voters) {
         List<Integer> all = new ArrayList<>();
         for (int sid = 1; sid <= voters; sid++) {
@@ -22,7 +21,7 @@ public record Quorums(List<Integer> voters, List<List<Integer>> groups, IntPredi
         return new Quorums(all, List.of(all), sid -> false);
     }
 
-    /** A majority of the participants; configurations of worlds in which members change have no groups. */
+    /** Returns the majority rule for the participants. Runs with reconfiguration do not use groups. */
     public static Quorums of(Configuration configuration) {
         List<Integer> all = configuration.participants().stream()
                 .map(sid -> (int) sid.value())
@@ -30,12 +29,12 @@ public record Quorums(List<Integer> voters, List<List<Integer>> groups, IntPredi
         return new Quorums(all, List.of(all), sid -> false);
     }
 
-    /** Whether the server votes at all. */
+    /** Returns whether the server is a voter. */
     public boolean isVoter(int sid) {
         return voters.contains(sid);
     }
 
-    /** How much the server's vote weighs; 0 if it has none. */
+    /** Returns the weight of the server's vote, or 0 for a non-voter. */
     public long weight(int sid) {
         return groups.stream()
                 .mapToLong(
@@ -43,12 +42,12 @@ public record Quorums(List<Integer> voters, List<List<Integer>> groups, IntPredi
                 .sum();
     }
 
-    /** The same, where an oracle may name one of them. */
+    /** Returns a copy in which an oracle can allow one server to continue alone. */
     public Quorums withOracle(IntPredicate names) {
         return new Quorums(voters, groups, names);
     }
 
-    /** Whether the servers for which {@code has} holds decide. */
+    /** Returns whether the servers that match {@code has} form a quorum. */
     public boolean isQuorum(IntPredicate has) {
         return isQuorumOfGroups(has)
                 || !who(sid -> named.test(sid) && has.test(sid)).isEmpty();
@@ -61,7 +60,7 @@ public record Quorums(List<Integer> voters, List<List<Integer>> groups, IntPredi
         return 2 * won > groups.size();
     }
 
-    /** For messages: the voters for which {@code has} holds. */
+    /** Returns the voters that match {@code has}, for error messages. */
     List<Integer> who(IntPredicate has) {
         List<Integer> found = new ArrayList<>();
         for (int sid : voters) {

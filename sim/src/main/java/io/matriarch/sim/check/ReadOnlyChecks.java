@@ -8,17 +8,20 @@ import io.matriarch.core.tree.DataTree;
 import io.matriarch.wire.Zxid;
 import org.jspecify.annotations.Nullable;
 
-/** A server without a quorum that serves readers changes nothing: not its tree, not its log, not its epochs (ZAB-D20). */
+/** Checks that a read-only server does not change its tree, log or epochs (ZAB-D20). */
 final class ReadOnlyChecks {
     private final int sid;
     private final boolean isAllowed;
 
     private @Nullable State state;
 
-    /** What must stay as it is. */
+    /** The state that must not change. */
     private record State(Zxid logged, Zxid committed, Zxid applied, long accepted, long current, long digest) {}
 
-    /** @param isAllowed whether servers may serve readers without a quorum at all */
+    /**
+     * Creates the checks.
+     * @param isAllowed whether read-only mode is enabled
+     */
     ReadOnlyChecks(int sid, boolean isAllowed) {
         this.sid = sid;
         this.isAllowed = isAllowed;
@@ -28,7 +31,7 @@ final class ReadOnlyChecks {
         state = null;
     }
 
-    /** An effect of a step, before {@link #stepped} tells what the step made of the server. */
+    /** Checks an effect. Called before {@link #stepped} for the same step. */
     void emitted(Effect effect) {
         require(
                 state == null || (!(effect instanceof Effect.Append) && !(effect instanceof Effect.Truncate)),
@@ -36,7 +39,7 @@ final class ReadOnlyChecks {
                 () -> "server " + sid + ", read-only, writes: " + effect);
     }
 
-    /** It looks no more, or stops serving readers. */
+    /** Resets the state when the server stops looking or leaves read-only mode. */
     void ended() {
         state = null;
     }

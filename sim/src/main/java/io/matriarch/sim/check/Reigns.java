@@ -8,14 +8,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Who leads, and whether a leader that was left in silence goes on answering when another leads. Whoever left it for another
- * reason, because a link broke or its process ended, gave no promise to wait; then nothing is demanded.
+ * Checks that a leader whose followers timed out stops replying before another leader is established. A follower that left for another
+ * reason, such as a broken connection or a crash, made no promise to wait, so the check is then skipped.
  */
 final class Reigns {
     private final Map<Integer, Reign> reigns = new TreeMap<>();
     private final boolean hasHeartbeats;
 
-    /** Without short heartbeats no leader knows how long its followers wait, and nothing is demanded either. */
+    /** Without short heartbeats, a leader does not know how long its followers wait, so the check is disabled. */
     Reigns(boolean hasHeartbeats) {
         this.hasHeartbeats = hasHeartbeats;
     }
@@ -29,7 +29,7 @@ final class Reigns {
         }
     }
 
-    /** Server {@code sid} leads in this epoch, perhaps after an earlier one. */
+    /** Records that {@code sid} leads this epoch, possibly after a rollover from an earlier one. */
     void leads(int sid, long epoch) {
         reigns.computeIfAbsent(sid, leader -> new Reign()).epochs.add(epoch);
     }
@@ -38,14 +38,14 @@ final class Reigns {
         reigns.remove(sid);
     }
 
-    /** A follower of this epoch's leader left it, and not because it was silent. */
+    /** Records that a follower left this epoch's leader for a reason other than a timeout. */
     void left(long epoch) {
         reigns.values().stream()
                 .filter(reign -> reign.epochs.contains(epoch))
                 .forEach(reign -> reign.isAbandoned = true);
     }
 
-    /** A leader answers a client from its tree. */
+    /** Checks a reply that a leader sends from its local tree. */
     void answered(int sid) {
         Reign own = reigns.get(sid);
         if (!hasHeartbeats || own == null || own.isAbandoned) {

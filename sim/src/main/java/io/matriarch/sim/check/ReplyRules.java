@@ -18,13 +18,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** What a correct reply to each request is, given the delivered history. */
+/** Checks each reply against the delivered history. */
 final class ReplyRules {
     private static final int ANY_VERSION = -1;
-    /** The flag of ephemeral and ephemeral sequential creation. */
+    /** The flag bit that ephemeral and ephemeral sequential creates share. */
     private static final int EPHEMERAL_BIT = 1;
 
-    /** By how much a transaction is longer than the request without its header: at most by this, as requests are here. */
+    /** The maximum number of bytes by which a transaction exceeds its request body, for the simulated workload. */
     private static final int AROUND_REQUEST_BYTES = 80;
 
     private final DeliveredHistory history;
@@ -33,9 +33,10 @@ final class ReplyRules {
     private final int maxTxnBytes;
 
     /**
-     * @param granted sessions that a server granted by itself; grows
-     * @param mayUpgrade whether those become sessions of all servers when they need to be
-     * @param maxTxnBytes a request is refused that would become a longer transaction, and no other
+     * Creates the rules.
+     * @param granted a live view of the local sessions
+     * @param mayUpgrade whether local sessions are upgraded to global sessions when necessary
+     * @param maxTxnBytes the transaction size above which a request must be rejected
      */
     ReplyRules(DeliveredHistory history, Set<Long> granted, boolean mayUpgrade, int maxTxnBytes) {
         this.mayUpgrade = mayUpgrade;
@@ -200,7 +201,7 @@ final class ReplyRules {
         }
     }
 
-    /** Whether no transaction ever opened this session, but a server. */
+    /** Returns whether the session is local, so that no transaction created it. */
     private boolean isLocal(long sessionId) {
         return granted.contains(sessionId) && !history.isCreated(sessionId);
     }

@@ -26,8 +26,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machine a second time, naive and with all its past: what the one sequence of delivered transactions means.
- * Refuses transactions that do not fit the state before them.
+ * A simple reference model of the state machine that keeps all past states. It applies the delivered transactions in order and rejects any
+ * that is invalid in the preceding state.
  */
 final class SequentialTree {
     private static final String ROOT = "/";
@@ -40,7 +40,10 @@ final class SequentialTree {
     private final Set<Long> openSessions = new TreeSet<>();
     private final Map<Long, Long> closedAt = new HashMap<>();
 
-    /** @param hasLocalSessions whether sessions that no transaction opened may write too */
+    /**
+     * Creates an empty tree.
+     * @param hasLocalSessions whether local sessions may write
+     */
     SequentialTree(boolean hasLocalSessions) {
         this.hasLocalSessions = hasLocalSessions;
         NodeState root = new NodeState(true, Bytes.EMPTY, 0, 0, 0, 0, 0, 1, 0, 0, 0);
@@ -51,7 +54,7 @@ final class SequentialTree {
         return nodes.getOrDefault(path, NOWHERE);
     }
 
-    /** Names below {@code path} at {@code zxid}, without the reserved ones. */
+    /** Returns the children of {@code path} at {@code zxid}, excluding reserved znodes. */
     Set<String> childrenAt(String path, long zxid) {
         TreeSet<String> names = new TreeSet<>();
         for (String name : everChildren.getOrDefault(path, new TreeSet<>())) {
@@ -76,12 +79,12 @@ final class SequentialTree {
         return openSessions;
     }
 
-    /** The ephemerals of a session now. */
+    /** Returns the current ephemeral znodes of a session. */
     Set<String> ephemerals(long sessionId) {
         return ephemerals.getOrDefault(sessionId, new TreeSet<>());
     }
 
-    /** Every path that exists now, without the reserved ones. */
+    /** Returns all current znodes, excluding reserved ones. */
     Map<String, NodeState> present() {
         TreeMap<String, NodeState> present = new TreeMap<>();
         nodes.forEach((path, history) -> {
@@ -116,7 +119,9 @@ final class SequentialTree {
         }
     }
 
-    /** One that was never opened, and so owns nothing and cannot be closed. */
+    /**
+     * Returns whether a local session could have sent this. Such a session owns no ephemeral znodes and has no closeSession transaction.
+     */
     private boolean mayBeLocal(long session, TxnBody body) {
         boolean needsOpen = body instanceof CloseSessionTxn || (body instanceof CreateTxn create && create.ephemeral());
         return hasLocalSessions && !closedAt.containsKey(session) && !needsOpen;
@@ -176,7 +181,7 @@ final class SequentialTree {
         }
     }
 
-    /** What the leader itself removes; that it has no children is asked of every deletion. */
+    /** Checks that the TTL of a znode removed by the leader has expired. {@link #delete} checks that it has no children. */
     private void mayGo(TxnHeader header, String path) {
         NodeState state = node(path).now();
         long ageMillis = header.timeMillis() - state.changedMillis();

@@ -21,10 +21,10 @@ import io.matriarch.wire.quorum.QuorumPacket;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Everything that is checked at one server, over all its lives. */
+/** All invariant checks for one server, across restarts. */
 public final class ServerChecks {
     private static final int TOUCH_BYTES = 12;
-    /** ELECTION-F7 acts on evidence at once; this is for what is under way. */
+    /** A grace period for messages in flight. ELECTION-F7 itself acts immediately. */
     private static final int HOPELESS_MILLIS = 50;
 
     private final int sid;
@@ -44,18 +44,21 @@ public final class ServerChecks {
 
     private boolean isDiskNew;
     private boolean mayBeDamaged;
-    /** Whether its log may end before what it serves: an observer that keeps transactions in memory. */
+    /** Whether the log can lag behind the served state, as on an observer that keeps transactions only in memory. */
     private boolean mayDiskLag;
-    /** The epoch that the server has told to be its own since it serves; the durable one runs ahead in a roll-over. */
+    /** The epoch in which the server is serving. During an epoch rollover, the durable epoch is ahead of it. */
     private long servedEpoch;
 
     private boolean isServing;
-    /** Since the last step that ended without serving. */
+    /** Whether the server has served at any point since the last step that ended without serving. */
     private boolean mayHaveAnswered;
 
     private boolean isLeading;
     private boolean isClientSpeaking;
-    /** It was elected, and has no epoch yet; since when this is known to be in vain, {@code Long.MIN_VALUE} if not. */
+    /**
+     * Whether the server was elected and has no epoch yet. The next field is the time since which it cannot get a quorum, or {@code
+     * Long.MIN_VALUE}.
+     */
     private boolean isInDiscovery;
 
     private long hopelessSinceNanos = Long.MIN_VALUE;
@@ -89,9 +92,9 @@ public final class ServerChecks {
         this.attempt = new AttemptChecks(sid, quorums);
     }
 
-    // --- life --------------------------------------------------------------------------------------------------------
+    // --- lifecycle ---------------------------------------------------------------------------------------------------
 
-    /** A process is about to start. */
+    /** Resets the checks before a process starts. */
     public void restarted() {
         wire.restarted();
         votes.restarted();
@@ -107,18 +110,18 @@ public final class ServerChecks {
         mayHaveAnswered = false;
     }
 
-    /** How long a tick is, by which some of its waits are measured. */
+    /** Sets the tick time, on which some timeouts depend. */
     public void hasTick(int tickMillis) {
         approach.hasTick(tickMillis);
     }
 
-    /** It is an observer that does not log what it is told, once it is up to date. */
+    /** Marks the server as an observer that stops logging transactions once it is synchronized. */
     public void keepsInMemory() {
         mayDiskLag = true;
         wire.keepsInMemory();
     }
 
-    /** The disk was replaced by an empty one, while no process ran. */
+    /** Records that the disk was replaced by an empty one while the server was down. */
     public void diskLost() {
         log.diskLost();
         epochs.diskLost();
@@ -131,15 +134,16 @@ public final class ServerChecks {
         mayBeDamaged = true;
     }
 
-    /** Whether the disk is new and no leader has filled it yet. */
+    /** Returns whether the disk was replaced and no leader has sent a snapshot yet. */
     public boolean isDiskNew() {
         return isDiskNew;
     }
 
-    /** Recovery found this, at a start or later. */
+    /** Checks the result of recovery, at startup or on a reload. */
     public void recovered(ServerLog.Found found, Recovered recovered) {
         if (mayBeDamaged && !recovered.isTrusted()) {
-            // It claims nothing. Once it trusts its log again, that must hold everything that was fsynced.
+            // The server makes no claim about its log. Once it trusts the log again, the log must contain everything
+            // that was fsynced.
             database.damaged();
             isServing = false;
             return;
@@ -162,12 +166,12 @@ public final class ServerChecks {
                         + Zxids.show(log.lastForced()) + ", " + epochs.accepted() + ", " + epochs.current());
     }
 
-    /** A server that is not ours says this in an election. */
+    /** Records a vote that a ZooKeeper server sends. */
     public void candidacy(Notification vote) {
         votes.candidacy(vote);
     }
 
-    /** A server that is not ours answers somebody who does not vote. */
+    /** Records a ZooKeeper server's response to a non-voter. */
     public void toldStranger(Notification vote) {
         votes.toldStranger(vote);
     }
@@ -178,12 +182,12 @@ public final class ServerChecks {
         reigns.left(epochs.accepted());
     }
 
-    /** The server leads, and its history is what a quorum left it: who comes with a newer one now is cut. */
+    /** Records that the leader has completed discovery. A learner that joins later with a newer history is truncated. */
     public void historyFinal() {
         wire.historyFinal();
     }
 
-    /** Whatever the server was, it looks for a leader again. */
+    /** Records that the server has left its role and is looking again. */
     public void roleEnded() {
         votes.stayEnded();
         wire.looksAgain();
@@ -191,7 +195,7 @@ public final class ServerChecks {
         isLeading = false;
     }
 
-    /** A process starts with these configurations. */
+    /** Records the configurations with which a process starts. */
     public void knows(Configuration committed, Configuration lastSeen) {
         quorums.recovers(committed, lastSeen);
         log.configurationStored(Math.max(committed.version(), lastSeen.version()));
@@ -219,12 +223,12 @@ public final class ServerChecks {
         }
     }
 
-    /** Who leads this epoch, as all servers together know; null if nobody claimed it before a voter. */
+    /** Returns the leader of this epoch, or null if no server has sent NEWLEADER for it to a voter. */
     public @Nullable Integer leaderOf(long epoch) {
         return wire.leaderOf(epoch);
     }
 
-    /** A server that is not ours has a configuration on disk, beside its log, which is not forced with it. */
+    /** Records that a ZooKeeper server stored a configuration, which does not fsync its log. */
     public void storedAside(Configuration lastSeen) {
         log.configurationStored(lastSeen.version());
     }
@@ -236,7 +240,7 @@ public final class ServerChecks {
 
     // --- events and effects ------------------------------------------------------------------------------------------
 
-    /** Right before a step. */
+    /** Called before each step. */
     public void aboutTo(Event event, long localNanos) {
         isClientSpeaking = event instanceof Event.ClientFrame;
         approach.aboutTo(event);
@@ -259,7 +263,7 @@ public final class ServerChecks {
             votes.joined((int) LearnerInfo.decode(packet.data()).sid().value());
         }
         if (isServing && packet.type() == PacketType.UPTODATE) {
-            // The next epoch, without an election in between.
+            // An epoch rollover, without an election.
             servedEpoch = epochs.current();
         }
         Bytes data = packet.data();
@@ -270,7 +274,7 @@ public final class ServerChecks {
         }
     }
 
-    /** One effect of a step, in order, before it is performed. */
+    /** Checks one effect of a step. Effects are passed in order, before they are performed. */
     public void emitted(Effect effect, long localNanos) {
         database.emitted(effect);
         if (effect instanceof Effect.StorageEffect storage) {
@@ -307,7 +311,7 @@ public final class ServerChecks {
         }
     }
 
-    /** A server that lags may not know of a session's end, but one that has delivered it must. */
+    /** A lagging server may resume a closed session, but a server that has delivered the close must not. */
     private void welcomed(long sessionId) {
         Long closed = history.tree().closedAt(sessionId);
         require(
@@ -344,7 +348,7 @@ public final class ServerChecks {
         } else if (event instanceof TraceEvent.ConfigurationAgreed) {
             wire.configurationAgreed();
         } else if (event instanceof TraceEvent.LeaderEstablished) {
-            mayHaveAnswered = true; // even if the configuration that is agreed now makes it resign at once
+            mayHaveAnswered = true; // even if the newly committed configuration makes it step down immediately
         } else if (event instanceof TraceEvent.EpochRolledOver rolled) {
             servedEpoch = rolled.epoch();
             reigns.leads(sid, servedEpoch);
@@ -377,7 +381,7 @@ public final class ServerChecks {
 
     // --- the state after a step --------------------------------------------------------------------------------------
 
-    /** After each step, what the server is and has. */
+    /** Checks the server's role and tree after each step. */
     public void stepped(PeerState role, boolean isNowServing, DataTree tree, long localNanos) {
         if (isNowServing && !isServing) {
             servedEpoch = epochs.current();
@@ -417,8 +421,8 @@ public final class ServerChecks {
     }
 
     /**
-     * After a step that the server ends without serving: if it did before, or in the middle of the step, it may have answered
-     * what it applied meanwhile.
+     * Checks a step after which the server is not serving. If it served before or during the step, it may have replied with the
+     * transactions that it applied.
      */
     public void idle(DataTree tree) {
         if (mayHaveAnswered && tree.lastApplied().value() > verified) {
@@ -431,7 +435,8 @@ public final class ServerChecks {
         long applied = tree.lastApplied().value();
         requireDigests(tree);
         if (mayDiskLag) {
-            // What it has is not in its log; digests tell that it has all, and the naive tree does at the end.
+            // The log lacks these transactions. Digests verify them now, and the reference model does at the end of the
+            // run.
             history.servedFromMemory(sid, applied);
         } else {
             history.served(sid, log, verified, applied);
@@ -440,7 +445,7 @@ public final class ServerChecks {
         verified = applied;
     }
 
-    /** After each step: what a server that serves readers without a quorum still is and has. */
+    /** Checks the state of a read-only server after each step. */
     public void readOnly(PeerStatus status, DataTree tree) {
         readOnly.stepped(status, tree);
     }
@@ -467,12 +472,12 @@ public final class ServerChecks {
         }
     }
 
-    /** At the end, where the configuration never changed. */
+    /** Checks /zookeeper/config at the end of a run in which the configuration never changed. */
     public void showsConfiguration(DataTree tree, String configuration) {
         new FinalTree(sid, tree).showsConfiguration(configuration);
     }
 
-    /** At the end, when all servers are at the same zxid: the whole tree against the naive one. */
+    /** Compares the tree with the reference model at the end of a run, when all servers are at the same zxid. */
     public void compareInFull(DataTree tree) {
         new FinalTree(sid, tree).isThatOf(history.tree());
     }

@@ -9,12 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What one server's log holds: as its core ordered it, as it was written, and as it was forced. Lives as long as the
- * disk.
- */
+/** Tracks one server's log in three versions: as requested by the core, as written, and as fsynced. Persists across restarts. */
 public final class ServerLog {
-    /** One history: all its entries, those that a snapshot at {@code base} holds included. */
+    /** One version of the history, including the entries covered by the snapshot at {@code base}. */
     private static final class Extent {
         long base;
         ZxidList entries = new ZxidList();
@@ -28,12 +25,12 @@ public final class ServerLog {
         }
     }
 
-    /** What recovery found. */
+    /** The snapshot and the log entries that recovery read. */
     public static final class Found {
         private long base;
         private final List<LogEntry> entries = new ArrayList<>();
 
-        /** A snapshot at {@code zxid} is read; forgets everything before. */
+        /** Records that recovery read a snapshot at {@code zxid}, and discards the entries recorded so far. */
         public void snapshot(Zxid zxid) {
             base = zxid.value();
             entries.clear();
@@ -58,7 +55,7 @@ public final class ServerLog {
         this.proposals = proposals;
     }
 
-    /** The core asked for this. */
+    /** Records a storage effect that the core emitted. */
     public void ordered(Effect.StorageEffect effect) {
         if (effect instanceof Effect.Append append) {
             long zxid = append.entry().zxid().value();
@@ -77,25 +74,25 @@ public final class ServerLog {
         }
     }
 
-    /** An operator brought a database: it counts as a transaction that follows all that this leader proposed. */
+    /** Records a restored database as one transaction that follows all of this leader's proposals. */
     private void restored(long zxid) {
         ZxidList content = ordered.entries.copy();
         content.add(zxid);
         proposals.snapshotSent(zxid, content);
     }
 
-    /** The zxid that follows {@code zxid} in the history as its core ordered it; -1 if none does. */
+    /** Returns the zxid after {@code zxid} in the core's history, or -1 if there is none. */
     long orderedAfter(long zxid) {
         int next = ordered.entries.firstAbove(zxid);
         return next == ordered.entries.size() ? -1 : ordered.entries.get(next);
     }
 
-    /** The server leads and proposes this. */
+    /** Checks a proposal that this server makes as leader. */
     void proposed(LogEntry entry) {
         proposals.proposed(entry);
     }
 
-    /** Storage begins with this. */
+    /** Records that storage has started an effect. */
     public void begun(Effect.StorageEffect effect) {
         underWay = effect;
         if (effect instanceof Effect.Append append) {
@@ -103,7 +100,7 @@ public final class ServerLog {
         }
     }
 
-    /** Storage has done this. Everything but an append is durable with it, and all before it too. */
+    /** Records that storage has completed an effect. Any effect except an append makes itself and all earlier effects durable. */
     public void done(Effect.StorageEffect effect) {
         underWay = null;
         if (effect instanceof Effect.Append) {
@@ -114,18 +111,18 @@ public final class ServerLog {
         cutOrInstall(forced, effect);
     }
 
-    /** The version of the newest configuration on disk, agreed or not. */
+    /** Records the version of the newest configuration on disk, committed or not. */
     void configurationStored(long version) {
         storedConfiguration = version;
     }
 
-    /** Whether the newest configuration that the log holds up to {@code zxid} is on disk itself too. */
+    /** Returns whether the newest configuration in the log up to {@code zxid} is also stored in a configuration file. */
     boolean hasConfigurationUpTo(long zxid) {
         long newest = proposals.reconfigurationUpTo(zxid);
         return newest == 0 || !hasForced(newest) || storedConfiguration >= newest;
     }
 
-    /** Everything done so far was forced. */
+    /** Records that all completed effects were fsynced. */
     public void forced() {
         for (int i = written.entries.firstAbove(forced.last()); i < written.entries.size(); i++) {
             forced.entries.add(written.entries.get(i));
@@ -134,9 +131,9 @@ public final class ServerLog {
 
     private void cutOrInstall(Extent extent, Effect.StorageEffect effect) {
         if (effect instanceof Effect.Truncate truncate) {
-            // ZAB-R17: a snapshot with effects above the cut is gone with them, so that an older one may be found after
-            // it.
-            // Ours refuse that, Apache's do it to those that they took of an uncommitted tail (ZAB-D21).
+            // ZAB-R17: truncation removes a snapshot that includes truncated transactions, so recovery may then find an
+            // older one. Matriarch refuses such a truncation. ZooKeeper performs it for snapshots of an uncommitted
+            // tail (ZAB-D21).
             extent.base = Math.min(extent.base, truncate.to().value());
             extent.entries.cutAbove(truncate.to().value());
         } else if (effect instanceof Effect.InstallSnapshot install) {
@@ -150,7 +147,7 @@ public final class ServerLog {
         mayBeDamaged = true;
     }
 
-    /** Everything is gone. */
+    /** Resets the log after the disk was replaced. */
     void diskLost() {
         ordered = new Extent();
         written = new Extent();
@@ -158,7 +155,7 @@ public final class ServerLog {
         underWay = null;
     }
 
-    /** The process started, or rebuilt its database, and found this on disk. */
+    /** Checks the state that a start or a reload found on disk. */
     public void recovered(Found found) {
         boolean isInstalling = underWay instanceof Effect.InstallSnapshot install
                 && install.zxid().value() == found.base;
@@ -186,15 +183,14 @@ public final class ServerLog {
     }
 
     private void requireNothingLost(long base, boolean isInstalling, ZxidList entries) {
-        // A leader without a transaction of its epoch sends a snapshot with a lower label than one of its kind had
-        // before.
+        // A leader with no transaction in its epoch can send a snapshot with a lower label than an earlier such leader.
         require(
                 base >= forced.base || isInstalling || mayBeDamaged,
                 Invariant.RECOVERY,
                 () -> "server " + sid + " recovers from snapshot " + Zxids.show(base) + ", older than "
                         + Zxids.show(forced.base) + " that it had installed");
         if (underWay instanceof Effect.InstallSnapshot) {
-            // Old history, new history: either is right, and the base was checked above.
+            // Both the old and the new history are valid here, and the base was checked above.
             return;
         }
         long limit =
@@ -219,7 +215,7 @@ public final class ServerLog {
         }
     }
 
-    /** Whether the core holds it for part of its history. */
+    /** Returns whether the zxid is part of the core's history. */
     boolean hasOrdered(long zxid) {
         return ordered.has(zxid);
     }
@@ -232,14 +228,14 @@ public final class ServerLog {
         return forced.last();
     }
 
-    /** A snapshot of this server's history up to {@code label} goes to a learner. */
+    /** Records that a snapshot of this server's history up to {@code label} is sent to a learner. */
     void snapshotSent(long label) {
         ZxidList content = ordered.entries.copy();
         content.cutAbove(label);
         proposals.snapshotSent(label, content);
     }
 
-    /** What the core holds for its history. */
+    /** Returns the core's history. */
     ZxidList entries() {
         return ordered.entries;
     }

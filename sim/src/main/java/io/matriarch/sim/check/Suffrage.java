@@ -9,11 +9,11 @@ import io.matriarch.wire.election.PeerState;
 import java.util.HashSet;
 import java.util.Set;
 
-/** That who does not vote, as far as one server knows, is neither counted there nor told anything unasked. */
+/** Checks that a server neither counts votes from non-voters nor sends them unsolicited notifications. */
 final class Suffrage {
     private final int sid;
     private final Electorate quorums;
-    /** Who looked for a leader when it was heard last, and was not answered yet. */
+    /** The peers that sent a LOOKING notification and have not received a response yet. */
     private final Set<Integer> asking = new HashSet<>();
 
     Suffrage(int sid, Electorate quorums) {
@@ -41,7 +41,7 @@ final class Suffrage {
                         + quorums);
     }
 
-    /** The server enters a word into its tables. */
+    /** Checks a vote that the server adds to its vote tables. */
     void counts(TraceEvent.VoteReceived word) {
         int from = (int) word.from().value();
         int leader = (int) word.vote().leader().value();

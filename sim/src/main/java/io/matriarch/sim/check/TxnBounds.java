@@ -1,9 +1,8 @@
 package io.matriarch.sim.check;
 
 /**
- * How long transactions may be in one world.
- *
- * @param ourBytes a request that would become a longer one is refused by our leaders
- * @param mostBytes no longer one may be proposed by anybody
+ * The transaction size limits of one run.
+ * @param ourBytes the size above which a Matriarch leader rejects the request
+ * @param mostBytes the size above which no leader may propose a transaction
  */
 public record TxnBounds(int ourBytes, int mostBytes) {}

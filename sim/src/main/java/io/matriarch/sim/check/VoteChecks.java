@@ -13,9 +13,9 @@ import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** What one server says in elections. */
+/** Checks the notifications and election decisions of one server. */
 public final class VoteChecks {
-    /** A candidate's own vote in a round. */
+    /** A candidate's vote for itself in one round. */
     private record Candidacy(long leader, long zxid, long peerEpoch, long round) {
         static Candidacy of(Notification vote) {
             return new Candidacy(vote.leader().value(), vote.zxid().value(), vote.peerEpoch(), vote.round());
@@ -33,15 +33,18 @@ public final class VoteChecks {
     private final EpochFiles epochs;
     private final Candidacies candidacies;
     private final Map<Integer, Notification> heard = new TreeMap<>();
-    /** Of these what the server enters into its tables: a word for nobody counts nowhere and takes no vote back (seed 616744). */
+    /**
+     * The received notifications that the server counted. A vote for no candidate is not counted and does not replace an earlier vote (seed
+     * 616744).
+     */
     private final Map<Integer, Notification> counted = new TreeMap<>();
-    /** Who came to follow after its last word. */
+    /** The peers that connected as followers after their last notification. */
     private final Set<Integer> followers = new HashSet<>();
 
-    /** Who said something since this server decided for itself: whoever voted for less before may still come. */
+    /** The peers that sent a notification after this server elected itself. A peer that cast a lower vote earlier may still join. */
     private final Set<Integer> heardSinceDecided = new HashSet<>();
 
-    /** The round that made this server lead; no word is of it while none did, or a reconfiguration named it. */
+    /** The round in which this server was elected. {@code Long.MAX_VALUE} if it is not leading or was designated by a reconfiguration. */
     private long decidedRound = Long.MAX_VALUE;
 
     private final PromisedVotes promised;
@@ -58,7 +61,7 @@ public final class VoteChecks {
         this.suffrage = new Suffrage(sid, quorums);
     }
 
-    /** The process ended. */
+    /** Resets the state after the process ended. */
     public void restarted() {
         heard.clear();
         counted.clear();
@@ -68,12 +71,12 @@ public final class VoteChecks {
         stayEnded();
     }
 
-    /** The server left its election: it may have taken over another round. */
+    /** Forgets the last vote when the server leaves an election, because it may have adopted another round. */
     public void stayEnded() {
         last = null;
     }
 
-    /** What the server says of itself; a leader's word counts too: who hears it may repeat it while still looking. */
+    /** Records a server's vote for itself. LEADING notifications count too, because a looking recipient can repeat them. */
     public void candidacy(Notification vote) {
         if (vote.leader().value() == sid) {
             candidacies.own.add(Candidacy.of(vote));
@@ -81,8 +84,8 @@ public final class VoteChecks {
     }
 
     /**
-     * A server of Apache's answers a stranger: while it looks too, with its last decision as of the round that it is in, and who
-     * looks takes that for a vote (ELECTION-2.3, ELECTION-2.5).
+     * Records a ZooKeeper server's response to a non-voter. Even while looking, it responds with its last decision and its current round,
+     * and a looking recipient treats that as a vote (ELECTION-2.3, ELECTION-2.5).
      */
     public void toldStranger(Notification vote) {
         candidacies.own.add(Candidacy.of(vote));
@@ -99,10 +102,11 @@ public final class VoteChecks {
             stayEnded();
             return;
         }
-        // Who has no vote and voted for nobody is bound to nothing, not to that round either.
+        // A non-voter that voted for no candidate is bound neither to a vote nor to that round.
         boolean isFree = last != null && isForNobody(last) && !quorums.isVoter(sid);
         Notification before = isFree ? null : last;
-        // Who has voted for nobody yet comes into the round of others, with no less than its own history.
+        // A voter that has not voted for a candidate yet may join the others' round, with a vote no lower than its own
+        // history.
         boolean isFirst = before != null && isForNobody(before) && !isForNobody(vote) && quorums.isVoter(sid);
         require(
                 before == null || (vote.round() > before.round() && !isFirst) || compare(vote, before) >= 0,
@@ -139,13 +143,16 @@ public final class VoteChecks {
         return vote.leader().value() == Long.MIN_VALUE;
     }
 
-    /** TRUNC to where an epoch began leaves that zxid, which is no transaction, ahead of the last record (seed 9008368). */
+    /**
+     * After TRUNC to the start of an epoch, the last zxid is that start. It is not a transaction and is ahead of the last record (seed
+     * 9008368).
+     */
     private boolean beginsAnEpoch(Notification vote) {
         long zxid = vote.zxid().value();
         return vote.zxid().counter() == 0 && zxid > log.lastForced() && Zxids.epoch(zxid) <= epochs.current();
     }
 
-    /** This voter came to follow, whatever it said before. */
+    /** Records that this voter connected as a follower, which overrides its earlier notifications. */
     void joined(int voter) {
         followers.add(voter);
     }
@@ -161,7 +168,7 @@ public final class VoteChecks {
         suffrage.heard(from, vote);
     }
 
-    /** The server enters a word into its tables. */
+    /** Records a vote that the server adds to its vote tables. */
     void counts(TraceEvent.VoteReceived word) {
         int from = (int) word.from().value();
         Notification said = heard.get(from);
@@ -171,7 +178,7 @@ public final class VoteChecks {
         suffrage.counts(word);
     }
 
-    /** The server looks no more, or does again. */
+    /** Records a role change. */
     void roleChanged(PeerState to) {
         if (to == PeerState.FOLLOWING) {
             promised.follows();
@@ -179,12 +186,12 @@ public final class VoteChecks {
         promised.ended();
     }
 
-    /** The server leads no more. */
+    /** Records that the server is no longer leader. */
     void leadershipEnded() {
         decidedRound = Long.MAX_VALUE;
     }
 
-    /** A server that serves says so in {@code epoch}. */
+    /** Checks that a serving server announces {@code epoch}. */
     void announced(Notification vote, long epoch) {
         require(
                 vote.state() == PeerState.LOOKING || vote.peerEpoch() == epoch,
@@ -192,12 +199,14 @@ public final class VoteChecks {
                 () -> "server " + sid + " serves in epoch " + epoch + " but announces " + vote);
     }
 
-    /** The server leads, elected or named by a configuration: what it heard before says nothing about that. */
+    /**
+     * Records that the server became leader, by election or designation. Earlier notifications do not show whether it will get a quorum.
+     */
     void leads() {
         heardSinceDecided.clear();
     }
 
-    /** Whether too many voters look for another leader than this server since it decided, as far as it heard. */
+    /** Returns whether so many voters have chosen another leader since this server's decision that it cannot get a quorum. */
     boolean isHopeless() {
         return !quorums.isQuorum(voter -> {
             Notification word = heard.get(voter);
@@ -215,7 +224,7 @@ public final class VoteChecks {
         return word.state() == PeerState.FOLLOWING || word.state() == PeerState.LEADING;
     }
 
-    /** The server takes {@code vote} for decided, by the rule it names (ELECTION-8.3, ELECTION-8.4). */
+    /** Checks an election decision against the rule that it cites (ELECTION-8.3, ELECTION-8.4). */
     public void decided(TraceEvent.LeaderDecided decision) {
         TraceEvent.Vote vote = decision.vote();
         int leader = (int) vote.leader().value();
@@ -224,8 +233,8 @@ public final class VoteChecks {
             decidedRound = vote.round();
             heardSinceDecided.clear();
         }
-        // Whoever joins may know the leader's right to vote from what is pending alone, and its word may be an old one
-        // (seed 33277).
+        // A joining server may know the leader as a voter only from a pending configuration, and the leader's
+        // notification may be old (seed 33277).
         boolean isJoined = decision.rule() == TraceEvent.DecisionRule.LEADER_WORD;
         require(
                 (quorums.isVoter(leader) || (isJoined && quorums.mayVote(leader))) && quorums.weight(leader) > 0,
@@ -242,7 +251,7 @@ public final class VoteChecks {
         requireQuorum(vote, "elects");
     }
 
-    /** The server counts a quorum of votes for {@code vote}. */
+    /** Checks that the quorum that the server counted for {@code vote} exists. */
     public void agreed(TraceEvent.Vote vote) {
         requireQuorum(vote, "counts a quorum for");
     }

@@ -20,29 +20,26 @@ import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What servers promise each other on the quorum port, held against what their disks hold at that moment. Judged when
- * the core hands a packet to its host, which is before it is on the wire.
- */
+/** Checks the promises in quorum packets against the sender's disk. A packet is checked when the core emits it, before it is sent. */
 public final class WireChecks {
-    /** One connection as one side sees it. */
+    /** The state of one side of a connection. */
     private static final class Link {
         /** Proposals sent and not committed yet. */
         final ArrayDeque<Long> uncommitted = new ArrayDeque<>();
 
         long offeredEpoch = -1;
         long newLeaderEpoch = -1;
-        /** Of the NEWLEADER that was sent here. */
+        /** The epoch of the NEWLEADER sent on this connection. */
         long claimedEpoch;
 
         long committedBeforeNewLeader;
         boolean isNewLeaderAcked;
-        /** What the learner holds, with all that was sent on top; -1 while nobody knows. */
+        /** The learner's last zxid, including everything sent to it; -1 if unknown. */
         long reachedByLearner = -1;
 
         boolean isObservers;
         int learner = -1;
-        /** Its history is newer than that of this server, which leads and has not fixed its own. */
+        /** Whether the learner's history is newer than that of this leader, which has not completed discovery. */
         boolean isAhead;
     }
 
@@ -54,17 +51,20 @@ public final class WireChecks {
     private final Map<Long, Integer> leaderOfEpoch;
     private final TreeSet<Long> promised = new TreeSet<>();
     private final Map<LinkId, Link> links = new HashMap<>();
-    /** Over these nobody hears anything; what waited for the disk may still be sent to them. Ids are not used twice. */
+    /** Closed connections. Packets that waited for the disk can still be sent to them, but never arrive. Ids are not reused. */
     private final Set<LinkId> ended = new HashSet<>();
 
-    /** The highest that this server ever told anybody is committed. */
+    /** The highest zxid that this server has announced as committed. */
     private long committed;
-    /** Nothing above may be committed: somebody else was named to lead. */
+    /** The highest zxid that this server may commit after designating a successor. */
     private long lastCommit = Long.MAX_VALUE;
-    /** Nor proposed, if the leader handed over without a reconfiguration. What is below goes out again to who joins meanwhile. */
+    /**
+     * The highest zxid that it may propose after a leadership transfer without reconfiguration. Lower proposals are resent to learners that
+     * join in the meantime.
+     */
     private long lastProposal = Long.MAX_VALUE;
 
-    /** Who acknowledged this server's NEWLEADER, while it leads. */
+    /** The servers that acknowledged this leader's NEWLEADER. */
     private final Set<Integer> newLeaderAcks = new TreeSet<>();
 
     private boolean mayDiskLag;
@@ -73,8 +73,9 @@ public final class WireChecks {
     private boolean isConfigurationAgreed;
 
     /**
-     * @param allEpochs the epoch files of servers 1, 2, … in this order
-     * @param leaderOfEpoch shared by all servers of a world
+     * Creates the checks.
+     * @param allEpochs the epoch files of servers 1, 2, … in order
+     * @param leaderOfEpoch maps epochs to their leaders; shared by all servers of a run
      */
     public WireChecks(
             int sid,
@@ -91,7 +92,7 @@ public final class WireChecks {
         this.leaderOfEpoch = leaderOfEpoch;
     }
 
-    /** The server leads no more; {@code isEstablished}: it did serve. */
+    /** Checks the end of a leadership. {@code isEstablished} is true if the leader was serving. */
     void roleEnded(boolean isEstablished) {
         IntPredicate acked = voter -> voter == sid || newLeaderAcks.contains(voter);
         require(
@@ -103,29 +104,32 @@ public final class WireChecks {
     }
 
     /**
-     * The server takes a configuration for agreed. If it leads and does not serve yet, this is the one that its NEWLEADER
-     * carried, agreed by the quorum that acknowledged it; it may be one in which the server leads no more (ZAB-14).
+     * Records that the server committed a configuration. On a leader that is not serving yet, this is the configuration from its NEWLEADER,
+     * committed by the quorum that acknowledged it. The server may no longer be leader in that configuration (ZAB-14).
      */
     void configurationAgreed() {
         isConfigurationAgreed = newLeaderSent >= 0;
     }
 
-    /** The server is an observer whose log may end before what it has: nobody counts what it acknowledges. */
+    /** Marks the server as an observer whose log can lag behind its state. Its acks are not counted. */
     void keepsInMemory() {
         mayDiskLag = true;
     }
 
-    /** The leader's history is what a quorum of epoch acknowledgements left it: nobody is compared with it any more. */
+    /** Records that a quorum sent ACKEPOCH. Later learners are no longer compared with the leader's history. */
     void historyFinal() {
         isHistoryFinal = true;
     }
 
-    /** Whatever the server was, it looks for a leader again. */
+    /** Records that the server is looking again. */
     void looksAgain() {
         isHistoryFinal = false;
     }
 
-    /** Nothing that we have between what the learner has and {@code zxid} is left out. Of Apache's servers no order is known. */
+    /**
+     * Checks that no logged transaction between the learner's last zxid and {@code zxid} is skipped. The order is not known for ZooKeeper
+     * servers.
+     */
     private void requireNext(Link link, long zxid) {
         long next = link.reachedByLearner < 0 ? -1 : log.orderedAfter(link.reachedByLearner);
         require(
@@ -140,7 +144,7 @@ public final class WireChecks {
         link.reachedByLearner = packet.zxid();
         long reported = AckEpoch.decode(packet.data()).epoch();
         long own = epochs.current();
-        // Who votes by what is pending alone may have logged in this epoch what nobody agreed to (ADR 7).
+        // A voter of only the pending configuration may have logged uncommitted proposals in this epoch (ADR 7).
         boolean isJoining = reported == own && quorums.mayVote(link.learner) && !quorums.isVoter(link.learner);
         link.isAhead = !isHistoryFinal
                 && !isJoining
@@ -156,7 +160,7 @@ public final class WireChecks {
                 () -> "server " + sid + " synchronizes server " + link.learner + ", whose history is newer");
     }
 
-    /** Whose epoch this is; null while nobody has claimed it before a voter. */
+    /** Returns the leader of this epoch, or null if no server has sent NEWLEADER for it to a voter. */
     @Nullable
     Integer leaderOf(long epoch) {
         return leaderOfEpoch.get(epoch);
@@ -169,7 +173,7 @@ public final class WireChecks {
         newLeaderSent = -1;
     }
 
-    /** The process ended; so did its links. */
+    /** Resets the state after the process and its connections ended. */
     public void restarted() {
         mayPropose();
         forgetLeadership();
@@ -210,7 +214,7 @@ public final class WireChecks {
                 }
             }
             default -> {
-                // Nothing is promised by hearing it.
+                // Receiving other packets creates no obligation.
             }
         }
     }
@@ -254,12 +258,12 @@ public final class WireChecks {
             }
             case PacketType.UPTODATE -> upToDateSent(link);
             default -> {
-                // No promise.
+                // Other packets contain no promise.
             }
         }
     }
 
-    /** currentEpoch is on disk: then what the leader of that epoch sent as committed must be there too (ZAB-D4). */
+    /** Checks that once currentEpoch is on disk, so is everything that the epoch's leader sent as committed (ZAB-D4). */
     void currentEpochStored(long epoch) {
         for (Link link : links.values()) {
             require(
@@ -274,7 +278,7 @@ public final class WireChecks {
     private void leaderInfoSent(QuorumPacket packet) {
         long epoch = Zxids.epoch(packet.zxid());
         if (epoch > Zxids.epoch(lastCommit)) {
-            mayPropose(); // elsewhere the same epoch is told to who joins during the hand-over
+            mayPropose(); // otherwise, the same epoch is being sent to a learner that joins during the transfer
         }
         require(
                 epochs.accepted() >= epoch,
@@ -304,15 +308,14 @@ public final class WireChecks {
         }
         long epoch = Zxids.epoch(packet.zxid());
         link.claimedEpoch = epoch;
-        // A quorum promised the epoch to whoever sends NEWLEADER. Offering one (LEADERINFO) is no claim yet; nor is
-        // what
-        // a follower tells its observers of its leader.
+        // Only NEWLEADER to a voter claims an epoch, because a quorum has promised it to the sender. LEADERINFO is only
+        // an offer, and an observer master only repeats its leader's epoch.
         Integer other = link.isObservers ? null : leaderOfEpoch.putIfAbsent(epoch, sid);
         require(
                 other == null || other == sid,
                 Invariant.ONE_LEADER_PER_EPOCH,
                 () -> "server " + sid + " leads epoch " + epoch + ", which belongs to server " + other);
-        // A follower on the way into the next epoch still tells observers of the one it serves in.
+        // During an epoch rollover, a follower still sends observers the epoch in which it is serving.
         require(
                 epochs.current() == epoch || (link.isObservers && epochs.current() > epoch),
                 Invariant.NEWLEADER_STORED,
@@ -356,7 +359,7 @@ public final class WireChecks {
                         + " on disk");
     }
 
-    /** With the configuration goes the name of who leads in it (ZAB-14). */
+    /** Checks COMMITANDACTIVATE, which also designates the leader of the new configuration (ZAB-14). */
     private void activationSent(Link link, QuorumPacket packet) {
         commitSent(link, packet.zxid());
         if (new JuteReader(requireNonNull(packet.data())).readLong() != sid) {
@@ -364,7 +367,7 @@ public final class WireChecks {
         }
     }
 
-    /** Between our own servers one COMMIT may stand for everything proposed before it on the connection. */
+    /** Checks a COMMIT. Between Matriarch servers, one COMMIT can cover all earlier proposals on the connection. */
     private void commitSent(Link link, long zxid) {
         require(
                 zxid <= lastCommit,

@@ -2,7 +2,7 @@ package io.matriarch.sim.check;
 
 import java.util.Arrays;
 
-/** Ascending zxids; appended and cut at the end. */
+/** An ascending list of zxids that grows and is truncated only at the end. */
 final class ZxidList {
     private long[] values = new long[64];
     private int size;
@@ -15,7 +15,7 @@ final class ZxidList {
         return values[index];
     }
 
-    /** The last one, or {@code otherwise} if there is none. */
+    /** Returns the last zxid, or {@code otherwise} if the list is empty. */
     long lastOr(long otherwise) {
         return size == 0 ? otherwise : values[size - 1];
     }
@@ -31,7 +31,7 @@ final class ZxidList {
         return Arrays.binarySearch(values, 0, size, zxid) >= 0;
     }
 
-    /** Index of the first one above {@code zxid}; the size if there is none. */
+    /** Returns the index of the first zxid above {@code zxid}, or the size if there is none. */
     int firstAbove(long zxid) {
         int found = Arrays.binarySearch(values, 0, size, zxid);
         return found >= 0 ? found + 1 : -found - 1;

@@ -1,6 +1,6 @@
 package io.matriarch.sim.check;
 
-/** Zxids as people read them in a report. */
+/** Splits and formats zxids. */
 final class Zxids {
     private static final long COUNTER_MASK = 0xFFFFFFFFL;
 

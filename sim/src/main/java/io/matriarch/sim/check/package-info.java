@@ -1,9 +1,7 @@
 /**
- * What must always hold: the invariants of ZAB-18 and ELECTION-8, and the promises of CLIENT-16, each evaluated
- * while the world runs, from what servers send, store and deliver and from what clients see.
- *
- * <p>Nothing here trusts the code under test: there is a second, naive tree, a second idea of what is on disk, and a
- * checker that knows values and times only. Source: ZAB-18, ELECTION-8, CLIENT-13 and CLIENT-16, docs/testing.md. May
- * use: core's port, wire.
+ * Checks the invariants of ZAB-18 and ELECTION-8 and the guarantees of CLIENT-16 during a simulation run. The checks observe what servers
+ * send, store and deliver, and what clients receive.
+ * <p>They do not trust the code under test. They use a reference tree, an independent model of the disk, and a linearizability checker that
+ * sees only values and times. Source: ZAB-18, ELECTION-8, CLIENT-13 and CLIENT-16, docs/testing.md. May use: core's port, wire.
  */
 package io.matriarch.sim.check;

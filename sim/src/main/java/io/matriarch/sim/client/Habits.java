@@ -5,21 +5,23 @@ import io.matriarch.wire.Bytes;
 import io.matriarch.wire.client.Request;
 
 /**
- * How a client behaves as long as it lives.
- *
- * @param allowsReadOnly it reads at servers without a quorum, too
- * @param reusesXids xids begin anew with each connection, as kazoo's do
- * @param readsFresh it asks for reads that show all that was committed before
- * @param pipelineDepth so many requests may be unanswered
- * @param thinkNanos from one request to the next, on average
+ * The fixed behavior of one simulated client.
+ * @param allowsReadOnly whether it accepts read-only servers
+ * @param reusesXids whether its xids restart on each connection, as kazoo's do
+ * @param readsFresh whether it requests linearizable reads
+ * @param pipelineDepth the maximum number of requests in flight
+ * @param thinkNanos the mean time between requests
  */
 record Habits(boolean allowsReadOnly, boolean reusesXids, boolean readsFresh, int pipelineDepth, long thinkNanos) {
-    /** By which a client asks for fresh reads. */
+    /** The request that enables linearizable reads. */
     static final Request.Auth FRESH_READS = new Request.Auth(0, "matriarch", Bytes.utf8("reads=linearizable"));
 
     private static final long MILLI = 1_000_000;
 
-    /** @param isAmongOurs Apache's servers, and their model, take some of this for an error */
+    /**
+     * Generates a random behavior.
+     * @param isAmongOurs whether all servers are Matriarch; ZooKeeper and its model reject some of these behaviors
+     */
     static Habits draw(Chance chance, boolean mayAllowReadOnly, boolean isAmongOurs) {
         return new Habits(
                 mayAllowReadOnly && chance.fork("read-only").hits(0.6),

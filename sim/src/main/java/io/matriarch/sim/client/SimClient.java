@@ -29,25 +29,25 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client handle: it keeps its session over connections to different servers, starts a new one when the old has
- * expired, and sends what its {@link Workload} draws, one at a time or pipelined.
+ * A simulated client. It keeps its session across connections to different servers and opens a new session when the old one expires. It
+ * sends the requests of its {@link Workload}, one at a time or pipelined.
  */
 public final class SimClient {
-    /** The node of the first client; the others follow. */
+    /** The network node id of the first client. Further clients have consecutive ids. */
     public static final int FIRST = 1001;
 
     private static final long MILLI = 1_000_000;
     private static final Bytes NO_PASSWORD = Bytes.wrap(new byte[ConnectResponse.PASSWORD_BYTES]);
 
-    /** The world as a client sees it. */
+    /** The servers that a client can connect to. */
     public interface Servers {
-        /** Sids are 1 to this. */
+        /** Returns the number of servers. Server ids start at 1. */
         int count();
 
         VirtualNetwork.Acceptor clientPort(int sid);
     }
 
-    /** One connection, from dial to end. */
+    /** One connection, from the connect attempt until it closes. */
     private final class Connection implements VirtualNetwork.Dialler, StreamEnd {
         final ConnectionWatches watches = checks.watches(id);
         final ArrayDeque<Operation> unanswered = new ArrayDeque<>();
@@ -56,7 +56,7 @@ public final class SimClient {
         Stream stream;
 
         boolean isEstablished;
-        /** The server has no quorum: what it says is good for this connection only. */
+        /** Whether the server is read-only. Its session and watches are valid only on this connection. */
         boolean isReadOnly;
 
         long lastHeardNanos = heap.nowNanos();
@@ -131,7 +131,7 @@ public final class SimClient {
     private final Map<String, Integer> versions = new HashMap<>();
 
     private long sessionId;
-    /** Whether every server knows the session, as its owning an ephemeral znode proves. */
+    /** Whether the session is known to be global, because it has owned an ephemeral znode. */
     private boolean isGlobal;
 
     private Bytes password = NO_PASSWORD;
@@ -145,7 +145,7 @@ public final class SimClient {
     private boolean isActive = true;
     private boolean isSilent;
 
-    /** Draws how this client behaves; {@code node} is its place in the network. */
+    /** Creates a client with random behavior. {@code node} is its id in the network. */
     public SimClient(
             int node,
             EventHeap heap,
@@ -176,29 +176,29 @@ public final class SimClient {
         return sessionId;
     }
 
-    /** The last session that had ended without its asking; 0 if there was none. */
+    /** Returns the last session that expired without a close request, or 0 if there is none. */
     public long lostSessionId() {
         return lostSessionId;
     }
 
-    /** The server that it is connected to, or dials; 0 for none. */
+    /** Returns the server that the client is connected or connecting to, or 0 if there is none. */
     public int server() {
         return connection == null ? 0 : serverSid;
     }
 
-    /** Connects, and goes on until {@link #quiesce}. */
+    /** Connects and sends requests until {@link #quiesce}. */
     public void start() {
         reconnectAfter(chance.between(0, 50 * MILLI));
         tick();
         think();
     }
 
-    /** Sends nothing more of its own but pings. */
+    /** Stops sending requests, except for pings. */
     public void quiesce() {
         isActive = false;
     }
 
-    /** Drops its connection and keeps away for this long. */
+    /** Disconnects and stays away for the given time. */
     public void vanish(long nanos) {
         isSilent = true;
         disconnect();
@@ -208,13 +208,13 @@ public final class SimClient {
         });
     }
 
-    /** Drops its connection and goes on at some server. */
+    /** Disconnects and connects to a random server. */
     public void reconnect() {
         disconnect();
         reconnectAfter(chance.between(0, 20 * MILLI));
     }
 
-    /** True once nothing is unanswered. */
+    /** Returns whether the client is connected and has no request in flight. */
     public boolean isIdle() {
         return connection != null && connection.isEstablished && connection.unanswered.isEmpty();
     }
@@ -248,7 +248,8 @@ public final class SimClient {
         if (old.isEstablished && !old.isReadOnly) {
             oldWatches = old.watches;
         } else if (habits.allowsReadOnly() && chance.hits(0.2)) {
-            // As one would make a new handle: without a quorum the old session cannot be resumed.
+            // Act like an application that creates a new handle, because the old session cannot be resumed without a
+            // quorum.
             forgetSession();
         }
         if (!isSilent) {
@@ -265,7 +266,7 @@ public final class SimClient {
             return;
         }
         if (response.readOnly()) {
-            // As Apache's client: the session is not kept for other servers.
+            // Like ZooKeeper's client, do not keep a read-only session for other servers.
             on.isEstablished = true;
             on.isReadOnly = true;
             fill();
@@ -294,7 +295,7 @@ public final class SimClient {
         fill();
     }
 
-    /** Whether this client changes nothing. */
+    /** Returns whether this client only reads. */
     public boolean isReader() {
         return workload.isReader();
     }
@@ -306,7 +307,7 @@ public final class SimClient {
         oldWatches = null;
     }
 
-    /** Pings when idle, gives up a connection that is silent for two thirds of the timeout (CLIENT-3.4). */
+    /** Pings when idle, and drops a connection that has been silent for two thirds of the session timeout (CLIENT-3.4). */
     private void tick() {
         Connection on = connection;
         long now = heap.nowNanos();

@@ -8,7 +8,7 @@ import io.matriarch.wire.client.Request;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What one client asks for: some keys shared by all clients, and candidates under one path. */
+/** Generates the requests of one client. They use a few keys that all clients share, and candidate znodes under one path. */
 final class Workload {
     static final String CANDIDATES = "/candidates";
     private static final String CANDIDATE_PREFIX = CANDIDATES + "/c-";
@@ -17,7 +17,7 @@ final class Workload {
     private static final int BIG_VALUE_BYTES = 2048;
     private static final int WITH_TTL = 5;
     private static final int SEQUENTIAL_WITH_TTL = 6;
-    /** Of requests, where znodes may have a time to live. */
+    /** The fraction of requests that use TTL znodes, if those are enabled. */
     private static final double TTL_SHARE = 0.06;
 
     private final int client;
@@ -29,7 +29,10 @@ final class Workload {
     private final @Nullable Chance ofTtl;
     private int written;
 
-    /** @param grantsTtl whether some of what it creates has a time to live */
+    /**
+     * Creates a random workload.
+     * @param grantsTtl whether the workload creates TTL znodes
+     */
     Workload(int client, Chance chance, boolean grantsTtl) {
         this.client = client;
         this.chance = chance;
@@ -37,9 +40,9 @@ final class Workload {
         this.watchShare = chance.below(4) / 4.0;
         int reads = chance.below(8);
         int ephemerals = chance.below(4);
-        // Nobody but readers goes on for long at a leader that is cut off; where nothing waits for a quorum, a sync
-        // would be
-        // answered at once (ZAB-R27). The first client writes, so that somebody does.
+        // Only read-only clients stay on a partitioned leader for long. With no write waiting for a quorum, a faulty
+        // leader would respond to a sync immediately (ZAB-R27). The first client always writes, so that there is at
+        // least one writer.
         Chance reader = chance.fork("reader");
         isReader = client > SimClient.FIRST && reader.hits(0.3);
         int[] readerWeights = {0, 0, 0, 0, 4, 2, reader.hits(0.5) ? 6 : 0, 1, 0, 0, 0, 0};
@@ -51,7 +54,7 @@ final class Workload {
         this.ofTtl = grantsTtl && !isReader ? chance.fork("times to live") : null;
     }
 
-    /** Next request, or requests that belong together. {@code versionOf}: what this client last saw of a key. */
+    /** Returns the next request, or a group of requests that are sent together. */
     List<Request> next(KnownVersions known) {
         if (ofTtl != null && ofTtl.hits(TTL_SHARE)) {
             return List.of(timeToLive(ofTtl));
@@ -73,7 +76,7 @@ final class Workload {
         };
     }
 
-    /** What {@link KnownVersions} answers for keys is the last version that this client saw. */
+    /** Provides the last version of each key that this client saw. */
     interface KnownVersions {
         int versionOf(String key);
     }
@@ -90,7 +93,7 @@ final class Workload {
         return new Request.Create(OpCode.CREATE, path, value(), Acl.OPEN, flags, Request.Create.NO_TTL);
     }
 
-    /** Keys of multis are their own: they are checked by zxid, not by the register search. */
+    /** Generates a multi. Multis use separate keys, because they are checked by zxid and not by the linearizability search. */
     private Request multi(String key, KnownVersions known) {
         String target = "/m" + key.substring(2);
         return switch (chance.below(3)) {
@@ -109,7 +112,10 @@ final class Workload {
         };
     }
 
-    /** They go by themselves, unless they are changed or get a child; nobody reads them, so that nobody misses them. */
+    /**
+     * Generates a request on a TTL znode. These expire unless they are changed or get a child. No client reads them, so their expiry
+     * surprises no check.
+     */
     private Request timeToLive(Chance drawn) {
         String path = "/t" + drawn.below(3);
         String child = path + "/x";

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** A {@link VirtualDisk} as storage sees it. Directories exist as soon as they are named. */
+/** Adapts a {@link VirtualDisk} to the storage module's file system interface. Directories exist implicitly. */
 public final class DiskFileSystem implements FileSystem {
     private final VirtualDisk disk;
 
@@ -16,7 +16,7 @@ public final class DiskFileSystem implements FileSystem {
 
     @Override
     public void createDirectories(String directory) {
-        // Names of directories are durable at once here, as the contract demands.
+        // Directories are implicit, and therefore durable immediately, as the interface requires.
     }
 
     @Override

@@ -1,9 +1,6 @@
 package io.matriarch.sim.disk;
 
-/**
- * The power went in the middle of a disk operation. An Error, so that no storage code that handles failing disks takes
- * it for one.
- */
+/** Thrown when power is lost during a disk operation. It is an Error so that the storage code does not handle it as a disk failure. */
 public final class PowerLoss extends Error {
     private static final long serialVersionUID = 1;
 

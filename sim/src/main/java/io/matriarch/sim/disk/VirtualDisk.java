@@ -11,12 +11,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server's disk. It outlives the server's processes. What was written but not forced is lost, kept or torn when the
- * power goes ({@link #losePower}); names created, renamed or deleted count only once their directory was forced, in
- * order. The end of a process alone loses nothing. Files hold up to 2 GiB.
+ * A simulated disk, which outlives the server's processes. On a power loss ({@link #losePower}), data that was not fsynced is lost, kept or
+ * torn. Creates, renames and deletes become durable, in order, only when their directory is fsynced. A process crash alone loses nothing.
+ * Files hold up to 2 GiB.
  */
 public final class VirtualDisk {
-    /** One change of a directory that its force has not covered yet. */
+    /** A directory change that has not been fsynced. */
     private record NameChange(
             String remove, @Nullable String add, @Nullable VirtualFile file) {}
 
@@ -35,17 +35,17 @@ public final class VirtualDisk {
 
     // --- faults ------------------------------------------------------------------------------------------------------
 
-    /** The power goes in the middle of the {@code operations}-th changing operation from now, by a {@link PowerLoss}. */
+    /** Makes the {@code operations}-th mutating operation from now throw a {@link PowerLoss} while it is in progress. */
     public void armPowerLoss(int operations) {
         operationsUntilPowerLoss = operations;
     }
 
-    /** The {@code operations}-th changing operation from now fails with an IOException. */
+    /** Makes the {@code operations}-th mutating operation from now throw an IOException. */
     public void armError(int operations) {
         operationsUntilError = operations;
     }
 
-    /** Forgets what was armed. */
+    /** Cancels the scheduled faults. */
     public void disarm() {
         operationsUntilPowerLoss = -1;
         operationsUntilError = -1;
@@ -60,7 +60,7 @@ public final class VirtualDisk {
         hasFailed = false;
     }
 
-    /** Another disk, an empty one, takes this one's place. */
+    /** Replaces the disk with an empty one. */
     public void replace() {
         disarm();
         pending.clear();
@@ -97,7 +97,7 @@ public final class VirtualDisk {
         durable.put(path, file);
     }
 
-    /** Loses what was not forced, in whole or in part. */
+    /** Simulates a power loss, which drops some or all of the changes that were not fsynced. */
     public void losePower() {
         disarm();
         for (List<NameChange> changes : pending.values()) {
@@ -109,7 +109,7 @@ public final class VirtualDisk {
         seen.values().forEach(file -> file.crash(chance));
     }
 
-    /** A journal keeps a prefix; other file systems any subset. */
+    /** Chooses the directory changes that survive. A journaling file system keeps a prefix, and others keep any subset. */
     private List<NameChange> surviving(List<NameChange> changes) {
         if (chance.hits(0.6)) {
             return changes.subList(0, chance.below(changes.size() + 1));
@@ -123,15 +123,15 @@ public final class VirtualDisk {
         return kept;
     }
 
-    // --- what checks look at -----------------------------------------------------------------------------------------
+    // --- for the checks ----------------------------------------------------------------------------------------------
 
-    /** What {@code path} would hold if the power went now and nothing unforced survived; null if it would not exist. */
+    /** Returns the fsynced content of {@code path}, or null if the file is not durable. */
     public @Nullable Bytes durableContent(String path) {
         VirtualFile file = durable.get(path);
         return file == null ? null : Bytes.wrap(file.durableContent());
     }
 
-    /** What a process that starts now reads from {@code path}; null if it does not exist. */
+    /** Returns the content of {@code path} that a process would read now, or null if the file does not exist. */
     public @Nullable Bytes seenContent(String path) {
         VirtualFile file = seen.get(path);
         if (file == null) {
@@ -142,7 +142,7 @@ public final class VirtualDisk {
         return Bytes.wrap(content);
     }
 
-    /** Every file of which something is on the platter, by path. */
+    /** Returns the fsynced content of every durable file, by path. */
     public SortedMap<String, Bytes> durableImage() {
         TreeMap<String, Bytes> image = new TreeMap<>();
         for (Map.Entry<String, VirtualFile> entry : durable.entrySet()) {
@@ -174,7 +174,7 @@ public final class VirtualDisk {
         try {
             operation("write " + path);
         } catch (PowerLoss | IOException e) {
-            // What failed may have been done in part.
+            // The failed write may have been partially applied.
             file.write(at, from, offset, file.wholeSectors(at, chance.below(length + 1)));
             throw e;
         }

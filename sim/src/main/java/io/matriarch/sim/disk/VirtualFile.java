@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * One file's content as the running system sees it, and what the platter has instead where the two differ. A crash
- * keeps, of every page written since the last force, the old content, the new, or a mixture at sector granularity.
+ * The content of one file: the version in the page cache, and the version on disk where it differs. After a power loss, each page written
+ * since the last fsync has its old content, its new content, or a mix of sectors from both.
  */
 final class VirtualFile {
     static final int PAGE_BYTES = 4096;
@@ -16,7 +16,7 @@ final class VirtualFile {
     private byte[] seen = new byte[0];
     private int seenSize;
     private int durableSize;
-    /** What the platter has of each page that was written since the last force. */
+    /** The on-disk content of each page written since the last fsync. */
     private final Map<Integer, byte[]> old = new TreeMap<>();
 
     int size() {
@@ -34,13 +34,15 @@ final class VirtualFile {
         seenSize = Math.max(seenSize, end);
     }
 
-    /** Of so many bytes at {@code at} as many as end with a sector or the file: what a sector holds is replaced as a whole. */
+    /**
+     * Shortens a write at {@code at} so that it ends on a sector boundary, unless it reaches the end of the file. Sector writes are atomic.
+     */
     int wholeSectors(int at, int length) {
         int end = at + length;
         return end >= seenSize ? length : Math.max(0, end / SECTOR_BYTES * SECTOR_BYTES - at);
     }
 
-    /** Cuts or extends with zeros. */
+    /** Truncates the file or extends it with zeros. */
     void resize(int size) {
         if (size < seenSize) {
             touch(size, seenSize);
@@ -67,7 +69,7 @@ final class VirtualFile {
         return content;
     }
 
-    /** The power went: decides page by page what had reached the platter, and forgets the rest. */
+    /** Simulates a power loss by deciding for each page which data reached the disk. */
     void crash(Chance chance) {
         if (old.isEmpty() && seenSize == durableSize) {
             return;
@@ -81,7 +83,7 @@ final class VirtualFile {
         durableSize = size;
     }
 
-    /** A size between the old and the new one, or just the new one. */
+    /** Returns the new size, or a random size between the old and the new one. */
     private int survivingSize(Chance chance) {
         if (chance.hits(0.5)) {
             return seenSize;
@@ -100,7 +102,7 @@ final class VirtualFile {
         }
     }
 
-    /** Bytes from {@code from} to {@code to} are about to change. */
+    /** Saves the on-disk content of the pages from {@code from} to {@code to} before they change. */
     private void touch(int from, int to) {
         reserve(to);
         for (int page = from / PAGE_BYTES; page * PAGE_BYTES < to; page++) {
@@ -109,7 +111,7 @@ final class VirtualFile {
         }
     }
 
-    /** Whole pages, so that each can be saved and put back. */
+    /** Allocates whole pages, so that each can be saved and restored. */
     private void reserve(int size) {
         int pages = (size + PAGE_BYTES - 1) / PAGE_BYTES;
         if (seen.length < pages * PAGE_BYTES) {

@@ -1,6 +1,5 @@
 /**
- * A disk in memory that keeps only what was forced, and tears or loses the rest when the power goes.
- *
+ * An in-memory disk that guarantees only fsynced data. A power loss tears or drops the rest.
  * <p>Source: docs/testing.md, ZAB-18 (41). May use: {@code sim.time}, storage, wire.
  */
 package io.matriarch.sim.disk;

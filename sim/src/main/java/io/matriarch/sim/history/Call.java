@@ -5,7 +5,7 @@ import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.client.Request;
 import org.jspecify.annotations.Nullable;
 
-/** One request of a client, and what became of it. Times are nanoseconds of one monotonic clock for all clients. */
+/** One client request and its outcome. Times are in nanoseconds, from one monotonic clock shared by all clients. */
 public class Call {
     private final int client;
     private final long sessionId;
@@ -17,7 +17,7 @@ public class Call {
     private volatile long respondedNanos = Long.MAX_VALUE;
     private volatile @Nullable Reply reply;
 
-    /** A request that was just sent; {@code sync} is the sync sent right before a read that relies on it. */
+    /** Creates a call that was just sent. For a read that relies on a sync, {@code sync} is the sync sent directly before it. */
     public Call(int client, long sessionId, int xid, Request request, long sentNanos, @Nullable Call sync) {
         this.client = client;
         this.sessionId = sessionId;
@@ -43,7 +43,7 @@ public class Call {
         return request;
     }
 
-    /** From when on this may have taken effect: for a read after a sync, when the sync was sent. */
+    /** Returns the earliest time at which the call can take effect. For a read after a sync, this is when the sync was sent. */
     public final long invokedNanos() {
         return sync == null ? sentNanos : sync.sentNanos;
     }
@@ -52,23 +52,23 @@ public class Call {
         return sync != null;
     }
 
-    /** When the reply came; Long.MAX_VALUE if none has. */
+    /** Returns the time of the reply, or Long.MAX_VALUE if there is none. */
     public final long respondedNanos() {
         return respondedNanos;
     }
 
-    /** Null if none came: the outcome is unknown. */
+    /** Returns the reply, or null if the outcome is unknown. */
     public final @Nullable Reply reply() {
         return reply;
     }
 
-    /** Whether a reply came and told of no error. */
+    /** Returns whether a successful reply arrived. */
     public final boolean isDone() {
         Reply answer = reply;
         return answer != null && answer.err() == ErrorCode.OK;
     }
 
-    /** The reply came. */
+    /** Records the reply. */
     public final void responded(Reply newReply, long nanos) {
         reply = newReply;
         respondedNanos = nanos;

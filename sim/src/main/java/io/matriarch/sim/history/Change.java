@@ -4,13 +4,12 @@ import io.matriarch.wire.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change of a znode that its writer was told of.
- *
- * @param above it happened after this zxid
- * @param zxid at this one, or, where {@code above} is less than the one before it, not later than at this one
+ * An acknowledged change to a znode.
+ * @param above an exclusive lower bound of the change's zxid
+ * @param zxid an inclusive upper bound of the change's zxid; exact if {@code above} is the preceding zxid
  * @param type a {@link io.matriarch.wire.client.WatchEvent} type
- * @param data what the znode held from then on; null as well if it was deleted
- * @param version what {@code Stat.version} was from then on; -1 if it was deleted
+ * @param data the znode's data after the change; null after a delete
+ * @param version {@code Stat.version} after the change; -1 after a delete
  */
 record Change(long above, long zxid, int type, @Nullable Bytes data, int version, Call cause) {
     static final int DELETED = -1;

@@ -18,14 +18,14 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the writes of a history changed: for each path what is sure, in the order of zxids, and whose outcome nobody knows.
- * An ephemeral goes when its session ends, which no client may have been told, so that its end counts as unknown.
+ * Indexes the writes of a history by path: the acknowledged changes in zxid order, and the writes with an unknown outcome. The deletion of
+ * an ephemeral znode counts as unknown, because its session can end without any client observing it.
  */
 final class Changes {
     private static final int EPHEMERAL_BIT = 1;
     private static final int SEQUENTIAL_BIT = 2;
 
-    /** The zxid that was known to somebody when a call was sent. */
+    /** Returns the highest zxid that any client had seen when a call was sent. */
     private final ToLongFunction<Call> floor;
 
     private final Map<String, List<Change>> data = new HashMap<>();
@@ -41,14 +41,14 @@ final class Changes {
         children.values().forEach(list -> list.sort(Comparator.comparingLong(Change::zxid)));
     }
 
-    /** The sure changes of the znode itself, or of its children, after {@code above} and not after {@code upTo}, by zxid. */
+    /** Returns the acknowledged changes to a znode or its children, after {@code above} and up to {@code upTo}, in zxid order. */
     List<Change> between(String path, boolean ofChildren, long above, long upTo) {
         List<Change> known = (ofChildren ? children : data).getOrDefault(path, List.of());
         int from = countUpTo(known, above);
         return known.subList(from, Math.max(from, countUpTo(known, upTo)));
     }
 
-    /** How many changes are not after a zxid, without a look at each: histories are long, and read often. */
+    /** Counts the changes up to a zxid. Uses binary search, because histories are long and queried often. */
     private static int countUpTo(List<Change> known, long zxid) {
         int from = 0;
         int to = known.size();
@@ -63,7 +63,7 @@ final class Changes {
         return from;
     }
 
-    /** Whether a write that nobody was answered, or the end of a session, may have changed this path. */
+    /** Returns whether an unacknowledged write or a session close may have changed this path. */
     boolean mayHave(String path, Predicate<Call> kind) {
         return unsure.getOrDefault(path, List.of()).stream().anyMatch(kind);
     }
@@ -145,14 +145,14 @@ final class Changes {
         changes.computeIfAbsent(path, key -> new ArrayList<>()).add(change);
     }
 
-    /** Whether a call may have made the znode vanish: a delete, or the end of the session that owns it. */
+    /** Returns whether a call may have removed the znode, either by a delete or by creating it as an ephemeral znode. */
     static boolean mayDelete(Call call) {
         return parts(call).stream()
                 .anyMatch(part -> part instanceof Request.Delete
                         || (part instanceof Request.Create create && (create.flags() & EPHEMERAL_BIT) != 0));
     }
 
-    /** Whether a call would have left these data at this path. */
+    /** Returns whether a call would write this data to this path. */
     static boolean mayWrite(Call call, String path, @Nullable Bytes value) {
         return parts(call).stream().anyMatch(part -> writes(part, path, value));
     }

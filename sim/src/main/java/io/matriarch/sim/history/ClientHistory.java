@@ -9,22 +9,21 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What a number of clients asked, and what they were told. May be written by many threads, one or two for each client. */
+/** Records the requests, replies and watch events of several clients. Thread-safe; each client uses one or two threads. */
 public final class ClientHistory {
     private final List<Call> calls = new ArrayList<>();
     private final Map<Integer, List<Arrival>> arrivals = new TreeMap<>();
     private long acknowledged;
 
-    /** A client has a new connection: what it asked before and was not answered never will be. */
+    /** Records a new connection. The client's earlier pending requests will never get a reply. */
     public synchronized void connected(int client) {
         arrived(client, new Arrival.Connected());
     }
 
     /**
-     * A client is about to send a request.
-     *
-     * @param nanos a time before the first byte leaves
-     * @param sync the sync sent right before a read that relies on it
+     * Records a request that a client is about to send.
+     * @param nanos a time before the first byte is sent
+     * @param sync for a read that relies on a sync, the sync sent directly before it
      */
     public Call sent(int client, long sessionId, int xid, Request request, long nanos, @Nullable Call sync) {
         Call call = new Call(client, sessionId, xid, request, nanos, sync);
@@ -32,7 +31,7 @@ public final class ClientHistory {
         return call;
     }
 
-    /** The same, for a call that is there already. */
+    /** Records an existing call that a client is about to send. */
     public synchronized void sent(Call call) {
         calls.add(call);
         if (call.request() instanceof Request.SetWatches watches) {
@@ -40,14 +39,14 @@ public final class ClientHistory {
         }
     }
 
-    /** The reply to a call arrived; {@code nanos} is a time after its last byte did. */
+    /** Records a reply. {@code nanos} is a time after its last byte arrived. */
     public synchronized void replied(Call call, Reply reply, long nanos) {
         call.responded(reply, nanos);
         acknowledged += call.isDone() ? 1 : 0;
         arrived(call.client(), new Arrival.Answered(call));
     }
 
-    /** A watch of a client fired. */
+    /** Records a watch event. */
     public synchronized void told(int client, long zxid, WatchEvent event) {
         arrived(client, new Arrival.Told(zxid, event));
     }

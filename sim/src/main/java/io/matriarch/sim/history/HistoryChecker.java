@@ -18,11 +18,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges a history of clients by what they sent and received alone: the order of zxids in replies, what reads showed, when
- * watches fired, and, apart from all zxids, whether each key's values have a sequential explanation.
- *
- * <p>Zxids are read as loosely as CLIENT-4 allows: a write is answered with its own zxid or a later one, a read with
- * one not later than the state it shows.
+ * Checks a client history using only what the clients sent and received. It checks the order of zxids in replies, the results of reads and
+ * the timing of watch events. Independently of zxids, it checks that each key is linearizable.
+ * <p>Zxids are interpreted as loosely as CLIENT-4 allows. The reply to a write has the write's zxid or a later one. The reply to a read has
+ * a zxid no later than the state that it returns.
  */
 public final class HistoryChecker {
     private final ClientHistory history;
@@ -31,7 +30,7 @@ public final class HistoryChecker {
     private final Changes changes;
     private final List<Violation> violations = new ArrayList<>();
 
-    /** A check of what the history holds now. */
+    /** Creates a checker for the current contents of the history. */
     public HistoryChecker(ClientHistory history) {
         this.history = history;
         this.calls = history.calls();
@@ -39,7 +38,7 @@ public final class HistoryChecker {
         this.changes = new Changes(calls, this::floor);
     }
 
-    /** Judges it; linear in the number of calls but for the search by values, which is bounded. */
+    /** Runs all checks. The time is linear in the number of calls, except for the bounded linearizability search. */
     public HistoryReport check() {
         int[] events = new int[1];
         writesInOrder();
@@ -66,7 +65,7 @@ public final class HistoryChecker {
 
     // --- across clients ----------------------------------------------------------------------------------------------
 
-    /** For each call the highest zxid that any client had been shown when it was sent. */
+    /** Computes for each call the highest zxid that any client had seen when it was sent. */
     private void findFloors() {
         List<Call> bySent = new ArrayList<>(calls);
         bySent.sort(Comparator.comparingLong(Call::invokedNanos));
@@ -192,7 +191,7 @@ public final class HistoryChecker {
         }
     }
 
-    /** The last sure change of the znode not above {@code zxid}. */
+    /** Returns the last acknowledged change to the znode up to {@code zxid}. */
     private @Nullable Change lastChange(String path, long zxid) {
         List<Change> known = changes.between(path, false, -1, zxid);
         return known.isEmpty() ? null : known.get(known.size() - 1);
@@ -214,12 +213,12 @@ public final class HistoryChecker {
         return request instanceof Request.GetData get ? get.path() : null;
     }
 
-    /** Whether the reply shows a state: refusals before the request was looked at carry no zxid. */
+    /** Returns whether the reply reflects a state. A request that is rejected before processing has no zxid. */
     private static boolean isAnswer(Reply reply) {
         return reply.zxid() > 0;
     }
 
-    /** The zxid of a write, or one not before it. */
+    /** Returns the zxid of a write, or an upper bound for it. */
     private static long writtenAt(Call call) {
         Reply reply = requireNonNull(call.reply());
         if (reply.body() instanceof Response.CreatedWithStat created) {

@@ -3,17 +3,16 @@ package io.matriarch.sim.history;
 import java.util.List;
 
 /**
- * What a check of a history found.
- *
- * @param violations empty if the history is right
- * @param calls how many requests were judged
- * @param acknowledgedWrites how many of them were writes that the service confirmed
- * @param events how many watch events
- * @param undecidedKeys keys whose search for a sequential explanation was given up; the other rules hold for them too
+ * The result of checking a history.
+ * @param violations empty if the history is correct
+ * @param calls the number of requests checked
+ * @param acknowledgedWrites the number of acknowledged writes
+ * @param events the number of watch events
+ * @param undecidedKeys the keys whose linearizability search reached its step limit; the other rules were still checked for them
  */
 public record HistoryReport(
         List<Violation> violations, int calls, int acknowledgedWrites, int events, List<String> undecidedKeys) {
-    /** A rule that was broken, and by what. */
+    /** A violated rule and a description of the violation. */
     public record Violation(HistoryRule rule, String text) {
         @Override
         public String toString() {

@@ -1,6 +1,6 @@
 package io.matriarch.sim.history;
 
-/** What a history must keep, with its place in the specification. */
+/** The rules that a client history must satisfy, with their IDs in the specification. */
 public enum HistoryRule {
     LINEARIZABLE_WRITES("CLIENT-16: a write that began after another was acknowledged has a higher zxid"),
     ONE_ZXID_PER_WRITE("CLIENT-16: no two acknowledged writes have the same zxid"),
@@ -17,7 +17,7 @@ public enum HistoryRule {
         this.source = source;
     }
 
-    /** Where it is written, and what it says. */
+    /** Returns the rule IDs and a description. */
     public String source() {
         return source;
     }

@@ -19,26 +19,24 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Searches a sequential explanation for what clients saw of each single key, from values and times only (Wing and Gong,
- * "Testing and Verifying Concurrent Objects", with Lowe's cache of visited configurations). It shares nothing with the
- * other checks but the recorded calls.
- *
- * <p>Writes without an answer may take effect at any time after they were sent, or never. A search that needs more than
- * {@link #MAX_STEPS} steps for one key is given up; it proves nothing then.
+ * Searches for a linearization of the operations on each key, using only values and times. The algorithm is from Wing and Gong, "Testing
+ * and Verifying Concurrent Objects", with Lowe's cache of visited configurations. It shares only the recorded calls with the other checks.
+ * <p>A write without a reply may take effect at any time after it was sent, or never. A search that exceeds {@link #MAX_STEPS} steps for
+ * one key is abandoned as inconclusive.
  */
 final class RegisterChecker {
     private static final int MAX_STEPS = 200_000;
     private static final int ANY_VERSION = -1;
 
-    /** What a search ended with. */
+    /** The result of a search. */
     enum Finding {
         EXPLAINED,
         IMPOSSIBLE,
-        /** More than {@link #MAX_STEPS} steps. */
+        /** The search exceeded {@link #MAX_STEPS} steps. */
         UNDECIDED
     }
 
-    /** Value and version of a key; a null version means that it is absent. */
+    /** The value and version of a key, and whether it exists. */
     private record Register(@Nullable Bytes data, int version, boolean exists) {
         static final Register ABSENT = new Register(null, 0, false);
     }
@@ -58,7 +56,7 @@ final class RegisterChecker {
         }
     }
 
-    /** What was found for each key. */
+    /** Returns the search result for each key. */
     Map<String, Finding> check() {
         Map<String, Finding> findings = new TreeMap<>();
         byKey.forEach((key, ofKey) -> {
@@ -68,7 +66,9 @@ final class RegisterChecker {
         return findings;
     }
 
-    /** Paths that are deleted without a call, having a time to live, or cannot be created at times, their parent having one. */
+    /**
+     * Collects the paths that cannot be modeled as registers: TTL znodes, which expire without a call, and paths whose parent was missing.
+     */
     private static void findVanishing(Call call, Request request, Set<String> paths) {
         if (request instanceof Request.Multi multi) {
             multi.ops().forEach(op -> findVanishing(call, op, paths));
@@ -105,7 +105,7 @@ final class RegisterChecker {
     }
 
     private static final class Search {
-        /** One call put into the order, and where to go on if that was wrong. */
+        /** One call in the linearization, with the state needed to backtrack. */
         private record Step(int chosen, Register before) {}
 
         private final List<Call> calls;
@@ -140,7 +140,7 @@ final class RegisterChecker {
             return Finding.EXPLAINED;
         }
 
-        /** Puts the call into the order if the register allows it; the next candidate. */
+        /** Appends the call to the linearization if the register allows it. Returns the next candidate. */
         private int tryOne(int candidate) {
             Register after = apply(calls.get(candidate), register);
             if (after == null) {
@@ -165,7 +165,7 @@ final class RegisterChecker {
             return last.chosen;
         }
 
-        /** The first call from {@code from} on that may come next: nothing undone ended before it began. */
+        /** Returns the first call at or after {@code from} that can come next, because no remaining call finished before it started. */
         private int nextCandidate(int from) {
             long firstEnd = Long.MAX_VALUE;
             for (int i = done.nextClearBit(0); i < calls.size(); i = done.nextClearBit(i + 1)) {
@@ -184,7 +184,7 @@ final class RegisterChecker {
 
     // --- the register ------------------------------------------------------------------------------------------------
 
-    /** The register after the call; null if it could not have ended like this here. */
+    /** Returns the register after the call, or null if the call's result is impossible in this state. */
     private static @Nullable Register apply(Call call, Register register) {
         Reply reply = call.reply();
         Request request = call.request();
@@ -214,7 +214,7 @@ final class RegisterChecker {
         return reply.err() != ErrorCode.NO_NODE || !register.exists;
     }
 
-    /** What the write does here; null if it fails. */
+    /** Returns the register after the write, or null if the write fails in this state. */
     private static @Nullable Register outcome(Request request, Register register) {
         if (request instanceof Request.Create create) {
             return register.exists ? null : new Register(create.data(), 0, true);

@@ -13,7 +13,7 @@ import java.util.PriorityQueue;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The one-shot watches of one client's connection, held against the sure changes (CLIENT-13). */
+/** Checks the one-time watches of one client connection against the acknowledged changes (CLIENT-13). */
 final class Watches {
     private record Watch(String path, boolean ofChildren) {
         @Override
@@ -27,9 +27,9 @@ final class Watches {
     private final int client;
     private final Changes changes;
     private final Consumer<Violation> violations;
-    /** Each watch, and a zxid whose state it was set in. */
+    /** Maps each watch to a zxid at which it was set. */
     private final Map<Watch, Long> armed = new HashMap<>();
-    /** For each watch, armed still or no more, the change that it is to tell of. */
+    /** The change that each watch must report. Includes watches that are no longer set. */
     private final PriorityQueue<Due> due = new PriorityQueue<>(Comparator.comparingLong(next -> next.change.zxid()));
 
     Watches(int client, Changes changes, Consumer<Violation> violations) {
@@ -87,7 +87,7 @@ final class Watches {
         return watch.ofChildren || change.type() == type;
     }
 
-    /** A reply arrived, and with it the state at its zxid. */
+    /** Checks that all events up to the reply's zxid arrived before the reply. */
     void replied(Call call, Reply reply) {
         boolean isClaim = call.request() instanceof Request.SetWatches;
         while (!due.isEmpty() && due.element().change.zxid() <= reply.zxid()) {
@@ -108,7 +108,7 @@ final class Watches {
         arm(call.request(), reply);
     }
 
-    /** What came and went while an exists watch was away is not told when it is claimed (CLIENT-13.7). */
+    /** A restored exists watch does not fire if the znode was created and deleted again in the meantime (CLIENT-13.7). */
     private static boolean isUnseenByClaim(Watch watch, Request.SetWatches claim) {
         return !watch.ofChildren && claim.exist().contains(watch.path);
     }

@@ -1,6 +1,6 @@
 /**
- * What clients saw, and whether a coordination service may have shown them that (CLIENT-13 and CLIENT-16). Nothing here knows
- * a server: histories of simulated and of real runs, of this server and of Apache's, are judged by the same rules.
+ * Records client histories and checks them against the guarantees of CLIENT-13 and CLIENT-16. This package knows nothing about servers, so
+ * the same rules apply to simulated and real runs, and to Matriarch and ZooKeeper.
  */
 @NullMarked
 package io.matriarch.sim.history;

@@ -2,7 +2,7 @@ package io.matriarch.sim.net;
 
 import io.matriarch.sim.time.Chance;
 
-/** How long messages take at present; drawn per world, changed by faults. */
+/** The current latency and loss of the network. They are generated per run and changed by faults. */
 public final class Conditions {
     private static final long MICRO = 1_000;
     private static final long MILLI = 1_000_000;
@@ -14,25 +14,25 @@ public final class Conditions {
     private long spikeNanos;
     private double notificationLoss;
 
-    /** Draws the latency of a calm network: 20 to 500 microseconds, and as much jitter. */
+    /** Generates the conditions of a healthy network: a latency of 20 to 500 microseconds, and similar jitter. */
     public Conditions(Chance chance) {
         this.chance = chance;
         this.baseNanos = chance.between(20 * MICRO, 500 * MICRO);
         this.jitterNanos = chance.between(5 * MICRO, 500 * MICRO);
     }
 
-    /** One message in {@code 1/probability} takes up to {@code nanos} more. */
+    /** Delays each message by up to {@code nanos} with the given probability. */
     public void spikes(double probability, long nanos) {
         spikeProbability = probability;
         spikeNanos = nanos;
     }
 
-    /** The share of election notifications that get lost, 0.0 to 1.0. */
+    /** Sets the fraction of election notifications that are lost, from 0.0 to 1.0. */
     public void notificationLoss(double probability) {
         notificationLoss = probability;
     }
 
-    /** Back to a calm network. */
+    /** Removes latency spikes and loss. */
     public void calm() {
         spikes(0, 0);
         notificationLoss(0);

@@ -9,21 +9,20 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The election port of all servers: at most one connection per pair, dialled when there is something to say; per
- * direction only the newest undelivered notification counts, and it may get lost; the last one is said again on every new
- * connection. Only the server with the larger id opens one: a dial by the other is a request to be called back (ELECTION-1,
- * ELECTION-1.3, ELECTION-1.6).
+ * Simulates the election ports of all servers. Each pair has at most one connection, which is opened on demand. In each direction only the
+ * newest undelivered notification is kept, and it can be lost. The last notification is resent on every new connection. Only the server
+ * with the higher id opens a connection; an attempt by the other is a request to connect back (ELECTION-1, ELECTION-1.3, ELECTION-1.6).
  */
 public final class ElectionMesh {
     private static final long DIAL_TIMEOUT_NANOS = 2_000_000_000L;
-    /** What waits for a new connection is written within this time. */
+    /** A queued notification must be written within this time after a connection opens. */
     private static final long BEGINNING_NANOS = 1_000_000L;
 
     private static final long MOST_PICKUP_NANOS = 50_000;
 
-    /** A server as the mesh sees it. */
+    /** The election port of one server. */
     public interface Port {
-        /** What a dial meets. */
+        /** Returns the response to a connection attempt. */
         VirtualNetwork.Answer answer();
 
         void linkUp(int peer);
@@ -44,13 +43,13 @@ public final class ElectionMesh {
     /** One pair of servers; index 0 is the lower sid. */
     private static final class Pair {
         State state = State.DOWN;
-        /** Counts connections, so that what was under way on an old one is not delivered on a new one. */
+        /** Identifies the current connection, so that messages from an old connection are not delivered on a new one. */
         int generation;
 
         @Nullable
         final Notification[] waiting = new Notification[2];
 
-        /** What was said last, by side: said again on a new connection if nothing waits. */
+        /** The last notification from each side. It is resent on a new connection if none is queued. */
         @Nullable
         final Notification[] last = new Notification[2];
 
@@ -70,8 +69,9 @@ public final class ElectionMesh {
     private final Map<Key, Pair> pairs = new HashMap<>();
 
     /**
-     * @param lastWords judges what is written
-     * @param repeatsLastWord whether what was said last is said again on a new connection, as it must be
+     * Creates the mesh.
+     * @param lastWords checks the notifications that are written
+     * @param repeatsLastWord whether the last notification is resent on a new connection, as the protocol requires
      */
     public ElectionMesh(
             EventHeap heap,
@@ -98,7 +98,7 @@ public final class ElectionMesh {
         }
     }
 
-    /** Gives {@code notification} to {@code to}; replaces an undelivered one. Ignored if {@code to} does not exist. */
+    /** Queues {@code notification} for {@code to}, replacing any undelivered one. Does nothing if {@code to} does not exist. */
     public void send(int from, int to, Notification notification) {
         Pair pair = pair(from, to);
         if (pair == null) {
@@ -127,7 +127,7 @@ public final class ElectionMesh {
         });
     }
 
-    /** The process {@code sid} ended; its peers notice unless the machine vanished with it. */
+    /** Closes the connections of a process that has ended. Its peers notice, unless the machine went down silently. */
     public void processGone(int sid, boolean isSilent) {
         lastWords.processGone(sid);
         for (int other = 1; other <= ports.size(); other++) {

@@ -7,27 +7,27 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection between two nodes: first in, first out in each direction; a blocked direction stalls and goes on, or
- * breaks, when the network heals. Side 0 dialled, side 1 accepted.
+ * A simulated TCP connection between two nodes, FIFO in each direction. A blocked direction stalls, and either continues or breaks when the
+ * partition heals. Side 0 is the connecting side, and side 1 is the accepting side.
  */
 public final class Stream {
     private record InFlight(Object message, long readyNanos) {}
 
-    /** The first "message" towards the dialler. */
+    /** The first message to the connecting side, which completes the connect. */
     private record Up(VirtualNetwork.Dialler dialler) {}
 
-    /** The last "message" of a direction. */
+    /** The last message in a direction, which reports the close. */
     private record Finish(String reason) {}
 
     private static final class Side {
         final int node;
-        /** Null at the dialler's side until it knows that the stream is up. */
+        /** Null on the connecting side until the connect completes. */
         @Nullable
         StreamEnd end;
 
-        /** False once this side closed or was told that the stream is over. */
+        /** False once this side has closed the stream or received the close. */
         boolean isOpen = true;
-        /** Messages on their way to this side. */
+        /** The messages in flight to this side. */
         final ArrayDeque<InFlight> inbound = new ArrayDeque<>();
 
         EventHeap.@Nullable Scheduled delivery;
@@ -40,9 +40,9 @@ public final class Stream {
     private final VirtualNetwork network;
     private final VirtualNetwork.Dialler dialler;
     private final Side[] sides;
-    /** A direction was blocked while it had something to deliver. */
+    /** Whether a partition has blocked a message in either direction. */
     private boolean wasHeldBack;
-    /** The side whose machine went down without a word, or -1. */
+    /** The side whose machine went down silently, or -1. */
     private int silentSide = -1;
 
     Stream(VirtualNetwork network, int from, int to, VirtualNetwork.Dialler dialler) {
@@ -65,7 +65,7 @@ public final class Stream {
         return sides[side].isOpen;
     }
 
-    /** True when neither side uses it any more. */
+    /** Returns whether both sides are closed. */
     boolean isOver() {
         return !sides[0].isOpen && !sides[1].isOpen;
     }
@@ -77,7 +77,7 @@ public final class Stream {
         }
     }
 
-    /** Closes {@code side} after what it sent before; the other side is told with {@code reason}. */
+    /** Closes {@code side}. The other side receives {@code reason} after all earlier messages. */
     public void close(int side, String reason) {
         if (sides[side].isOpen) {
             shut(side);
@@ -85,7 +85,7 @@ public final class Stream {
         }
     }
 
-    /** The process at {@code side} died: a random rest of what it sent is lost, then the other side is told. */
+    /** Simulates a process crash at {@code side}. A random suffix of its messages is lost, and then the other side sees a reset. */
     public void crash(int side) {
         if (!sides[side].isOpen) {
             return;
@@ -99,7 +99,7 @@ public final class Stream {
         enqueue(1 - side, new Finish("connection reset"));
     }
 
-    /** The machine at {@code side} lost its power: the other side hears nothing until {@link #machineBack}. */
+    /** Simulates a power loss at {@code side}. The other side receives nothing until {@link #machineBack}. */
     public void vanish(int side) {
         if (sides[side].isOpen) {
             shut(side);
@@ -108,7 +108,7 @@ public final class Stream {
         }
     }
 
-    /** The machine is up again and answers the remains of this stream with a reset. */
+    /** Resets the half-open stream when the machine is up again. */
     void machineBack(int node) {
         if (silentSide >= 0 && sides[silentSide].node == node) {
             enqueue(1 - silentSide, new Finish("connection reset"));
@@ -116,7 +116,7 @@ public final class Stream {
         }
     }
 
-    /** The network breaks the stream: both sides are told, what is under way is lost. */
+    /** Resets the stream on both sides and drops the messages in flight. */
     public void reset(String reason) {
         for (int side = 0; side < 2; side++) {
             if (sides[side].isOpen) {
@@ -126,7 +126,7 @@ public final class Stream {
         }
     }
 
-    /** The network changed: goes on, or breaks, if something was held back and is not any more. */
+    /** Resumes or breaks a stalled stream if it is no longer blocked. */
     void healed(double breakProbability) {
         if (!wasHeldBack || stalls(0) || stalls(1)) {
             return;

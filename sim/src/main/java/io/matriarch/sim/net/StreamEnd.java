@@ -1,10 +1,10 @@
 package io.matriarch.sim.net;
 
-/** One end of a stream, as its owner sees it. Called in virtual time, never from within {@link Stream#send}. */
+/** The callbacks for one end of a stream. They are scheduled in virtual time and never called from within {@link Stream#send}. */
 public interface StreamEnd {
-    /** The next message; they arrive in the order sent, none twice, none left out before a later one. */
+    /** Receives the next message. Messages arrive in order, without duplicates or gaps. */
     void received(Object message);
 
-    /** The other side closed, crashed, or the network broke the stream. Nothing more arrives. */
+    /** Called when the other side closed or crashed, or the network broke the stream. No further messages arrive. */
     void closed(String reason);
 }

@@ -5,19 +5,19 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Which node's packets reach which other node. Nodes are servers (their sid) and clients (above 1000). */
+/** Tracks network partitions between nodes. A server's node id is its server id, and client ids are above 1000. */
 public final class Topology {
     private record Direction(int from, int to) {}
 
     private final Set<Direction> blocked = new HashSet<>();
     private final List<Runnable> healListeners = new ArrayList<>();
 
-    /** True if packets from {@code from} to {@code to} vanish. */
+    /** Returns whether packets from {@code from} to {@code to} are dropped. */
     public boolean isBlocked(int from, int to) {
         return !blocked.isEmpty() && blocked.contains(new Direction(from, to));
     }
 
-    /** True if the two cannot hold a conversation. */
+    /** Returns whether at least one direction between the two nodes is blocked. */
     public boolean isCut(int a, int b) {
         return isBlocked(a, b) || isBlocked(b, a);
     }

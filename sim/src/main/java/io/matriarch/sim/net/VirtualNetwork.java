@@ -9,39 +9,39 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Dials, streams, and their misfortunes. */
+/** Simulates connection attempts, streams and their failures. */
 public final class VirtualNetwork {
     private static final long SECOND = 1_000_000_000L;
-    /** A dial whose packets vanish is tried again after this long, as TCP does. */
+    /** The delay before a connection attempt whose packets were dropped is retried, as in TCP. */
     private static final long RETRANSMIT_NANOS = SECOND / 2;
-    /** After this many vanished attempts the dial fails. */
+    /** The number of unanswered attempts after which a connect times out. */
     private static final int DIAL_ATTEMPTS = 4;
 
-    /** What a node answers to a dial. */
+    /** A node's response to a connection attempt. */
     public enum Answer {
         ACCEPT,
-        /** No process listens there: the dial fails at once. */
+        /** No process is listening, so the connect fails immediately. */
         REFUSE,
-        /** The machine is down: the dial is not answered at all. */
+        /** The machine is down, so there is no response. */
         SILENCE
     }
 
-    /** The accepting half of a node's port. */
+    /** A listening port. */
     public interface Acceptor {
-        /** Asked when the dial arrives. */
+        /** Called when a connection attempt arrives. */
         Answer answer();
 
-        /** The stream is up; its end at side 1. */
+        /** Accepts the stream and returns its end for side 1. */
         StreamEnd accept(Stream stream);
     }
 
-    /** How a dial ended, at the dialler. */
+    /** Receives the result of a connection attempt. */
     public interface Dialler {
-        /** The stream is up; its end at side 0. Null if the dialler is gone meanwhile. */
+        /** Called when the stream is established. Returns its end for side 0, or null if the caller no longer wants it. */
         @Nullable
         StreamEnd connected(Stream stream);
 
-        /** Refused, not answered in time, or broken before the dialler knew that it was up. */
+        /** Called if the connection was refused, timed out, or broke before the connect completed. */
         void failed(String reason);
     }
 
@@ -50,7 +50,7 @@ public final class VirtualNetwork {
     private final Conditions conditions;
     private final Chance chance;
     private final Set<Stream> streams = new LinkedHashSet<>();
-    /** Probability that a stalled stream breaks, rather than goes on, when the network heals. */
+    /** The probability that a stalled stream breaks when its partition heals. */
     private final double breakOnHeal;
 
     public VirtualNetwork(EventHeap heap, Topology topology, Conditions conditions, Chance chance) {
@@ -78,7 +78,7 @@ public final class VirtualNetwork {
         return chance;
     }
 
-    /** Dials from {@code from} to {@code to}; exactly one method of {@code dialler} is called, later. */
+    /** Connects from {@code from} to {@code to}. Exactly one method of {@code dialler} is called later. */
     public void dial(int from, int to, Acceptor acceptor, Dialler dialler) {
         attempt(from, to, acceptor, dialler, 1);
     }
@@ -106,7 +106,7 @@ public final class VirtualNetwork {
         stream.establish(acceptor);
     }
 
-    /** Breaks up to {@code count} streams, drawn at random. */
+    /** Breaks up to {@code count} random streams. */
     public void breakSome(int count) {
         List<Stream> candidates = new ArrayList<>(streams);
         for (int i = 0; i < count && !candidates.isEmpty(); i++) {
@@ -114,7 +114,7 @@ public final class VirtualNetwork {
         }
     }
 
-    /** Streams in use, for tests and faults. */
+    /** Visits all open streams, for tests and faults. */
     public void forEach(Consumer<Stream> visitor) {
         List.copyOf(streams).forEach(visitor);
     }
@@ -125,7 +125,7 @@ public final class VirtualNetwork {
         }
     }
 
-    /** The machine {@code node} answers again after a power loss. */
+    /** Reports that the machine {@code node} is up again after a power loss. */
     public void machineBack(int node) {
         List.copyOf(streams).forEach(stream -> stream.machineBack(node));
     }

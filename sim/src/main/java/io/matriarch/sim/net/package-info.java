@@ -1,7 +1,6 @@
 /**
- * The virtual network: ordered streams that delay, stall, break and are refused, and the lossy exchange of election
- * notifications. It moves values; it knows nothing of what they mean.
- *
+ * The virtual network. It provides ordered streams that can be delayed, stalled, broken or refused, and a lossy channel for election
+ * notifications. It does not interpret the messages.
  * <p>Source: docs/testing.md. May use: {@code sim.time}, wire.
  */
 package io.matriarch.sim.net;

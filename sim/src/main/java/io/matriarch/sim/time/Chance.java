@@ -4,20 +4,20 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Chance from one seed. {@link #fork} gives each component a stream of its own, named, so that one component drawing
- * more or less does not disturb the others.
+ * A seeded random source. {@link #fork} gives each component its own named stream, so that a change in how many values one component draws
+ * does not affect the others.
  */
 public final class Chance {
     private final long seed;
     private final SplittableRandom random;
 
-    /** A stream that depends on {@code seed} alone. */
+    /** Creates a stream that depends only on {@code seed}. */
     public Chance(long seed) {
         this.seed = seed;
         this.random = new SplittableRandom(seed);
     }
 
-    /** The stream called {@code name} under this one; independent of what was drawn here before. */
+    /** Returns the child stream called {@code name}. It is independent of the values drawn from this stream. */
     public Chance fork(String name) {
         long mixed = seed ^ 0x9E3779B97F4A7C15L;
         for (int i = 0; i < name.length(); i++) {
@@ -31,33 +31,33 @@ public final class Chance {
         return random.nextLong();
     }
 
-    /** Uniform in 0 to {@code bound} - 1. */
+    /** Returns a uniform value from 0 to {@code bound} - 1. */
     public int below(int bound) {
         return random.nextInt(bound);
     }
 
-    /** Uniform in {@code low} to {@code high}, both included. */
+    /** Returns a uniform value from {@code low} to {@code high}, inclusive. */
     public long between(long low, long high) {
         return low >= high ? low : low + random.nextLong(high - low + 1);
     }
 
-    /** True with this probability, 0.0 to 1.0. */
+    /** Returns true with this probability, from 0.0 to 1.0. */
     public boolean hits(double probability) {
         return random.nextDouble() < probability;
     }
 
-    /** Exponentially distributed with this mean, at most twenty times the mean. */
+    /** Returns an exponentially distributed value with this mean, capped at twenty times the mean. */
     public long exponential(long mean) {
         double drawn = -Math.log(1.0 - random.nextDouble()) * mean;
         return (long) Math.min(drawn, 20.0 * mean);
     }
 
-    /** One element of a non-empty list. */
+    /** Returns a random element of a non-empty list. */
     public <T> T pick(List<T> list) {
         return list.get(random.nextInt(list.size()));
     }
 
-    /** Index drawn with probability in proportion to its weight; the weights are not all zero. */
+    /** Returns a random index, with a probability proportional to its weight. At least one weight must be positive. */
     public int weighted(int... weights) {
         int sum = 0;
         for (int weight : weights) {

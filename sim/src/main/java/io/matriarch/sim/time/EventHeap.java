@@ -4,8 +4,8 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that is going to happen, by virtual time in nanoseconds since the world began. Events of one instant
- * happen in the order in which they were scheduled.
+ * The queue of scheduled events, ordered by virtual time in nanoseconds since the start of the run. Simultaneous events run in the order in
+ * which they were scheduled.
  */
 public final class EventHeap {
     /** A scheduled event; {@link #cancel} makes it a no-op. */
@@ -20,7 +20,7 @@ public final class EventHeap {
             this.action = action;
         }
 
-        /** The virtual instant it is due at. */
+        /** Returns the virtual time at which the event is due. */
         public long nanos() {
             return nanos;
         }
@@ -51,29 +51,29 @@ public final class EventHeap {
     private long nextOrder;
     private long executed;
 
-    /** The virtual instant of the event that is happening. */
+    /** Returns the current virtual time. */
     public long nowNanos() {
         return nowNanos;
     }
 
-    /** Events that happened so far. */
+    /** Returns the number of events executed so far. */
     public long executed() {
         return executed;
     }
 
-    /** Schedules for {@code delayNanos} from now; a negative delay counts as none. */
+    /** Schedules an action after {@code delayNanos}. A negative delay is treated as 0. */
     public Scheduled after(long delayNanos, Runnable action) {
         return at(nowNanos + Math.max(0, delayNanos), action);
     }
 
-    /** Schedules for this instant, or for now if it has passed. */
+    /** Schedules an action at this time, or now if the time has passed. */
     public Scheduled at(long nanos, Runnable action) {
         Scheduled scheduled = new Scheduled(Math.max(nowNanos, nanos), nextOrder++, action);
         heap.add(scheduled);
         return scheduled;
     }
 
-    /** Lets everything due before or at {@code untilNanos} happen; the clock ends there. */
+    /** Runs all events that are due up to and including {@code untilNanos}, and advances the clock to that time. */
     public void runUntil(long untilNanos) {
         while (!heap.isEmpty() && heap.peek().nanos <= untilNanos) {
             Scheduled next = heap.poll();

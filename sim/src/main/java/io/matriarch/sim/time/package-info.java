@@ -1,7 +1,6 @@
 /**
- * Virtual time and chance: one heap of pending events, one seed forked by name. Everything else in {@code sim} gets
- * both from here, so that equal seeds give equal runs.
- *
+ * Virtual time and randomness: one queue of pending events, and one seed that is forked by name. All of {@code sim} takes time and random
+ * values from here, so that the same seed produces the same run.
  * <p>Source: docs/testing.md. May use: the JDK.
  */
 package io.matriarch.sim.time;

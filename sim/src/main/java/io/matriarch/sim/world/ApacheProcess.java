@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One life of a modelled Apache server. What happens to it waits while it is paused. */
+/** One process of a modeled ZooKeeper server. Its events are queued while it is paused. */
 final class ApacheProcess implements HostedServer, ApacheSurroundings {
     private final SimHost host;
     private final World world;
@@ -33,7 +33,7 @@ final class ApacheProcess implements HostedServer, ApacheSurroundings {
     private boolean isPaused;
     private boolean isRunning;
 
-    /** Reads the disk and begins to look for a leader. */
+    /** Loads the state from disk and starts an election. */
     ApacheProcess(SimHost host, int incarnation, ApacheRelease release) {
         this.host = host;
         this.world = host.world();
@@ -63,7 +63,7 @@ final class ApacheProcess implements HostedServer, ApacheSurroundings {
         isRunning = false;
     }
 
-    // --- for the world -----------------------------------------------------------------------------------------------
+    // --- for the simulator -------------------------------------------------------------------------------------------
 
     @Override
     public void end(boolean isSilent) {
@@ -112,12 +112,12 @@ final class ApacheProcess implements HostedServer, ApacheSurroundings {
         return server.configuration();
     }
 
-    /** {@link ApacheServer#lockedOutBy}. */
+    /** See {@link ApacheServer#lockedOutBy}. */
     long lockedOutBy() {
         return server.lockedOutBy();
     }
 
-    /** {@link ApacheServer#isStuckLeader}. */
+    /** See {@link ApacheServer#isStuckLeader}. */
     boolean isStuckLeader() {
         return server.isStuckLeader();
     }
@@ -227,7 +227,7 @@ final class ApacheProcess implements HostedServer, ApacheSurroundings {
 
     @Override
     public void restartElection() {
-        world.mesh().processGone(host.sid(), false); // to its peers it is the same
+        world.mesh().processGone(host.sid(), false); // peers cannot distinguish this from a process exit
     }
 
     @Override

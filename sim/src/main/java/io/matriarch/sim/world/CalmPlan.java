@@ -13,19 +13,18 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 
-/** A world in which nothing happens but what its director does: no faults, no clients, a force of a millisecond. */
+/** Creates plans for scripted runs, with no random faults, no clients, and an fsync latency of 1 ms. */
 final class CalmPlan {
     private static final long FORCE_NANOS = 1_000_000;
 
-    /** Virtual files are held in memory, zeros included. */
+    /** Small, because virtual files keep their preallocated zeros in memory. */
     private static final long PRE_ALLOC_BYTES = 16_384;
 
     private CalmPlan() {}
 
     /**
-     * initLimit is 10, syncLimit 5.
-     *
-     * @param apache which servers are modelled ones, by id
+     * Returns a plan with initLimit 10 and syncLimit 5.
+     * @param apache the modeled ZooKeeper servers, by id
      */
     static WorldPlan of(
             int voters,
@@ -36,7 +35,7 @@ final class CalmPlan {
         return of(voters, observers, apache, tickMillis, heartbeat, ObserverConfig.DEFAULT);
     }
 
-    /** The same where observers connect as {@code observing} says. */
+    /** Returns a plan with the given observer settings. */
     static WorldPlan of(
             int voters,
             int observers,
@@ -47,7 +46,7 @@ final class CalmPlan {
         return of(voters, observers, apache, tickMillis, heartbeat, observing, ReplicationConfig.DEFAULT);
     }
 
-    /** The same where the history is kept and passed on as {@code replication} says. */
+    /** Returns a plan with the given observer and replication settings. */
     static WorldPlan of(
             int voters,
             int observers,
@@ -59,7 +58,7 @@ final class CalmPlan {
         return plan(voters, observers, apache, tickMillis, heartbeat, observing, replication, false);
     }
 
-    /** Servers of which the first {@code voters} vote at the beginning, and whose members may change. */
+    /** Returns a plan with reconfiguration enabled, in which the first {@code voters} servers are the initial voters. */
     static WorldPlan reconfigurable(int voters, int others, SortedMap<Integer, ApacheRelease> apache, int tickMillis) {
         return plan(
                 voters,

@@ -3,21 +3,19 @@ package io.matriarch.sim.world;
 import io.matriarch.sim.time.Chance;
 
 /**
- * How long a server's thread waits for a processor of its machine. At rest it takes what comes at once. Under load it waits
- * for its turn, mostly briefly and now and then for long, and its work takes longer. Elections are work too: while nobody
- * leads, all wait for twice as long.
- *
- * <p>The waits are those of a thread that sleeps for 100 ms at a time beside 18 busy loops a processor: median 25 ms, 98 ms for
- * one in ten, and some hundreds now and then; their mean is 45 ms.
+ * Models how long a server's thread waits for a CPU. On an idle machine it runs immediately. Under load it usually waits briefly and
+ * occasionally for long, and its work takes longer. Waits double while there is no leader, because elections add load.
+ * <p>The distribution matches a thread that repeatedly sleeps for 100 ms next to 18 busy loops per CPU: median 25 ms, p90 98 ms, mean 45
+ * ms, and occasionally several hundred ms.
  */
 final class CpuLoad {
-    /** The mean beside 18 busy loops a processor. */
+    /** The mean wait with 18 busy loops per CPU. */
     static final long OVERLOADED_NANOS = 45_000_000;
 
     private static final double LONG_SHARE = 0.15;
     private static final double LONG_FACTOR = 3;
     private static final double SHORT_FACTOR = 0.65;
-    /** So much of a wait is added for each event that was taken in the turn before. */
+    /** Each event processed in the previous turn adds the mean wait divided by this number. */
     private static final int EVENTS_IN_A_TURN = 100;
 
     private final World world;
@@ -29,7 +27,7 @@ final class CpuLoad {
         this.chance = chance;
     }
 
-    /** From now on threads wait for so long on average; 0 if the machine is at rest. */
+    /** Sets the mean wait; 0 for an idle machine. */
     void set(long meanNanos) {
         meanWaitNanos = meanNanos;
     }
@@ -39,9 +37,8 @@ final class CpuLoad {
     }
 
     /**
-     * How long a thread with something to do waits now.
-     *
-     * @param events that it took in its turn before
+     * Returns how long a runnable thread waits for its next turn.
+     * @param events the number of events that it processed in its previous turn
      */
     long waitNanos(int events) {
         if (!isLoaded()) {

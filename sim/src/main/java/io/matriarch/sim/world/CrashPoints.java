@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Ends a process right before or right after the next step of a drawn kind: where recovery is hardest. */
+/** Crashes a process directly before or after a randomly chosen kind of protocol step, where recovery is hardest. */
 final class CrashPoints {
     private record Point(String name, Predicate<Effect> matches) {}
 
@@ -33,12 +33,12 @@ final class CrashPoints {
             sending(PacketType.TRUNC),
             sending(PacketType.DIFF));
 
-    /** Not among those that are drawn: {@link Fault#CUT_SNAPSHOT}. */
+    /** Used only by {@link Fault#CUT_SNAPSHOT} and never chosen at random. */
     private static final Point SNAPSHOT_SENT = new Point(
             "sending the last piece of a snapshot",
             effect -> effect instanceof Effect.SendSnapshotPiece send && send.piece() instanceof SnapshotPiece.End);
 
-    /** The same: {@link Fault#CUT_TRUNCATION}. */
+    /** Used by {@link Fault#CUT_TRUNCATION}. */
     private static final Point TRUNCATION_SENT = sending(PacketType.TRUNC);
 
     private final SimHost host;
@@ -53,7 +53,7 @@ final class CrashPoints {
         this.chance = chance;
     }
 
-    /** Draws a point; a process that never comes there is not hurt. */
+    /** Chooses a random crash point. A process that never reaches it is not affected. */
     void arm() {
         armed = chance.pick(POINTS);
         isAfter = chance.hits(0.5);
@@ -61,12 +61,12 @@ final class CrashPoints {
         remaining = chance.hits(0.7) ? 1 : (int) chance.between(2, 20);
     }
 
-    /** Ends the process when it has sent a whole snapshot, and nothing behind it. */
+    /** Crashes the process directly after it has sent a complete snapshot. */
     void armForSnapshot() {
         armFor(SNAPSHOT_SENT);
     }
 
-    /** Ends the process when it has told a learner to cut its log, and nothing behind it. */
+    /** Crashes the process directly after it has sent TRUNC. */
     void armForTruncation() {
         armFor(TRUNCATION_SENT);
     }

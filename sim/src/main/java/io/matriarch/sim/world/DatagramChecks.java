@@ -18,8 +18,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges elections with datagrams by what servers really sent, whatever arrived (ELECTION-9.3): who leads was voted for by a quorum
- * in that round, and who is followed said itself that it leads, since the follower began to look.
+ * Checks UDP elections against the datagrams that were sent, whether or not they arrived (ELECTION-9.3). A leader must have a quorum of
+ * votes in its round. A follower's leader must have reported that it leads since the follower started looking.
  */
 final class DatagramChecks {
     private record Cast(int voter, long leader, long round) {}
@@ -29,9 +29,9 @@ final class DatagramChecks {
     private final ElectionAlgorithm algorithm;
     private final Quorums quorums;
     private final Set<Cast> cast = new HashSet<>();
-    /** When a server told another one last that it leads. */
+    /** The last time at which one server told another that it leads. */
     private final Map<Word, Long> leaderWords = new HashMap<>();
-    /** When a server named whom, asked by another. */
+    /** The last time at which one server named each candidate in response to another's poll. */
     private final Map<Word, Map<Long, Long>> answers = new HashMap<>();
 
     private final Map<Integer, Long> lookingSince = new HashMap<>();
@@ -41,7 +41,7 @@ final class DatagramChecks {
         this.quorums = quorums;
     }
 
-    /** Whether this is about votes that are judged here, and not by notifications. */
+    /** Returns whether this class checks the effect instead of the checks for notifications. */
     boolean judge(Effect effect) {
         return algorithm.isOverDatagrams()
                 && effect instanceof Effect.Trace trace
@@ -50,7 +50,7 @@ final class DatagramChecks {
                         || trace.event() instanceof TraceEvent.QuorumAgreed);
     }
 
-    /** A new process begins to look with its first vote. */
+    /** Resets the start of looking, which a new process sets with its first vote. */
     void restarted(int sid) {
         lookingSince.remove(sid);
     }

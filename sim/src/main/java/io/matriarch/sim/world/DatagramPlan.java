@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** A world in which elections with datagrams can be held: voters of ours, which stay the same. */
+/** Creates plans for UDP elections, which need a fixed set of Matriarch voters. */
 final class DatagramPlan {
     private DatagramPlan() {}
 
-    /** A plan for servers that elect as {@code parts} says. */
+    /** Generates a random plan that fits the election algorithm in {@code parts}. */
     static WorldPlan drawn(Chance chance, Set<Fault> faults, WorldParts parts) {
         WorldPlan plan = WorldPlan.draw(chance, faults, parts.bias());
         return parts.algorithm().isOverDatagrams() ? of(plan) : plan;
     }
 
-    /** The same without what such elections do not know. */
+    /** Removes the features that UDP elections do not support. */
     private static WorldPlan of(WorldPlan plan) {
         return new WorldPlan(
                 plan.voters(),

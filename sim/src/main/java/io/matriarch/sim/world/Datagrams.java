@@ -12,13 +12,13 @@ import io.matriarch.wire.election.VoteDatagram;
 import java.util.List;
 
 /**
- * The UDP ports of all servers, where votes are datagrams: some get lost, come twice or late, and some are forged, as far as an
- * algorithm promises to withstand it. Nothing happens here in other worlds.
+ * Simulates the UDP ports of all servers. Datagrams can be lost, duplicated or delayed, and are forged as far as the algorithm claims to
+ * tolerate it. Inactive in runs without UDP elections.
  */
 final class Datagrams {
     private static final long MILLI = 1_000_000;
     private static final String ADDRESS = "s";
-    /** Above every round and epoch of a world. */
+    /** Higher than any round or epoch in a run. */
     private static final int HIGH = 1_000_000;
 
     private final World world;
@@ -51,7 +51,7 @@ final class Datagrams {
         }
     }
 
-    /** From now on these shares of all datagrams get lost, come twice, come late. */
+    /** Sets the fractions of datagrams that are lost, duplicated and delayed. */
     void disturb(double loss, double copies, double late) {
         lossShare = loss;
         copyShare = copies;
@@ -80,7 +80,7 @@ final class Datagrams {
         }
     }
 
-    /** Only where a process of ours runs; {@code from} is 0 for who is not listed. */
+    /** Delivers a datagram if a Matriarch process is running. {@code from} is 0 for a sender that is not a member. */
     private static void deliver(SimHost host, String address, int from, Bytes body) {
         if (host.process() instanceof SimProcess ours) {
             ours.deliver(new Event.DatagramReceived(address, from == 0 ? null : new ServerId(from), body));
@@ -102,7 +102,7 @@ final class Datagrams {
         });
     }
 
-    /** Votes from elsewhere; from members only what they did not challenge, were not asked, or cannot be read. */
+    /** Sends a forged datagram. From a member's address, it is only one that is malformed, unsolicited or lacks a valid challenge. */
     private void visit(SimHost host) {
         int member = chance.pick(world.hosts()).sid();
         int from = chance.hits(0.5) ? 0 : member;

@@ -6,7 +6,7 @@ import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.Notification;
 
-/** What a process does with frames on its election port: those that cannot be read are passed over (ELECTION-2.2). */
+/** Decodes the frames on a process's election port. Malformed frames are ignored (ELECTION-2.2). */
 final class ElectionWire {
     private final SimProcess process;
     private final WorldParts.ElectionPort port;
@@ -17,7 +17,7 @@ final class ElectionWire {
         this.port = port;
     }
 
-    /** The body of a frame. */
+    /** Handles the body of a frame. */
     void received(int from, Bytes body) {
         try {
             received(from, Notification.decode(body));

@@ -1,62 +1,62 @@
 package io.matriarch.sim.world;
 
-/** What can go wrong. Each world draws a subset of those allowed, so that rare combinations get room. */
+/** The faults that the simulator can inject. Each run uses a random subset of the allowed faults, so that rare combinations occur. */
 public enum Fault {
-    /** A process ends, its machine stays up: nothing written is lost. */
+    /** A process is killed. Its machine stays up, so no written data is lost. */
     KILL,
-    /** A machine loses its power: what was not forced is lost or torn. */
+    /** A machine loses power. Data that was not fsynced is lost or torn. */
     POWER_LOSS,
-    /** The power goes in the middle of a disk operation. */
+    /** A machine loses power during a disk operation. */
     POWER_LOSS_IN_WRITE,
-    /** All machines lose their power at once. */
+    /** All machines lose power at once. */
     BLACKOUT,
-    /** All disks but one are slow, then the power goes: one server has logged what nobody else has. */
+    /** All disks but one become slow, and then power is lost. One server is left with records that no other has. */
     STRAY_TAIL,
-    /** One server is away for long while the others restart one after the other: it needs a snapshot. */
+    /** One server is down for a long time while the others restart in turn, so it needs a snapshot. */
     LAGGARD,
-    /** A process ends right before or after a certain step of the protocol. */
+    /** A process crashes directly before or after a specific protocol step. */
     CRASH_AT_STEP,
     /** A disk operation fails. */
     DISK_ERROR,
-    /** Forces take very long for a while. */
+    /** fsync is very slow for a while. */
     SLOW_DISK,
-    /** Some servers are cut off from the others. */
+    /** Some servers are partitioned from the others. */
     PARTITION,
-    /** The leader, perhaps with some of the clients, is cut off: it logs what will not be committed. */
+    /** The leader and possibly some clients are partitioned, so the leader logs proposals that will not commit. */
     ISOLATED_LEADER,
-    /** Packets of one direction vanish. */
+    /** Packets in one direction are dropped. */
     ONE_WAY_PARTITION,
     /** Connections break. */
     BROKEN_CONNECTIONS,
-    /** Messages take long now and then. */
+    /** Some messages are delayed. */
     DELAYS,
-    /** Election notifications get lost. */
+    /** Election notifications are lost. */
     LOST_NOTIFICATIONS,
-    /** A process does not run for a while. */
+    /** A process is paused for a while. */
     PAUSE,
-    /** A process is asked to stop, and comes back. */
+    /** A process is stopped gracefully and restarted. */
     STOP,
-    /** Somebody wants another server to lead. */
+    /** An operator requests a leadership transfer. */
     TRANSFER,
     /** A wall clock jumps. */
     CLOCK_JUMP,
-    /** A client keeps away, perhaps longer than its session lives. */
+    /** A client disconnects, possibly for longer than its session timeout. */
     CLIENT_SILENCE,
-    /** A client changes its server. */
+    /** A client moves to another server. */
     CLIENT_MOVE,
     /** A server's disk is replaced by an empty one, while all others serve. */
     LOST_DISK,
-    /** The next leader that has sent the last piece of a snapshot dies: NEWLEADER does not follow. */
+    /** The next leader that sends the last piece of a snapshot crashes before NEWLEADER. */
     CUT_SNAPSHOT,
-    /** The next leader that has told a learner to cut its log dies: NEWLEADER does not follow. */
+    /** The next leader that sends TRUNC crashes before NEWLEADER. */
     CUT_TRUNCATION,
-    /** Frames that cannot be read come to an election port, and words of servers that are no members. */
+    /** An election port receives malformed frames and notifications from non-members. */
     STRANGERS,
-    /** The leader is cut off with clients that only read, and those who followed it restart: they owe it no patience. */
+    /** The leader is partitioned with read-only clients. Its followers restart, so they do not wait for the heartbeat timeout. */
     FORSAKEN_LEADER,
-    /** The quorum port of a server that is well otherwise cannot be reached, by all others or by some; or not be opened at all. */
+    /** The quorum port of an otherwise healthy server is unreachable for some or all peers, or cannot be bound. */
     QUORUM_PORT,
-    /** One machine, or each, has too much to do for a while: servers' threads wait for processors. */
+    /** One or all machines are overloaded for a while, so server threads wait for a CPU. */
     SLOW_PROCESSORS,
     /** A log record or a snapshot of one server is corrupted while the server is down. */
     CORRUPTION,

@@ -12,19 +12,19 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A world of ours in which now and then a disk hangs, the leader's most often, in the moment in which it was established, and
- * nothing else goes wrong. A leader with such a disk gives way in time ({@code HANGING_DISK_NOTICED}), and no client loses its
- * session ({@code SESSION_KEPT}).
+ * Creates plans for Matriarch-only runs in which the only fault is a hanging disk. It is usually the leader's disk, directly after the
+ * leader is established. The leader must step down in time ({@code HANGING_DISK_NOTICED}), and no client may lose its session ({@code
+ * SESSION_KEPT}).
  */
 final class HangingPlan {
     private static final long MILLI = 1_000_000;
     private static final int TICK_MILLIS = 500;
-    /** Far above every bound of heartbeats, and not far below the timeouts of sessions. */
+    /** Well above any heartbeat timeout, and only slightly below the session timeouts. */
     private static final int SYNC_LIMIT = 8;
 
     private HangingPlan() {}
 
-    /** The same without other faults, and without whom the others could elect nobody. */
+    /** Derives a plan without other faults, in which the remaining servers can always elect a leader. */
     static WorldPlan of(WorldPlan plan, Chance chance) {
         int minMillis = (int) chance.between(100, 400);
         return new WorldPlan(
@@ -59,7 +59,7 @@ final class HangingPlan {
                 WorldPlan.Course.HANGING);
     }
 
-    /** A disk that hangs for longer is to be noticed; a leader that others could replace waits for no longer. */
+    /** Returns the time after which a hanging disk must be detected. A replaceable leader waits no longer than this. */
     static long boundMillis(HeartbeatConfig heartbeat) {
         return heartbeat.maxMillis();
     }

@@ -6,25 +6,27 @@ import io.matriarch.sim.client.SimClient;
 import io.matriarch.sim.time.Chance;
 import org.jspecify.annotations.Nullable;
 
-/** What happens in a world of hanging disks ({@link HangingPlan}), one at a time, and whether it is noticed. */
+/** Makes one disk hang at a time in a {@link HangingPlan} run, and checks that the hang is detected. */
 final class Hangs {
     private static final long MILLI = 1_000_000;
     private static final long WATCH_NANOS = 2 * MILLI;
-    /** For heartbeats on their way, answers of disks, and servers that are about to connect. */
+    /** An allowance for heartbeats in flight, disk responses, and servers that are about to connect. */
     private static final long SLACK_NANOS = 600 * MILLI;
 
     private final World world;
     private final Chance chance;
     private boolean isOver;
-    /** Whose disk hung last, in which life, so that it is established anew before it hangs again. */
+    /** The leader process whose disk hung last. A leader must be established again before the next hang. */
     private @Nullable HostedServer struck;
 
     private @Nullable SimHost hanging;
     private long hangEndNanos;
-    /** How long a follower's disk hung last: a leader gives way only to servers that took less than half of its own wait. */
+    /**
+     * The duration of the last hang on a follower. A leader steps down only for servers whose fsync took less than half as long as its own.
+     */
     private long followerHungNanos;
 
-    /** Since when every server could follow any other. */
+    /** The time since which every server has been able to follow any other. */
     private long allUpSinceNanos = Long.MAX_VALUE;
 
     Hangs(World world, Chance chance) {
@@ -49,7 +51,7 @@ final class Hangs {
             return;
         }
         long now = world.heap().nowNanos();
-        // Two may be elected at once: the one that nobody follows cannot follow another until it gives up.
+        // Two servers can be elected at once. The one without followers cannot follow another until it steps down.
         boolean isAnybodyAway = world.hosts().stream()
                 .anyMatch(host -> !host.isUp() || host.server().isNearlyLeader());
         allUpSinceNanos = isAnybodyAway ? Long.MAX_VALUE : Math.min(allUpSinceNanos, now);
@@ -65,7 +67,7 @@ final class Hangs {
         begin();
     }
 
-    /** Right after it was established, before its followers had a heartbeat, or later. */
+    /** Starts a hang, either directly after the leader is established and before its first heartbeat, or later. */
     private void maybeStrike() {
         SimHost leader = world.leader();
         if (leader == null) {

@@ -18,7 +18,7 @@ import io.matriarch.wire.election.PeerState;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Tells the checks what happens on one host, with the host's time, and knows which failures were our own doing. */
+/** Passes the events of one host to the invariant checks with the host's local time, and distinguishes injected failures from real ones. */
 final class HostChecks {
     private final SimHost host;
     private final ServerChecks checks;
@@ -94,7 +94,7 @@ final class HostChecks {
         checks.aboutTo(event, localNanos());
     }
 
-    /** The other checks know one history only. A server with another one must leave it alone. */
+    /** Checks that a server with another ensemble's history neither changes nor serves it. The other checks know only one history. */
     private void keepsForeignHistory(Effect effect) {
         if (effect instanceof Effect.StorageEffect || effect instanceof Effect.SendConnectResponse) {
             throw new InvariantViolation(
@@ -136,7 +136,7 @@ final class HostChecks {
         checks.linkEnded(link);
     }
 
-    /** Nobody has a reason to look for another leader where all are slow and nobody is lost. */
+    /** Checks that no server changes its role in a run with only short pauses and delays. */
     private void staysInItsRole(TraceEvent event) {
         if (event instanceof TraceEvent.RoleChanged changed) {
             throw new InvariantViolation(
@@ -156,7 +156,8 @@ final class HostChecks {
         }
         wasServing = status.isServing();
         roleBefore = status.role();
-        // With a restored database all connections of clients end, and then leadership: nothing is answered from it.
+        // After a restore, the leader closes all client connections and steps down, so it never replies from the
+        // restored database.
         if (!status.isServing() && !peer.tree().lastApplied().isOfRestored()) {
             checks.idle(peer.tree());
         }
@@ -164,7 +165,7 @@ final class HostChecks {
         checks.readOnly(status, peer.tree());
     }
 
-    /** Whoever serves tells clients the version of the configuration; who follows or observes does what that says. */
+    /** Checks that a serving server's configuration has a version, and that a learner's role matches the configuration. */
     private void showsWhatIsAgreed(PeerStatus status) {
         Configuration agreed = status.configuration();
         if (status.isServing() && agreed.version() == 0) {

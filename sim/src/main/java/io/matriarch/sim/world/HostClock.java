@@ -3,7 +3,7 @@ package io.matriarch.sim.world;
 import io.matriarch.core.port.Now;
 import io.matriarch.sim.time.Chance;
 
-/** A server's two clocks: a monotonic one that drifts a little, and a wall clock that may be wrong by hours. */
+/** A server's two clocks: a monotonic clock with a small drift, and a wall clock that can be off by hours. */
 final class HostClock {
     private static final long MILLI = 1_000_000;
     private static final long MILLION = 1_000_000;

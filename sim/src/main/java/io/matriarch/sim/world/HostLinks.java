@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A process's connections on the quorum and client ports, between the core's links and the network's streams. */
+/** The quorum and client connections of one process. Maps the core's links to the network's streams. */
 final class HostLinks {
     private static final int SNAPSHOT_LENGTH_LIMIT = QuorumPacket.DEFAULT_LENGTH_LIMIT;
     private static final long BEHIND_NANOS = 100_000_000;
@@ -37,7 +37,7 @@ final class HostLinks {
         final int side;
         final boolean isClient;
         final ArrayDeque<Bytes> held = new ArrayDeque<>();
-        /** What a leader sent to a learner that does not read from it. */
+        /** Messages from the leader that this learner has not read yet. */
         final ArrayDeque<Object> unread = new ArrayDeque<>();
 
         boolean isPaused;
@@ -45,7 +45,7 @@ final class HostLinks {
         @Nullable
         SnapshotDecoder snapshot;
 
-        /** Dials the same port again; null unless we dialled. */
+        /** Connects to the same port again. Null for an accepted connection. */
         @Nullable
         Consumer<VirtualNetwork.Dialler> port;
 
@@ -74,7 +74,7 @@ final class HostLinks {
             }
         }
 
-        /** A server with much to log stops reading from its leader; here one whose disk hangs. */
+        /** Returns whether the server has stopped reading from its leader because of a log backlog, which a hanging disk causes here. */
         private boolean isBehind() {
             boolean isDialled = side == 0;
             return isDialled
@@ -147,7 +147,7 @@ final class HostLinks {
         process.after(0, this::checkQuorumPort);
     }
 
-    /** Before anything else happens to it, a server learns whether it can lead. */
+    /** Reports an unusable quorum port to the core before any other event. */
     private void checkQuorumPort() {
         String problem = host.world().quorumPorts().problem(host.sid());
         if (problem != null) {
@@ -155,7 +155,7 @@ final class HostLinks {
         }
     }
 
-    // --- from outside ------------------------------------------------------------------------------------------------
+    // --- incoming connections ----------------------------------------------------------------------------------------
 
     boolean isListening() {
         return isListening && host.world().quorumPorts().problem(host.sid()) == null;
@@ -183,7 +183,7 @@ final class HostLinks {
         return link;
     }
 
-    /** The process is gone. */
+    /** Closes all connections when the process ends. */
     void processGone(boolean isSilent) {
         for (Link link : List.copyOf(links.values())) {
             if (isSilent) {
@@ -303,7 +303,7 @@ final class HostLinks {
         }
     }
 
-    /** For as long as it cannot, it tries on. */
+    /** Starts listening. If the port is unavailable, the host reports that and keeps retrying. */
     private void listen() {
         isListening = true;
         String problem = host.world().quorumPorts().problem(host.sid());

@@ -22,8 +22,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A process's storage thread: takes what has queued up, performs it, and after the time that a force takes forces it and
- * reports. A power loss in between finds it written and not forced.
+ * Simulates the storage thread of one process. It performs the queued effects, waits for the fsync latency, fsyncs and reports to the core.
+ * A power loss during that wait hits data that is written but not fsynced.
  */
 final class HostStorage {
     static final String DATA_DIRECTORY = "/data";
@@ -41,7 +41,7 @@ final class HostStorage {
     private final ArrayDeque<Effect> queue = new ArrayDeque<>();
     private boolean isBusy;
 
-    /** Recovers what is on the host's disk. */
+    /** Recovers the state from the host's disk. */
     HostStorage(SimHost host, SimProcess process) {
         this.host = host;
         this.process = process;
@@ -171,12 +171,12 @@ final class HostStorage {
         process.deliver(new Event.Reloaded(loader.recovered()));
     }
 
-    /** What a failing disk operation looks like from outside. */
+    /** Returns whether the exception reports a failed disk operation. */
     static boolean isDiskFailure(RuntimeException e) {
         return e instanceof StorageException;
     }
 
-    /** Hands what is found to the core's loader and to the checks. */
+    /** Passes the recovered data to both the core's loader and the checks. */
     private record Tee(DatabaseLoader loader, ServerLog.Found found) implements RecoverySink {
         @Override
         public void snapshotStarted(Zxid zxid) {

@@ -6,53 +6,53 @@ import io.matriarch.sim.net.Stream;
 import io.matriarch.sim.net.StreamEnd;
 import io.matriarch.wire.election.Notification;
 
-/** One life of a server on a machine: our core with its host, or a model of somebody else's. */
+/** One server process on a machine: either Matriarch's core with its host, or a modeled ZooKeeper server. */
 interface HostedServer {
-    /** Ends this life; {@code isSilent}: the machine vanishes with it, so nobody is told. */
+    /** Ends the process. If {@code isSilent}, the machine goes down too, and peers see no reset. */
     void end(boolean isSilent);
 
-    /** It does not run for this long. */
+    /** Pauses the process for this time. */
     void pause(long nanos);
 
-    /** An operator asks it to stop, in order. */
+    /** Requests a graceful shutdown. */
     default void requestStop() {}
 
-    /** An operator wants this server to lead. */
+    /** Requests a leadership transfer to server {@code sid}. */
     default void requestTransfer(int sid) {}
 
-    /** Whether a crash now would break what nobody but this server's own release is to blame for. */
+    /** Returns whether a crash now would trigger a known bug of this ZooKeeper release. */
     boolean mayNotCrash();
 
-    // --- what it is --------------------------------------------------------------------------------------------------
+    // --- state -------------------------------------------------------------------------------------------------------
 
     boolean isServing();
 
-    /** Whether it leads others that follow. */
+    /** Returns whether the server is a leader with synchronized followers. */
     boolean isEstablishedLeader();
 
-    /** Whether it was elected, and no quorum has come to follow yet. */
+    /** Returns whether the server was elected but has no quorum of followers yet. */
     boolean isNearlyLeader();
 
-    /** Who is a member, as far as it knows. */
+    /** Returns the configuration that the server knows. */
     Configuration configuration();
 
     DataTree tree();
 
-    /** For people. */
+    /** Returns a human-readable description of the server's state. */
     String describe();
 
-    // --- its ports ---------------------------------------------------------------------------------------------------
+    // --- ports -------------------------------------------------------------------------------------------------------
 
     boolean isListeningForLearners();
 
     StreamEnd acceptLearner(Stream stream);
 
-    /** Whether it takes observers on the port for them, as it takes learners on the other. */
+    /** Returns whether the observer master port is open. */
     default boolean isListeningForObservers() {
         return false;
     }
 
-    /** Takes whoever connected there. */
+    /** Accepts a connection on the observer master port. */
     default StreamEnd acceptObserver(Stream stream) {
         return acceptLearner(stream);
     }

@@ -3,7 +3,7 @@ package io.matriarch.sim.world;
 import io.matriarch.core.request.ClientBounds;
 import io.matriarch.core.request.ThrottleRules;
 
-/** What a server keeps for its clients; in some worlds a few requests, and a few answers, reach the bounds. */
+/** Chooses the limits for client queues. In some runs they are so low that a few requests or responses reach them. */
 final class LowBounds {
     private static final ClientBounds FOR_QUEUES = new ClientBounds(4, 1_000, 12, 2_000, 300, 900, 1 << 20);
     private static final ClientBounds FOR_WRITES_TOO =
@@ -12,8 +12,8 @@ final class LowBounds {
     private LowBounds() {}
 
     /**
-     * In every third of these worlds writes wait for one another. Not in more: where few are on their way, no server's log ends far
-     * behind the others', and what happens to such a log is what most worlds are for.
+     * Returns the limits for a run. Only a third of the runs with low limits also throttle writes. With few writes in flight, no log falls
+     * far behind the others, and most runs are meant to test that case.
      */
     static ClientBounds of(WorldPlan world) {
         if (!world.hasSlowReaders()) {

@@ -7,7 +7,7 @@ import io.matriarch.sim.net.StreamEnd;
 import io.matriarch.sim.net.VirtualNetwork;
 import org.jspecify.annotations.Nullable;
 
-/** A connection that a server makes to learn whether the machine at the other end of {@code link} answers, and closes at once. */
+/** A connection that probes whether the machine at the other end of {@code link} responds. It is closed immediately. */
 record MachineQuestion(SimProcess asking, LinkId link) implements VirtualNetwork.Dialler {
     @Override
     public @Nullable StreamEnd connected(Stream stream) {

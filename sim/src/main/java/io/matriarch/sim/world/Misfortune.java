@@ -7,17 +7,17 @@ import io.matriarch.wire.election.PeerState;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Draws what goes wrong, when, where and for how long. */
+/** Injects random faults, choosing their kind, time, target and duration. */
 final class Misfortune {
     private static final long MILLI = 1_000_000;
     private static final long SECOND = 1_000_000_000;
     private static final long HOUR_MILLIS = 3_600_000;
-    /** A disk is lost in the first moment within two seconds in which that is safe. */
+    /** A disk is lost at the first safe moment within two seconds. */
     private static final int DISK_LOSS_TRIES = 1000;
 
     private static final long DISK_LOSS_GAP_NANOS = 2 * MILLI;
 
-    /** So much slower a disk forces nothing within the time that a tail takes to grow. */
+    /** A disk that is slower by this factor completes no fsync while the uncommitted tail grows. */
     private static final double TAIL_DISK_FACTOR = 1000;
 
     private static final int TAIL_TRIES = 1000;
@@ -49,7 +49,7 @@ final class Misfortune {
         storageFaults.end();
     }
 
-    /** How long a server stays down: often briefly, sometimes long enough to be missed. */
+    /** Returns a random downtime. It is usually short, and sometimes long enough to exceed timeouts. */
     long downNanos() {
         return switch (chance.weighted(6, 3, 1)) {
             case 0 -> chance.between(5, 300) * MILLI;
@@ -124,7 +124,7 @@ final class Misfortune {
         }
     }
 
-    /** The leader more often than its share. */
+    /** Chooses a random server, with a bias toward the leader. */
     private SimHost victim() {
         SimHost leader = world.leader();
         return leader != null && chance.hits(0.4) ? leader : chance.pick(world.hosts());
@@ -159,7 +159,7 @@ final class Misfortune {
         }
     }
 
-    /** Waits for a leader, for a tail does not grow without one; then all but one lose what they have not forced. */
+    /** Waits for a leader, because no tail grows without one. Then all servers but one lose the records that they have not fsynced. */
     private void strayTail(SimHost owner, int tries) {
         if (isOver || tries == 0) {
             return;
@@ -183,8 +183,8 @@ final class Misfortune {
     }
 
     /**
-     * Who has the tail is elected for it, and dies before anybody follows. An Apache server has the tail in a snapshot by then
-     * (ZAB-R12).
+     * Kills the server with the tail after it is elected and before it has followers. A ZooKeeper server has written the tail to a snapshot
+     * by then (ZAB-R12).
      */
     private void killBeforeItLeads(SimHost owner, int tries) {
         if (isOver || tries == 0) {
@@ -198,8 +198,8 @@ final class Misfortune {
     }
 
     /**
-     * What a server promised goes with its disk, so this is safe only while nobody rests on it: one leader, everybody
-     * else behind it, nothing in between. From then on nobody counts the server until a leader has filled its disk.
+     * Replaces a server's disk once that is safe. The server's promises are lost with the disk, so nothing may depend on them: all other
+     * servers follow one leader, and no proposal is outstanding. Afterward, the server does not count until a leader has synchronized it.
      */
     private void loseDisk(SimHost host, int tries) {
         SimHost leader = world.leader();
@@ -225,7 +225,7 @@ final class Misfortune {
         return status.isServing() && status.role() != PeerState.LEADING && status.role() != PeerState.LOOKING;
     }
 
-    /** A leader may be on its way into the next epoch, which some have promised and others not. */
+    /** Returns whether a follower is in the leader's newest epoch. During an epoch rollover, only some servers have accepted it. */
     private static boolean isInEpochOf(SimHost leader, SimHost other) {
         PeerStatus status = other.peer().status();
         return status.role() != PeerState.FOLLOWING
@@ -244,7 +244,7 @@ final class Misfortune {
         }
     }
 
-    /** From some lateness that nobody notices to one at which nobody keeps a leader. */
+    /** Adds CPU delays that range from unnoticeable to so long that no leader survives. */
     private void slowProcessors(SimHost victim) {
         List<SimHost> slow = chance.hits(0.5) ? world.hosts() : List.of(victim);
         long meanWaitNanos = chance.between(1, 100) * MILLI;
@@ -255,7 +255,7 @@ final class Misfortune {
                         () -> slow.forEach(host -> host.cpuLoad().set(0)));
     }
 
-    /** Often from a server that is stuck, so that what was sent through it may come late. */
+    /** Moves a client. Often pauses its old server first, so that the requests sent through it arrive late. */
     private void move(SimClient client) {
         HostedServer process = client.server() == 0
                 ? null
@@ -274,7 +274,7 @@ final class Misfortune {
         world.heap().after(healNanos(), () -> world.topology().unblock(host.sid(), other.sid()));
     }
 
-    /** Rather that of who leads next than that of others. */
+    /** Breaks a quorum port, with a bias toward the server that is likely to lead next. */
     private void troubleQuorumPort(SimHost victim) {
         SimHost host = chance.hits(0.5) ? world.hosts().get(world.plan().voters() - 1) : victim;
         QuorumPorts.Trouble trouble = chance.pick(List.of(QuorumPorts.Trouble.values()));
@@ -295,7 +295,7 @@ final class Misfortune {
         world.heap().after(2 * healNanos(), () -> ports.heal(host));
     }
 
-    /** Cuts a drawn set of servers off from the others; each client is on one of the two sides. */
+    /** Splits the servers and clients randomly into two partitions. */
     private void partition() {
         List<Integer> left = new ArrayList<>();
         List<Integer> right = new ArrayList<>();
@@ -304,7 +304,7 @@ final class Misfortune {
         cut(left, right);
     }
 
-    /** Clients stay with the leader more often than not, so that it has something to log. */
+    /** Partitions the leader. Most clients stay with it, so that it has writes to log. */
     private void isolateLeader() {
         SimHost leader = world.leader();
         if (leader == null) {
@@ -313,7 +313,7 @@ final class Misfortune {
         List<Integer> left = new ArrayList<>(List.of(leader.sid()));
         List<Integer> right = new ArrayList<>();
         world.hosts().stream().filter(host -> host != leader).forEach(host -> right.add(host.sid()));
-        // With clients that only read, nothing tells a deposed leader that it is one (ZAB-R27).
+        // If its clients only read, no failed write reveals to a leader that it is deposed (ZAB-R27).
         boolean isReadOnly = chance.hits(0.3);
         world.clients().stream()
                 .filter(client -> isReadOnly ? !client.isReader() : chance.hits(0.3))
@@ -321,7 +321,7 @@ final class Misfortune {
         cut(left, right);
     }
 
-    /** Who was elected instead serves others while the leader's clients ask on (ZAB-R27). */
+    /** Lets a new leader serve writes while the old leader's clients keep reading (ZAB-R27). */
     private void forsakeLeader() {
         SimHost leader = world.leader();
         if (leader == null) {

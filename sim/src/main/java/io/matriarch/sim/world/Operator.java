@@ -16,11 +16,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Changes the members of an ensemble from time to time: takes servers out, the leader too, brings them back, in either role. Where there
- * are blackouts, all servers stop at times in the middle of a change.
+ * Simulates an operator who reconfigures the ensemble at random times. It removes servers, including the leader, and adds them back in
+ * either role. In runs with blackouts, all servers sometimes stop during a reconfiguration.
  */
 final class Operator {
-    /** "super:test", as in Apache's own documentation. */
+    /** The digest of "super:test", as in ZooKeeper's documentation. */
     static final String DIGEST = "super:D/InIHSb7yEEbrWz8b9l71RjZJU=";
 
     private static final Bytes PASSWORD = Bytes.utf8("super:test");
@@ -29,7 +29,7 @@ final class Operator {
     private static final int PATIENCE_MILLIS = 2_000;
     private static final int XID_AUTH = -4;
     private static final int FEWEST_VOTERS = 2;
-    /** Every 100 microseconds a look whether a change is on some disk, for half a second. */
+    /** Poll every 100 microseconds, for half a second, until a reconfiguration is on some disk. */
     private static final long WATCH_NANOS = MILLI / 10;
 
     private static final int WATCHES = 5_000;
@@ -57,8 +57,8 @@ final class Operator {
     }
 
     /**
-     * Compat: an Apache leader goes on although a server has promised a later epoch, and that server can never join it. Ours
-     * gives way then (ZAB-R4); to Apache's leader somebody has to see.
+     * Restarts a ZooKeeper leader that a server cannot join. Compat: such a leader continues although a server has accepted a later epoch,
+     * so an operator must intervene. A Matriarch leader steps down instead (ZAB-R4).
      */
     void restartWhoeverCannotBeJoined() {
         SimHost leader = world.leader();
@@ -75,9 +75,9 @@ final class Operator {
     }
 
     /**
-     * Compat: an Apache server to which two voters were proposed, itself one of them, cannot join who leads without it, although
-     * nobody agreed to that (ELECTION-3.5, ELECTION-3.8; so does 3.9.5). Whoever sees it restarts it, twice if need be: a start deletes
-     * {@code zoo.cfg.dynamic.next}, and the next one knows nothing of it.
+     * Restarts a ZooKeeper server that cannot join the leader. Compat: this happens if the server has seen an uncommitted configuration of
+     * two voters that includes itself (ELECTION-3.5, ELECTION-3.8; also in 3.9.5). A real operator may need two restarts: the first deletes
+     * {@code zoo.cfg.dynamic.next}, and the second starts without it.
      */
     void restartWhoeverIsLockedOut() {
         SimHost leader = world.leader();
@@ -86,7 +86,7 @@ final class Operator {
         }
         for (SimHost host : world.hosts()) {
             long version = host.process() instanceof ApacheProcess process ? process.lockedOutBy() : 0;
-            // A leader of a later epoch would have completed it, had anybody acknowledged it who counts.
+            // If a voter had acknowledged the configuration, the leader of a later epoch would have completed it.
             boolean isInVain = leader.server().configuration().version() < version
                     && new Zxid(version).epoch() < world.observed().epochOf(leader.sid());
             if (isInVain) {
@@ -97,9 +97,9 @@ final class Operator {
     }
 
     /**
-     * Compat: an Apache leader takes the first acknowledgement of whoever joins for that of NEWLEADER, and Apache's learners
-     * acknowledge proposals first at times; what too many acknowledged so is never committed, nor anything behind it
-     * (ZAB-D5). Nobody notices but its clients. Ours acknowledge NEWLEADER first (ZAB-R19).
+     * Restarts a ZooKeeper leader that can no longer commit. Compat: it treats a joining learner's first ack as the ack of NEWLEADER, but
+     * ZooKeeper learners sometimes acknowledge a proposal first. If too many do, that proposal and all later ones never commit (ZAB-D5),
+     * and only clients notice. Matriarch learners acknowledge NEWLEADER first (ZAB-R19).
      */
     void restartWhoeverCommitsNoMore() {
         SimHost leader = world.leader();
@@ -129,7 +129,7 @@ final class Operator {
         }
     }
 
-    /** From when the first server has the next configuration on disk until the last has heard that it is agreed, all of them stop. */
+    /** Stops all servers after the first has stored the new configuration and before the last has learned that it is committed. */
     private void cutOff(int watches) {
         if (isOver || watches == 0) {
             return;
@@ -156,7 +156,7 @@ final class Operator {
         }
     }
 
-    /** Connects to a server, says who it is, asks for one change, and some time later closes its session and hangs up. */
+    /** Connects to a server, authenticates and requests one reconfiguration. Closes the session and disconnects after a delay. */
     void ask(SimProcess process, Request.Reconfig change) {
         world.trace().note(world.heap().nowNanos(), "operator", change.toString());
         LinkId link = new LinkId(links++);
@@ -173,7 +173,7 @@ final class Operator {
         });
     }
 
-    /** The servers that clients use. */
+    /** Returns the Matriarch servers, which are the ones that accept writes from clients. */
     private List<SimHost> ours() {
         return world.hosts().stream()
                 .filter(host -> world.plan().releaseOf(host.sid()) == null)
@@ -199,7 +199,7 @@ final class Operator {
         }
         int other = chance.pick(others.isEmpty() ? voters : others);
         if (mayShrink && chance.hits(0.3)) {
-            // One for another, at once.
+            // Replace one voter by another in a single reconfiguration.
             return new Request.Reconfig(line(other, true), String.valueOf(voter), null, now.version());
         }
         return new Request.Reconfig(line(other, chance.hits(0.8)), null, null, -1);

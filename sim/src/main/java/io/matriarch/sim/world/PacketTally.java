@@ -10,7 +10,7 @@ import io.matriarch.wire.txn.TxnHeader;
 import java.util.HashSet;
 import java.util.Set;
 
-/** What leaders say that is worth counting; what they say to each of their learners once. */
+/** Updates the coverage counters from the packets that leaders send. A packet that is broadcast to all learners counts once. */
 final class PacketTally {
     private static final int SID_SHIFT = 56;
 
@@ -25,7 +25,7 @@ final class PacketTally {
         this.tally = tally;
     }
 
-    /** Server {@code sid} sends this. */
+    /** Counts a packet that server {@code sid} sends. */
     void count(int sid, QuorumPacket packet) {
         switch (packet.type()) {
             case PacketType.DIFF, PacketType.TRUNC, PacketType.SNAP ->
@@ -50,7 +50,7 @@ final class PacketTally {
         }
     }
 
-    /** With local sessions no other session is ever made known to all. */
+    /** Counts session upgrades. With local sessions enabled, every createSession transaction is an upgrade. */
     private void proposed(int leader, TxnHeader header) {
         if (header.type() == OpCode.CREATE_SESSION && upgraded.add(header.clientId())) {
             int home = (int) (header.clientId() >>> SID_SHIFT);

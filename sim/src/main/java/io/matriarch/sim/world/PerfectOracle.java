@@ -1,9 +1,9 @@
 package io.matriarch.sim.world;
 
 /**
- * An oracle as docs/configuration.md wants one, for an ensemble of servers 1 and 2: it names one server at a time, and another only
- * when the one named before is down and the other has everything that anybody may have seen. Observers hear no, which tells
- * them to follow whoever leads.
+ * A correct quorum oracle (docs/configuration.md) for servers 1 and 2. It allows one server at a time to continue alone. It switches only
+ * if that server is down and the other has everything that any client may have seen. Observers always get no, which makes them follow the
+ * current leader.
  */
 final class PerfectOracle {
     private final World world;
@@ -13,12 +13,12 @@ final class PerfectOracle {
         this.world = world;
     }
 
-    /** Whether the server may go on alone, as far as the oracle is concerned. */
+    /** Returns whether the oracle allows the server to continue alone. */
     boolean names(int sid) {
         return named == sid;
     }
 
-    /** The server asks. */
+    /** Answers a query from a server, switching to that server if it is safe. */
     boolean answer(int sid) {
         int other = 3 - sid;
         boolean isVoter = sid <= 2;

@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * An ensemble for people to play with: they say what happens to which server when, and see what comes of it. The same seed and the same
- * happenings give the same course.
+ * An interactive simulation in which the user schedules the faults and observes the result. The same seed and the same actions produce the
+ * same run.
  */
 public final class Playground {
     public static final int MAX_SERVERS = 9;
@@ -31,33 +31,32 @@ public final class Playground {
 
     private final World world;
     private final Witness witness;
-    /** What was on the disks when the processes ended. */
+    /** The last status of each killed server, which describes its disk. */
     private final Map<Integer, PeerStatus> left = new HashMap<>();
 
     /**
-     * An ensemble and its clients.
-     *
-     * @param seed decides all delays
-     * @param clients write all the time; the course is another one with them
+     * The size and seed of a simulated ensemble.
+     * @param seed determines all delays
+     * @param clients the number of clients, which write continuously; changing it changes the run
      */
     public record Ensemble(long seed, int servers, int clients) {}
 
-    /** What happens to a server. */
+    /** An action on a server. */
     public enum Kind {
         KILL,
         START,
-        /** It stands still for three seconds. */
+        /** Pauses the server for three seconds. */
         PAUSE,
-        /** It and the others do not hear one another. */
+        /** Partitions the server from all others. */
         CUT,
-        /** Everybody hears everybody again; the server does not matter. */
+        /** Removes all partitions. The server id is ignored. */
         HEAL
     }
 
-    /** Something that happens at an instant. */
+    /** An action scheduled at a virtual time. */
     public record Happening(long atMillis, Kind kind, int sid) {}
 
-    /** Sees what the servers do, at virtual times. */
+    /** Receives the servers' events with their virtual times. */
     public interface Witness {
         void started(long nanos, ServerId sid, Zxid lastLogged, long currentEpoch, long acceptedEpoch);
 
@@ -65,7 +64,7 @@ public final class Playground {
 
         void told(long nanos, ServerId sid, ServerId to, Notification notification);
 
-        /** A client has the reply to a write that succeeded. */
+        /** Called when a client receives the reply to a successful write. */
         void acknowledged(long nanos);
     }
 
@@ -77,11 +76,10 @@ public final class Playground {
     }
 
     /**
-     * Runs from the start of all servers until {@code untilMillis} of virtual time.
-     *
-     * @param happenings in order of time
-     * @param maxCpuMillis what it may take of a processor, however busy the machine is
-     * @return the virtual time that was reached, in milliseconds: less if it took too long
+     * Starts all servers and runs until {@code untilMillis} of virtual time.
+     * @param happenings the actions, in time order
+     * @param maxCpuMillis the limit on CPU time, which is independent of the machine's load
+     * @return the virtual time reached, in milliseconds; less than {@code untilMillis} if the CPU limit was reached
      */
     public static long run(
             Ensemble ensemble, List<Happening> happenings, long untilMillis, long maxCpuMillis, Witness witness) {

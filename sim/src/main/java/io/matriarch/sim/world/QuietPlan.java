@@ -10,19 +10,19 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A world of ours in which everybody is slow now and then and nobody is lost: pauses and delays stay below what short heartbeats
- * forgive, and nothing else goes wrong. A leader that was established then leads to the end ({@code LEADER_KEPT}).
+ * Creates plans for Matriarch-only runs in which the only faults are pauses and delays below the heartbeat timeout. An established leader
+ * must then lead until the end ({@code LEADER_KEPT}).
  */
 final class QuietPlan {
     private static final long MILLI = 1_000_000;
-    /** syncLimit is 3 at least, and so above every bound of heartbeats. */
+    /** syncLimit is at least 3 ticks, which exceeds every heartbeat timeout. */
     private static final int TICK_MILLIS = 300;
-    /** One force takes at most twenty times as long. */
+    /** A single fsync takes at most twenty times this mean. */
     private static final long FORCE_NANOS = MILLI / 2;
 
     private QuietPlan() {}
 
-    /** The same without what may end a leadership. */
+    /** Derives a plan without anything that could end a leadership. */
     static WorldPlan of(WorldPlan plan, Chance chance) {
         int servers = plan.voters() + plan.observers();
         int minMillis = (int) chance.between(200, 400);
@@ -58,7 +58,10 @@ final class QuietPlan {
                 WorldPlan.Course.QUIET);
     }
 
-    /** The longest pause of a server, and the longest delay of a message: with the pause between heartbeats, three quarters. */
+    /**
+     * Returns the longest pause of a server and the longest delay of a message. Together with the heartbeat interval, they add up to three
+     * quarters of the timeout.
+     */
     static long longestStallMillis(HeartbeatConfig heartbeat) {
         return heartbeat.minMillis() / 4;
     }

@@ -11,17 +11,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is wrong with the quorum ports of servers that are well otherwise: another program has the port, or something between the
- * machines swallows or refuses connections to it, for all servers or for some. Connections that exist stay.
+ * Injects faults into the quorum ports of otherwise healthy servers. Either another program has bound the port, or a firewall drops or
+ * rejects connections from some or all peers. Existing connections are not affected.
  */
 final class QuorumPorts {
-    /** What a server meets with that dials the port. */
+    /** The result of connecting to a faulty port. */
     enum Trouble {
-        /** It is refused. */
+        /** The connection is refused. */
         REFUSES,
-        /** It is connected, and nobody says anything. */
+        /** The connection is accepted but never responds. */
         MUTE,
-        /** Its packets vanish. */
+        /** The packets are dropped. */
         DROPS
     }
 
@@ -32,19 +32,19 @@ final class QuorumPorts {
     private final Map<Way, Trouble> troubles = new HashMap<>();
     private final Set<Integer> taken = new HashSet<>();
 
-    /** From now on {@code from} does not get through to the quorum port of {@code to}. */
+    /** Makes the quorum port of {@code to} unreachable for {@code from}. */
     void trouble(int from, int to, Trouble trouble) {
         troubles.put(new Way(from, to), trouble);
     }
 
-    /** Another program listens on the port of {@code host}, which is not listened on now; the server finds out. */
+    /** Lets another program bind the currently unused port of {@code host}, and notifies the server. */
     void take(World world, SimHost host, Trouble trouble) {
         taken.add(host.sid());
         world.hosts().forEach(other -> trouble(other.sid(), host.sid(), trouble));
         tell(host, TAKEN);
     }
 
-    /** Nothing is wrong with the port of {@code host} any more. */
+    /** Removes all faults from the port of {@code host}. */
     void heal(SimHost host) {
         troubles.keySet().removeIf(way -> way.to() == host.sid());
         if (taken.remove(host.sid())) {
@@ -58,13 +58,13 @@ final class QuorumPorts {
         }
     }
 
-    /** Why the server of {@code sid} cannot listen; null if it can. */
+    /** Returns why server {@code sid} cannot listen, or null if it can. */
     @Nullable
     String problem(int sid) {
         return taken.contains(sid) ? TAKEN : null;
     }
 
-    /** The port of {@code to} as {@code from} finds it. */
+    /** Returns the port of {@code to} with the faults that {@code from} experiences. */
     VirtualNetwork.Acceptor between(int from, int to, VirtualNetwork.Acceptor port) {
         return new VirtualNetwork.Acceptor() {
             @Override
@@ -87,16 +87,16 @@ final class QuorumPorts {
         };
     }
 
-    /** Takes what comes. */
+    /** Discards all messages. */
     private static final class Mute implements StreamEnd {
         @Override
         public void received(Object message) {
-            // nobody reads it
+            // discarded
         }
 
         @Override
         public void closed(String reason) {
-            // nobody is interested
+            // ignored
         }
     }
 }

@@ -28,7 +28,7 @@ import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** One machine: its disk and clock, and the server process that runs on it, if one does. */
+/** A simulated machine, with its disk, its clock, and its server process if one is running. */
 final class SimHost implements ElectionMesh.Port {
     private static final long MILLI = 1_000_000;
 
@@ -107,17 +107,17 @@ final class SimHost implements ElectionMesh.Port {
         return process;
     }
 
-    /** The server that runs; only if one does. */
+    /** Returns the running server. Throws if none is running. */
     HostedServer server() {
         return Objects.requireNonNull(process, "no process");
     }
 
-    /** The core of the process that runs; only if one of ours does. */
+    /** Returns the core of the running process, which must be a Matriarch server. */
     Peer peer() {
         return ((SimProcess) server()).peer();
     }
 
-    /** The disk of an Apache server, in its own terms. */
+    /** Returns the modeled disk of a ZooKeeper server. */
     ApacheDisk apacheDisk() {
         return apacheDisk;
     }
@@ -126,7 +126,7 @@ final class SimHost implements ElectionMesh.Port {
         return checks.server();
     }
 
-    /** What a power loss now would leave of an epoch file. */
+    /** Returns the durable content of an epoch file. */
     @Nullable
     Bytes durableEpoch(String name) {
         return release == null
@@ -134,7 +134,7 @@ final class SimHost implements ElectionMesh.Port {
                 : Bytes.utf8(Long.toString(apacheDisk.epoch(name)));
     }
 
-    /** The current epoch that a process has, or would read if it started now: it may not be forced, and yet stay. */
+    /** Returns the currentEpoch that a process would read now. It may survive a power loss even if it is not fsynced. */
     long seenEpoch() {
         if (release != null) {
             return apacheDisk.epoch("currentEpoch");
@@ -145,7 +145,7 @@ final class SimHost implements ElectionMesh.Port {
                 : Long.parseLong(content.asUtf8().strip());
     }
 
-    /** Whether a server of ours finds a configuration on its disk that is only proposed. */
+    /** Returns whether a Matriarch server has an uncommitted configuration on disk. */
     boolean hasPendingConfiguration() {
         return disk.durableContent("/conf/zoo.cfg.dynamic.next") != null;
     }
@@ -158,9 +158,9 @@ final class SimHost implements ElectionMesh.Port {
         return process != null;
     }
 
-    // --- life and death ----------------------------------------------------------------------------------------------
+    // --- lifecycle ---------------------------------------------------------------------------------------------------
 
-    /** Starts a process from what is on the disk, unless one runs. */
+    /** Starts a process from the state on disk, unless one is running. */
     void start() {
         if (process != null || isAway) {
             return;
@@ -189,7 +189,7 @@ final class SimHost implements ElectionMesh.Port {
         }
     }
 
-    /** The process ends; the machine stays up, so all that was written stays. */
+    /** Kills the process and schedules a restart. The machine stays up, so all written data survives. */
     void kill(String why) {
         if (isSpared(() -> kill(why))) {
             return;
@@ -202,7 +202,7 @@ final class SimHost implements ElectionMesh.Port {
         world.restartLater(this);
     }
 
-    /** The process ends; nobody starts another. */
+    /** Kills the process without scheduling a restart. */
     void stop() {
         HostedServer old = process;
         if (old != null) {
@@ -210,7 +210,7 @@ final class SimHost implements ElectionMesh.Port {
         }
     }
 
-    /** The process ends and comes back after this time. */
+    /** Kills the process and restarts it after this time. */
     void killFor(long nanos) {
         if (isSpared(() -> killFor(nanos))) {
             return;
@@ -227,7 +227,7 @@ final class SimHost implements ElectionMesh.Port {
         }
     }
 
-    /** The machine stops, and the disk loses what was not forced. */
+    /** Cuts the power, so the disk loses data that was not fsynced. */
     void losePower(String when) {
         if (isSpared(() -> losePower(when))) {
             return;
@@ -243,7 +243,7 @@ final class SimHost implements ElectionMesh.Port {
         world.restartLater(this);
     }
 
-    /** The same, and the machine comes back after this time. */
+    /** Cuts the power and restarts the machine after this time. */
     void losePowerFor(long nanos) {
         if (isSpared(() -> losePowerFor(nanos))) {
             return;
@@ -256,7 +256,7 @@ final class SimHost implements ElectionMesh.Port {
         });
     }
 
-    /** A blow that would break what only the server's own release is to blame for comes a moment later. */
+    /** Postpones a fault that would trigger a known bug of this ZooKeeper release. Returns whether it was postponed. */
     private boolean isSpared(Runnable blow) {
         boolean isSpared = process != null && process.mayNotCrash();
         if (isSpared) {
@@ -265,7 +265,7 @@ final class SimHost implements ElectionMesh.Port {
         return isSpared;
     }
 
-    /** The process ends, and comes back on an empty disk. */
+    /** Kills the process and restarts it on an empty disk. */
     void loseDisk() {
         HostedServer old = process;
         if (old != null) {
@@ -297,7 +297,7 @@ final class SimHost implements ElectionMesh.Port {
         }
     }
 
-    /** The operator's leave to begin with an empty database, for those that do not take it (DISK-1.2). */
+    /** Creates the {@code initialize} marker, which allows a server to start with an empty database (DISK-1.2). */
     private void allowEmptyDatabase() {
         DiskFileSystem files = new DiskFileSystem(disk);
         try {
@@ -317,24 +317,24 @@ final class SimHost implements ElectionMesh.Port {
         world.mesh().processGone(sid, isSilent);
     }
 
-    // --- the disk's pace ---------------------------------------------------------------------------------------------
+    // --- disk latency ------------------------------------------------------------------------------------------------
 
     void slowDisk(double factor) {
         forceFactor = factor;
     }
 
-    /** No force that begins from now on ends before so long. */
+    /** Blocks all new fsyncs until {@code nanos} from now. */
     void hangDisk(long nanos) {
         world.trace().note(world.heap().nowNanos(), sid, "its disk hangs for " + nanos / MILLI + " ms");
         hangEndNanos = world.heap().nowNanos() + nanos;
     }
 
-    /** Forces that begin from now on do not hang. */
+    /** Lets new fsyncs complete normally. */
     void endHang() {
         hangEndNanos = 0;
     }
 
-    /** How long the next force takes, until the thread that waits for it runs again. */
+    /** Returns the duration of the next fsync, including the wait for a CPU afterward. */
     long forceNanos() {
         long usual = (long) (forceFactor
                 * (world.plan().forceNanos() / 2
@@ -342,17 +342,17 @@ final class SimHost implements ElectionMesh.Port {
         return usual + Math.max(0, hangEndNanos - world.heap().nowNanos()) + cpuLoad.waitNanos(0);
     }
 
-    /** A force begins, or ends. */
+    /** Records the start or end of an fsync. */
     void setForcing(boolean isForcing) {
         forcingSinceNanos = isForcing ? world.heap().nowNanos() : Long.MAX_VALUE;
     }
 
-    /** Since when a force has not ended; 0 if none has begun. */
+    /** Returns how long the current fsync has been running, or 0 if there is none. */
     long forcingNanos() {
         return forcingSinceNanos == Long.MAX_VALUE ? 0 : world.heap().nowNanos() - forcingSinceNanos;
     }
 
-    /** How long writing a piece of a file takes. */
+    /** Returns the time to write one piece of a file. */
     long fileNanos() {
         return chance.between(MILLI / 50, MILLI);
     }
@@ -384,7 +384,7 @@ final class SimHost implements ElectionMesh.Port {
         });
     }
 
-    /** A port of whatever process runs when a dial arrives. */
+    /** A port that belongs to the process that is running when a connection attempt arrives. */
     private final class ProcessPort implements VirtualNetwork.Acceptor {
         private final Predicate<HostedServer> isOpen;
         private final BiFunction<HostedServer, Stream, StreamEnd> acceptance;
@@ -427,7 +427,7 @@ final class SimHost implements ElectionMesh.Port {
         }
     }
 
-    /** Only where a process of ours runs, if one does. */
+    /** Delivers a raw election frame if a Matriarch process is running. */
     void frame(int from, Bytes body) {
         if (process instanceof SimProcess ours) {
             ours.frame(from, body);
@@ -445,7 +445,7 @@ final class SimHost implements ElectionMesh.Port {
         }
     }
 
-    /** The same, if that process serves and takes it at once. */
+    /** Delivers a raw election frame only if a Matriarch process is serving and can process it immediately. */
     void frameIfServing(int from, Bytes body) {
         if (process instanceof SimProcess ours && ours.isServing() && ours.isIdle()) {
             ours.frame(from, body);

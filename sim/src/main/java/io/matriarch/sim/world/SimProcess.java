@@ -24,7 +24,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One life of a server: the core, stepped with one event at a time, and the host that performs its effects. */
+/** One process of a Matriarch server: the core, which processes one event at a time, and the host that performs its effects. */
 final class SimProcess implements HostedServer {
     private static final long MILLI = 1_000_000;
 
@@ -40,13 +40,13 @@ final class SimProcess implements HostedServer {
     private boolean isGone;
     private boolean isPaused;
     private boolean isStepping;
-    /** Whether the server's thread has something to do and waits for a processor. */
+    /** Whether the server's thread is runnable and waiting for a CPU. */
     private boolean isWaiting;
 
     private int eventsInLastTurn;
     private EventHeap.@Nullable Scheduled wakeUp;
 
-    /** Starts: recovery, then the core. */
+    /** Runs recovery and then starts the core. */
     SimProcess(SimHost host, int incarnation) {
         this.host = host;
         this.world = host.world();
@@ -56,7 +56,8 @@ final class SimProcess implements HostedServer {
         PeerConfig config = world.plan().configOf(host.sid(), storage.committed(), storage.lastSeen());
         config.electionAlgorithm(world.parts().algorithm());
         this.peer = new Peer(world.parts().tuning().apply(config), storage.recovered(), seed, now());
-        // It has something to say to the core at once, and there may be none: the power may go during recovery.
+        // Create the links last. They immediately send an event to the core, which does not exist if power is lost
+        // during recovery.
         this.links = new HostLinks(host, this);
         world.datagrams().checks().restarted(host.sid());
         after(0, () -> deliver(new Event.TimePassed()));
@@ -70,7 +71,7 @@ final class SimProcess implements HostedServer {
         return links;
     }
 
-    /** Whether it takes what comes at once. */
+    /** Returns whether an event would be processed immediately. */
     boolean isIdle() {
         return !isPaused && !isStepping && inbox.isEmpty() && !host.cpuLoad().isLoaded();
     }
@@ -105,7 +106,7 @@ final class SimProcess implements HostedServer {
         deliver(new Event.TransferRequested(0, new ServerId(sid)));
     }
 
-    // --- what it is --------------------------------------------------------------------------------------------------
+    // --- state -------------------------------------------------------------------------------------------------------
 
     @Override
     public boolean mayNotCrash() {
@@ -181,7 +182,7 @@ final class SimProcess implements HostedServer {
         }
     }
 
-    /** Does {@code work} later, unless this life has ended then. */
+    /** Runs {@code work} after the delay, unless the process has ended by then. */
     void after(long nanos, Runnable work) {
         world.heap().after(nanos, () -> {
             if (!isGone) {
@@ -190,7 +191,7 @@ final class SimProcess implements HostedServer {
         });
     }
 
-    /** Does something on the disk; a power loss ends this life, a failure is told to the core. */
+    /** Runs a disk operation. A power loss ends the process, and a disk failure is reported to the core. */
     void onDisk(Runnable work) {
         if (isGone) {
             return;
@@ -304,11 +305,11 @@ final class SimProcess implements HostedServer {
     private void scheduleWakeUp() {
         deadlineNanos = peer.deadlineNanos();
         if (deadlineNanos == Long.MAX_VALUE) {
-            return; // a wake-up that is under way finds that out
+            return; // a wake-up that is already scheduled will find nothing to do
         }
         long at = Math.max(host.clock().toVirtual(deadlineNanos), world.heap().nowNanos() + 1);
         if (wakeUp != null && wakeUp.nanos() <= at) {
-            return; // deadlines mostly move away: the one that comes too early sees to the rest
+            return; // deadlines usually move later; the early wake-up schedules the next one
         }
         if (wakeUp != null) {
             wakeUp.cancel();
@@ -350,7 +351,7 @@ final class SimProcess implements HostedServer {
         wire.received(from, notification);
     }
 
-    /** A frame as it came, which may be anything. */
+    /** Handles a raw frame, which may be malformed. */
     void frame(int from, Bytes body) {
         try {
             wire.received(from, body);

@@ -2,7 +2,7 @@ package io.matriarch.sim.world;
 
 import io.matriarch.sim.time.Chance;
 
-/** What happens in a quiet world ({@link QuietPlan}): messages are late and servers pause, one at a time. */
+/** Injects the faults of a {@link QuietPlan} run: delayed messages, and pauses of one server at a time. */
 final class Stalls {
     private static final long MILLI = 1_000_000;
 
@@ -38,7 +38,7 @@ final class Stalls {
         });
     }
 
-    /** The leader every other time. */
+    /** Pauses the leader in half of the cases, and otherwise a random server. */
     private void pauseSomebody() {
         SimHost leader = world.leader();
         SimHost host = leader != null && chance.hits(0.5) ? leader : chance.pick(world.hosts());

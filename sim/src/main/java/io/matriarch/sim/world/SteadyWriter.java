@@ -15,14 +15,14 @@ import io.matriarch.wire.client.Request;
 import java.util.function.LongConsumer;
 
 /**
- * A client that only writes: the next write follows a moment after the reply, at any server once its own is gone. {@link SimClient}
- * draws what it does, to find faults; here each gap comes from the ensemble.
+ * A client that writes continuously, with a short pause after each reply, and reconnects to a random server after a failure. Unlike with
+ * {@link SimClient}, whose behavior is random, every gap between its writes is caused by the ensemble.
  */
 final class SteadyWriter implements VirtualNetwork.Dialler {
     private static final long MILLI = 1_000_000;
     private static final long THINK_NANOS = 10 * MILLI;
     private static final int TIMEOUT_MILLIS = 30_000;
-    /** To the root, which is always there. */
+    /** Writes to the root, which always exists. */
     private static final Request WRITE = new Request.SetData("/", Bytes.utf8("written"), -1);
 
     private final World world;
@@ -34,7 +34,10 @@ final class SteadyWriter implements VirtualNetwork.Dialler {
     private long lastZxidSeen;
     private int lastXid;
 
-    /** @param acknowledged takes the virtual time, in nanoseconds, of each reply to a write that succeeded */
+    /**
+     * Creates a writer.
+     * @param acknowledged receives the virtual time of each successful write, in nanoseconds
+     */
     SteadyWriter(World world, int number, Chance chance, LongConsumer acknowledged) {
         this.world = world;
         this.node = SimClient.FIRST + number;
@@ -42,7 +45,7 @@ final class SteadyWriter implements VirtualNetwork.Dialler {
         this.acknowledged = acknowledged;
     }
 
-    /** Looks for a server, and writes from then on. */
+    /** Connects to a random server and starts writing. */
     void connect() {
         world.heap().after(chance.between(1, 20) * MILLI, () -> {
             int sid = 1 + chance.below(world.hosts().size());
@@ -80,7 +83,7 @@ final class SteadyWriter implements VirtualNetwork.Dialler {
                 world.heap().after(THINK_NANOS, this::write);
             } else {
                 ConnectResponse response = ConnectResponse.decode((Bytes) message);
-                sessionId = response.sessionId(); // 0 if it has expired: the next connection begins a new one
+                sessionId = response.sessionId(); // 0 if the session has expired; the next connection opens a new one
                 password = response.passwd();
                 isEstablished = sessionId != 0;
                 if (isEstablished) {

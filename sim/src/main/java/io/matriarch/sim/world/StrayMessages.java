@@ -9,13 +9,13 @@ import io.matriarch.wire.election.PeerState;
 import java.util.List;
 
 /**
- * What comes to the election port of a server of ours and is of no use: frames that cannot be read, from members and from
- * others, and words of servers that are no members (ELECTION-2.5, ELECTION-8.11). None of it claims to be a member's word.
+ * Sends invalid input to the election port of a Matriarch server: malformed frames from members and non-members, and notifications from
+ * non-members (ELECTION-2.5, ELECTION-8.11). It never forges a valid notification from a member.
  */
 final class StrayMessages {
     private static final long MILLI = 1_000_000;
     private static final int STRANGER = 99;
-    /** Above every round and epoch of a world. */
+    /** Higher than any round or epoch in a run. */
     private static final int HIGH = 1_000_000;
 
     private final World world;
@@ -26,7 +26,7 @@ final class StrayMessages {
         this.chance = chance;
     }
 
-    /** A few frames, one after the other. */
+    /** Sends a few frames in sequence. */
     void visit(SimHost host) {
         long at = 0;
         for (int left = (int) chance.between(1, 6); left > 0; left--) {
@@ -46,7 +46,7 @@ final class StrayMessages {
         }
     }
 
-    /** Too short, or with a state that is none, or with less of a configuration than it says. */
+    /** Returns a frame that is too short, has an invalid state, or has a truncated configuration. */
     private Bytes unreadable() {
         byte[] bytes = new byte[(int) chance.between(0, 60)];
         for (int i = 0; i < bytes.length; i++) {
@@ -54,12 +54,12 @@ final class StrayMessages {
         }
         boolean isLong = bytes.length >= 4;
         if (isLong) {
-            bytes[0] = -1; // no state is negative
+            bytes[0] = -1; // a negative state is invalid
         }
         return Bytes.wrap(bytes);
     }
 
-    /** It votes for itself or for a member, in a high round, with a history above all, and brings a configuration. */
+    /** Returns a non-member's vote for itself or a member, often in a high round, with the highest history and a configuration. */
     private Notification word(boolean isConfigurationRead) {
         PeerState state =
                 chance.pick(List.of(PeerState.LOOKING, PeerState.LOOKING, PeerState.FOLLOWING, PeerState.LEADING));
@@ -76,8 +76,8 @@ final class StrayMessages {
     }
 
     /**
-     * Where members change, servers that look for a leader take over what they can read, as Apache's do: it is to be none there.
-     * To those that serve it may be one.
+     * Returns a valid or an unparsable configuration. With reconfiguration enabled, a looking server adopts any valid one, as ZooKeeper
+     * does, so it must get the unparsable one. A serving server can get either.
      */
     private static String configuration(boolean isRead) {
         String version = "version=" + Long.toHexString(Zxid.of(HIGH, 1).value());

@@ -5,50 +5,50 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * How often what was reached in a world, by group and name: kinds of servers, faults, synchronizations, epochs led. A
- * search that never reaches something proves nothing about it.
+ * Coverage counters by group and name, such as server kinds, faults, synchronizations and epochs. A simulation proves nothing about a
+ * situation that it never reaches.
  */
 public final class Tally {
     /** Servers that took part, by kind. */
     public static final String SERVERS = "servers";
-    /** Faults that struck. */
+    /** Injected faults. */
     public static final String FAULTS = "faults";
-    /** How learners were brought to their leader's history, leader's kind first. */
+    /** Synchronizations of learners, by the leader's kind and the method. */
     public static final String SYNCS = "syncs";
-    /** What became of wishes that another server should lead. */
+    /** The outcomes of leadership transfer requests. */
     public static final String TRANSFERS = "transfers";
-    /** Configurations that were agreed, by the kind of the leader and whether it gave the lead away with them. */
+    /** Committed reconfigurations, by the leader's kind and whether they designated another leader. */
     public static final String CONFIGURATIONS = "configurations";
-    /** Epochs that began, by the leader's kind. */
+    /** Epochs started, by the leader's kind. */
     public static final String LED = "epochs led";
 
-    /** Local sessions that became known to all, the kind of their server first, and of the leader. */
+    /** Local sessions upgraded to global ones, by the kinds of their server and of the leader. */
     public static final String UPGRADES = "local session upgrades";
 
-    /** Clients that were served without a quorum, by the kind of server. */
+    /** Read-only sessions, by server kind. */
     public static final String READERS = "read-only sessions";
 
-    /** Connections of observers to followers, the observer's kind first. */
+    /** Connections from observers to followers, by the kinds of the observer and of the follower. */
     public static final String OBSERVING = "observers at followers";
 
     private final SortedMap<String, SortedMap<String, Long>> groups = new TreeMap<>();
 
-    /** One more. */
+    /** Increments a counter. */
     public void count(String group, String name) {
         add(group, name, 1);
     }
 
-    /** Adds everything that {@code other} counted. */
+    /** Adds all counters of {@code other}. */
     public void addAll(Tally other) {
         other.groups.forEach((group, names) -> names.forEach((name, count) -> add(group, name, count)));
     }
 
-    /** How often {@code name} was reached. */
+    /** Returns the value of a counter. */
     public long of(String group, String name) {
         return groups.getOrDefault(group, Collections.emptySortedMap()).getOrDefault(name, 0L);
     }
 
-    /** By group, by name. */
+    /** Returns all counters by group and name. */
     public SortedMap<String, SortedMap<String, Long>> groups() {
         return Collections.unmodifiableSortedMap(groups);
     }

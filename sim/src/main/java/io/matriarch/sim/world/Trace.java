@@ -6,9 +6,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One line per step, and a hash over all steps: equal seeds must give equal hashes. Each costs time only if asked for.
- */
+/** Produces the text of each step and a hash of all steps. The same seed must produce the same hash. Both are computed only on request. */
 final class Trace {
     private static final long PRIME = 0x100000001B3L;
 
@@ -22,7 +20,7 @@ final class Trace {
         this.isHashing = isHashing;
     }
 
-    /** Hears of each step what came of it. */
+    /** Receives the effects of each step. */
     interface Follower {
         void stepped(long nanos, int sid, List<Effect> effects);
     }
@@ -48,12 +46,12 @@ final class Trace {
         }
     }
 
-    /** Whether it is worth while to make text. */
+    /** Returns whether the trace text is requested. */
     boolean isRead() {
         return sink != null;
     }
 
-    /** Something that the world does to a server. */
+    /** Adds a note about an action of the simulator, such as a fault. */
     void note(long nanos, int sid, String what) {
         note(nanos, "s" + sid, what);
     }
@@ -71,7 +69,7 @@ final class Trace {
     private void hashStep(long nanos, int sid, Event event, List<Effect> effects) {
         mix(nanos);
         mix(sid);
-        // The tree of a reloaded database has no text of its own.
+        // The tree of a reloaded database has no deterministic toString.
         mix(event instanceof Event.Reloaded ? TraceText.of(event) : event.toString());
         for (Effect effect : effects) {
             mix(effect.toString());

@@ -13,13 +13,13 @@ import io.matriarch.wire.quorum.QuorumPacket;
 import io.matriarch.wire.txn.Txn;
 import java.util.Locale;
 
-/** Events and effects as people read them. */
+/** Formats events and effects for the trace. */
 final class TraceText {
     private static final double NANOS_PER_SECOND = 1e9;
 
     private TraceText() {}
 
-    /** "  12.345678 s2 ". */
+    /** Starts a line with the time and the actor, such as " 12.345678 s2 ". */
     static StringBuilder start(long nanos, String who) {
         return new StringBuilder(String.format(Locale.ROOT, "%11.6f %-5s ", nanos / NANOS_PER_SECOND, who));
     }

@@ -23,8 +23,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One ensemble with its clients, from one seed. {@link #run} lets it live under faults for a while, heals everything,
- * and demands that it comes to rest: one leader, equal trees, writes that succeed.
+ * One simulation run: an ensemble and its clients, generated from one seed. {@link #run} injects faults for a while and then removes them.
+ * The ensemble must then converge to one leader and equal trees, and accept writes.
  */
 public final class World {
     private static final long SECOND = 1_000_000_000L;
@@ -59,16 +59,17 @@ public final class World {
     private boolean isHealed;
 
     /**
-     * @param seed decides everything
-     * @param faults what may be drawn
-     * @param sink takes the trace, line by line; null for none
-     * @param isHashing whether {@link WorldResult#traceHash} is wanted
+     * Creates a run with a random plan.
+     * @param seed determines the whole run
+     * @param faults the faults that can be injected
+     * @param sink receives the trace line by line; null for no trace
+     * @param isHashing whether to compute {@link WorldResult#traceHash}
      */
     public World(long seed, Set<Fault> faults, WorldParts parts, @Nullable Consumer<String> sink, boolean isHashing) {
         this(seed, DatagramPlan.drawn(new Chance(seed).fork("plan"), faults, parts), parts, sink, isHashing);
     }
 
-    /** With a plan that was not drawn; {@code seed} decides the rest. */
+    /** Creates a run with a given plan. {@code seed} determines everything else. */
     World(long seed, WorldPlan plan, WorldParts parts, @Nullable Consumer<String> sink, boolean isHashing) {
         this.chance = new Chance(seed);
         this.parts = parts;
@@ -112,7 +113,7 @@ public final class World {
         this.datagrams = new Datagrams(this, chance.fork("datagrams"));
     }
 
-    /** Lives through {@code faultyMillis} of virtual time with faults, and then until it has come to rest. */
+    /** Runs with faults for {@code faultyMillis} of virtual time, and then without faults until the ensemble converges. */
     public WorldResult run(long faultyMillis) {
         InvariantViolation violation = null;
         try {
@@ -137,7 +138,7 @@ public final class World {
         Chance starts = chance.fork("starts");
         boolean hasLatecomer = starts.hits(0.4);
         for (SimHost host : hosts) {
-            // Who comes late may find that the others' logs begin after its own end.
+            // A server that starts late may find that the others' logs begin after the end of its own.
             boolean isLate = hasLatecomer && host == hosts.get(hosts.size() - 1);
             heap.after(starts.between(0, (isLate ? 9_000 : 500) * MILLI), host::start);
         }
@@ -169,7 +170,7 @@ public final class World {
         observed.clients().atEnd();
     }
 
-    /** Of ours; whoever they follow has led an epoch before. */
+    /** Checks that each Matriarch server's configuration has a version. Its leader has established an epoch by now, which assigns one. */
     private void requireLabels() {
         for (SimHost host : hosts) {
             boolean isLabelled = host.server().configuration().version() > 0;
@@ -294,7 +295,7 @@ public final class World {
                 plan.apache().isEmpty());
     }
 
-    // --- for the other parts of the world ----------------------------------------------------------------------------
+    // --- for the other components ------------------------------------------------------------------------------------
 
     EventHeap heap() {
         return heap;
@@ -352,7 +353,7 @@ public final class World {
         return clients;
     }
 
-    /** The checks of the next server, in the order of sids. */
+    /** Creates the checks for the next server, in order of server id. */
     ServerChecks nextServerChecks() {
         int sid = nextServerChecks++;
         ServerChecks checks = observed.server(sid);
@@ -363,7 +364,7 @@ public final class World {
         return checks;
     }
 
-    /** Counts what a server says that is worth counting. */
+    /** Updates the coverage counters for a sent packet. */
     void count(int sid, QuorumPacket packet) {
         packets.count(sid, packet);
     }
@@ -372,7 +373,7 @@ public final class World {
         return quorumPorts;
     }
 
-    /** Dials a port for learners, through whatever stands before it. */
+    /** Connects to a quorum port, subject to the injected port faults. */
     void dialQuorumPort(int from, int to, VirtualNetwork.Dialler dialler) {
         network.dial(from, to, quorumPorts.between(from, to, hosts.get(to - 1).quorumPort()), dialler);
     }
@@ -381,13 +382,13 @@ public final class World {
         network.dial(from, to, port.apply(hosts.get(to - 1)), dialler);
     }
 
-    /** A server that went down comes back some time later; soon once everything is healed. */
+    /** Schedules the restart of a server after a random downtime, or after a short one once the faults have ended. */
     void restartLater(SimHost host) {
         long delay = isHealed ? 100 * MILLI : misfortune.downNanos();
         heap.after(delay, host::start);
     }
 
-    /** A leader, if one serves. */
+    /** Returns an established leader, or null if there is none. */
     @Nullable
     SimHost leader() {
         for (SimHost host : hosts) {

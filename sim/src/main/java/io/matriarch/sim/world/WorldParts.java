@@ -6,14 +6,14 @@ import io.matriarch.storage.FileSystem;
 import java.util.function.UnaryOperator;
 
 /**
- * Parts of a server that tests replace by broken ones, to see that the checks bite. {@link #CORRECT} everywhere else.
- *
- * @param fileSystem what stands between storage and the disk
- * @param tuning the quorum rule and the rules of elections
- * @param storedReport when the host says that storage effects are durable
- * @param bias what worlds are drawn
- * @param electionPort what hosts do with frames that they cannot read, and with what they said last
- * @param algorithm how all servers elect
+ * The server components that tests replace with broken ones, to verify that the checks detect the defects. All other code uses {@link
+ * #CORRECT}.
+ * @param fileSystem wraps the file system between storage and the disk
+ * @param tuning changes the quorum rule and the election rules
+ * @param storedReport when the host reports storage effects as durable
+ * @param bias the kind of runs to generate
+ * @param electionPort how hosts handle malformed frames and resend notifications
+ * @param algorithm the election algorithm of all servers
  */
 public record WorldParts(
         UnaryOperator<FileSystem> fileSystem,
@@ -22,54 +22,54 @@ public record WorldParts(
         Bias bias,
         ElectionPort electionPort,
         ElectionAlgorithm algorithm) {
-    /** What a host does on the election port. */
+    /** The behavior of a host's election port. */
     public enum ElectionPort {
-        /** It passes over what it cannot read. */
+        /** Ignores malformed frames. */
         CORRECT,
-        /** It does not say again on a new connection what it said last on the one before (ZOOKEEPER-481, ZOOKEEPER-512). */
+        /** Does not resend the last notification on a new connection (ZOOKEEPER-481, ZOOKEEPER-512). */
         FORGETS_LAST_WORD,
-        /** What it cannot read ends its hearing (ZOOKEEPER-3769). */
+        /** Stops receiving after a malformed frame (ZOOKEEPER-3769). */
         DEAFENED_BY_MALFORMED,
-        /** What it cannot read ends its process (ZOOKEEPER-547, ZOOKEEPER-893, ZOOKEEPER-2186). */
+        /** Crashes on a malformed frame (ZOOKEEPER-547, ZOOKEEPER-893, ZOOKEEPER-2186). */
         ENDED_BY_MALFORMED
     }
 
     /** When a host reports {@code Stored}. */
     public enum StoredReport {
         AFTER_FORCE,
-        /** A lie. */
+        /** A defect: reports durability before the fsync. */
         BEFORE_FORCE
     }
 
-    /** What worlds are drawn. */
+    /** The kind of runs to generate. */
     public enum Bias {
-        /** All sorts. */
+        /** All kinds. */
         NONE,
-        /** Every ensemble has Apache servers; most voters are. */
+        /** Mixed ensembles in which most voters are ZooKeeper servers. */
         MIXED,
-        /** The same, and the members of every ensemble change. */
+        /** Mixed ensembles with reconfiguration. */
         MIXED_RECONFIGURED,
-        /** Every ensemble has Apache servers and observers, and followers serve those. */
+        /** Mixed ensembles with observers and observer masters. */
         MIXED_OBSERVED,
-        /** Every ensemble has Apache servers and grants local sessions, and readers come without a quorum. */
+        /** Mixed ensembles with local sessions and read-only mode. */
         MIXED_SESSIONS,
-        /** Every ensemble decides by groups and weights. */
+        /** Ensembles with hierarchical quorums (groups and weights). */
         WEIGHTED,
-        /** Every ensemble has observers. */
+        /** Ensembles with observers. */
         OBSERVED,
-        /** The members of every ensemble change. */
+        /** Ensembles with reconfiguration. */
         RECONFIGURED,
-        /** In every ensemble some servers give learners what is on disk, and the others snapshots. */
+        /** Ensembles in which some servers synchronize learners from the log on disk, and the others send snapshots. */
         UNLIKE,
-        /** In every ensemble all servers are ours, slow at times, and never lost. */
+        /** Matriarch-only ensembles whose only faults are short pauses and delays. */
         QUIET,
-        /** In every ensemble all servers are ours, and leaders' disks hang. */
+        /** Matriarch-only ensembles whose leaders' disks hang. */
         HANGING,
-        /** Every ensemble is ours and grants local sessions, and readers come without a quorum. */
+        /** Matriarch-only ensembles with local sessions and read-only mode. */
         SESSIONS
     }
 
-    /** All sorts of worlds. */
+    /** Creates parts for all kinds of runs. */
     public WorldParts(
             UnaryOperator<FileSystem> fileSystem, UnaryOperator<PeerConfig> tuning, StoredReport storedReport) {
         this(fileSystem, tuning, storedReport, Bias.NONE);
@@ -83,22 +83,22 @@ public record WorldParts(
         this(fileSystem, tuning, storedReport, bias, ElectionPort.CORRECT, ElectionAlgorithm.FAST);
     }
 
-    /** The same in other worlds. */
+    /** Returns a copy with another bias. */
     public WorldParts withBias(Bias other) {
         return new WorldParts(fileSystem, tuning, storedReport, other, electionPort, algorithm);
     }
 
-    /** The same with another election port. */
+    /** Returns a copy with another election port behavior. */
     public WorldParts withElectionPort(ElectionPort other) {
         return new WorldParts(fileSystem, tuning, storedReport, bias, other, algorithm);
     }
 
-    /** The same where votes are datagrams. */
+    /** Returns a copy that uses a UDP election algorithm. */
     public WorldParts withDatagrams(ElectionAlgorithm other) {
         return new WorldParts(fileSystem, tuning, storedReport, Bias.SESSIONS, electionPort, other);
     }
 
-    /** Nothing replaced. */
+    /** The correct components. */
     public static final WorldParts CORRECT =
             new WorldParts(UnaryOperator.identity(), UnaryOperator.identity(), StoredReport.AFTER_FORCE);
 }

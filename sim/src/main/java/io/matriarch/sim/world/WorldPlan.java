@@ -36,20 +36,18 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one seed draws before anything happens.
- *
- * @param voters servers 1, 2, … of this number are participants
- * @param hasOracle whether they are two, of which an oracle names one
- * @param weights of the voters, in the order of their ids, where groups decide: servers 1 and 4, 2 and 5, 3; empty for a
- *     majority
- * @param observers the servers behind them, which only observe
- * @param observing where those connect, and how long they wait before
- * @param isReconfigurable whether an operator changes the members from time to time
- * @param apache which servers are Apache's, and of what release; the others are ours, server 1 or another voter at least
- * @param sessionRules the same for all servers of ours
- * @param sessionGrainMillis to a multiple of what sessions last longer than their timeout
- * @param course what goes wrong, and what is demanded therefore
- * @param isUnlike whether only servers of even id give learners what is in their log; memory holds little then
+ * The parameters of a run, generated from its seed before the run starts.
+ * @param voters the number of participants, which have the ids 1, 2, …
+ * @param hasOracle whether there are two voters and a quorum oracle
+ * @param weights the voters' weights in id order, for the groups {1, 4}, {2, 5} and {3}; empty for majority quorums
+ * @param observers the number of observers, whose ids follow those of the voters
+ * @param observing where observers connect, and their delay before connecting
+ * @param isReconfigurable whether an operator reconfigures the ensemble at random times
+ * @param apache the ZooKeeper servers and their releases; the others, including at least one voter, are Matriarch
+ * @param sessionRules the session settings of all Matriarch servers
+ * @param sessionGrainMillis the granularity to which session expiry is rounded up
+ * @param course the kind of faults, which determines the additional invariants
+ * @param isUnlike whether only servers with even ids synchronize learners from their log; the in-memory window is then small
  */
 record WorldPlan(
         int voters,
@@ -79,23 +77,23 @@ record WorldPlan(
         ZnodeConfig znodes,
         boolean isUnlike,
         Course course) {
-    /** What goes wrong. */
+    /** The kind of faults in a run. */
     enum Course {
-        /** Faults as they are drawn. */
+        /** Random faults. */
         USUAL,
-        /** Nothing, but everybody is slow at times ({@link QuietPlan}). */
+        /** Only short pauses and delays ({@link QuietPlan}). */
         QUIET,
-        /** Nothing, but that leaders' disks hang ({@link HangingPlan}). */
+        /** Only hanging disks, mostly the leader's ({@link HangingPlan}). */
         HANGING
     }
 
-    /** As our servers are told; Apache's know ticks only. */
+    /** The fine granularity of session expiry on Matriarch servers. ZooKeeper always uses ticks. */
     private static final int FINE_GRAIN_MILLIS = 10;
 
     private static final long MILLI = 1_000_000;
     private static final int MIXED_TICK_MILLIS = 80;
     private static final int SLOW_DIAL_MILLIS = 1_500;
-    /** Who draws special worlds and allows so few faults wants to see all of them. */
+    /** A biased run that allows at most this many faults uses all of them. */
     private static final int DIRECTED_FAULTS = 5;
 
     private static final int UNLIKE_WINDOW = 3;
@@ -118,7 +116,7 @@ record WorldPlan(
         SortedMap<Integer, ApacheRelease> apache =
                 hasOracle ? new TreeMap<>() : drawApache(chance.fork("apache"), voters, observers, bias);
         if (!apache.isEmpty()) {
-            tickMillis = 2 * tickMillis + MIXED_TICK_MILLIS; // Apache's waits are constants of 100 to 1000 ms
+            tickMillis = 2 * tickMillis + MIXED_TICK_MILLIS; // ZooKeeper's delays are constants of 100 to 1000 ms
         }
         List<Long> weights = hasOracle || bias == WorldParts.Bias.MIXED_RECONFIGURED
                 ? List.of()
@@ -167,7 +165,10 @@ record WorldPlan(
         return isHanging && voters > 2 ? HangingPlan.of(plan, hanging) : plan;
     }
 
-    /** In two of five ensembles that decide by majority; mixed ones draw from a stream of their own, and in plain worlds only. */
+    /**
+     * Enables reconfiguration in 40% of the ensembles with majority quorums. Mixed ensembles use a separate random stream, and only with
+     * some biases.
+     */
     private static boolean drawReconfigurable(Chance chance, boolean isMixed, WorldParts.Bias bias) {
         return switch (bias) {
             case RECONFIGURED -> !isMixed;
@@ -178,15 +179,16 @@ record WorldPlan(
         };
     }
 
-    /** A follower of 3.5.10 waits a second before it dials its leader again, which must still be there (seed 12004345). */
+    /** A 3.5.10 follower waits one second before it reconnects, and its leader must still be waiting then (seed 12004345). */
     private static int leastInitLimit(SortedMap<Integer, ApacheRelease> apache, int tickMillis) {
         boolean hasSlowDiallers = apache.containsValue(ApacheRelease.R3_5_10);
         return hasSlowDiallers ? SLOW_DIAL_MILLIS / tickMillis + 1 : 0;
     }
 
     /**
-     * Seed 20014683: an Apache server without weight that looks for a leader speaks only after a silence, and another that
-     * looks again at the end of each epoch never lets it have one; no vote of theirs betters the other's (ELECTION-3.3).
+     * Returns whether short epochs are possible. They can livelock two ZooKeeper servers with zero weight (seed 20014683). One sends its
+     * vote only after a period of silence, which the other prevents by looking again at the end of each epoch. Neither vote beats the other
+     * (ELECTION-3.3).
      */
     private static boolean mayEndEpochs(Set<Integer> apache, List<Long> weights) {
         return apache.stream()
@@ -195,7 +197,7 @@ record WorldPlan(
                 < 2;
     }
 
-    /** In every fourth world of ours znodes may have a time to live; the model of Apache's servers knows none. */
+    /** Enables TTL znodes in a quarter of the Matriarch-only runs. The ZooKeeper model does not support them. */
     private static ZnodeConfig drawZnodes(Chance chance, boolean isMixed) {
         if (isMixed || !chance.hits(0.25)) {
             return ZnodeConfig.DEFAULT;
@@ -206,7 +208,7 @@ record WorldPlan(
                 .withRemoval(new ZnodeConfig.Removal(chance.between(50, 500), perMinute, 0));
     }
 
-    /** In every third world some servers are to lead rather than others. */
+    /** Assigns leader priorities in about a third of the runs. */
     private static List<Standing> drawStandings(Chance chance, int servers) {
         boolean isDrawn = chance.hits(0.3);
         return IntStream.range(0, servers)
@@ -214,7 +216,7 @@ record WorldPlan(
                 .toList();
     }
 
-    /** Whether of all servers that may lead this one, or its equal, is to; only where all of them can follow it. */
+    /** Returns whether this server has the highest leader priority. Always true in runs where priorities cannot be enforced. */
     boolean isPreferred(int sid) {
         boolean isDecided = apache.isEmpty() && !isReconfigurable && weights.isEmpty();
         return !isDecided || IntStream.rangeClosed(1, voters).allMatch(other -> rankOf(other) <= rankOf(sid));
@@ -226,8 +228,8 @@ record WorldPlan(
     }
 
     /**
-     * The default, none, or bounds so low that pauses and slow disks go beyond them. With an oracle a server does without,
-     * whatever it is told: which of the two may lead is the oracle's word, of which a leader that both elected hears nothing.
+     * Chooses the default heartbeats, none, or timeouts so low that pauses and slow disks exceed them. With an oracle, a server always
+     * disables heartbeats: the oracle decides which server may lead, and a leader that both servers elected does not learn that decision.
      */
     private static HeartbeatConfig drawHeartbeat(Chance chance) {
         if (chance.hits(0.4)) {
@@ -238,17 +240,18 @@ record WorldPlan(
     }
 
     /**
-     * Short windows, so that learners are given what is on disk; sometimes never that, sometimes only if it is short. Epochs that a leader leaves
-     * over the links it has, or, where few of its followers can follow it there, by an election. Snapshots in one piece, or in many.
+     * Chooses the replication settings. In-memory windows are often short, so that learners are synchronized from disk; that is sometimes
+     * disabled or limited by size. Epochs can be short. They end with a rollover on the existing connections, or with an election if too
+     * few followers support rollover. Snapshots have one piece or many.
      */
     private static ReplicationConfig drawReplication(Chance chance, boolean isMixed, boolean mayEndEpochs) {
-        // Every fifth ensemble forgets: whoever missed more than a few transactions gets a snapshot.
+        // In a fifth of the ensembles, a learner that missed more than a few transactions gets a snapshot.
         boolean isForgetful = chance.hits(0.2);
         int most = isForgetful ? 3 : 40;
         int windowEntries = !isForgetful && chance.hits(0.3)
                 ? ReplicationConfig.DEFAULT.windowEntries()
                 : (int) chance.between(1, most);
-        // Apache's learners lose their link at the end of an epoch: it is to last for more than their election.
+        // ZooKeeper learners are disconnected at the end of an epoch, so an epoch must outlast their election.
         long leastIds = isMixed ? 200 : 10;
         long drawnEnd = chance.hits(0.5) ? ReplicationConfig.DEFAULT.rollOverAt() : chance.between(leastIds, 400);
         long rollOverAt = mayEndEpochs ? drawnEnd : ReplicationConfig.DEFAULT.rollOverAt();
@@ -258,13 +261,17 @@ record WorldPlan(
         long lastCounter = isEndNear ? rollOverAt + chance.between(20, 200) : usualEnd;
         int maxTxnBytes = ReplicationConfig.DEFAULT.maxTxnBytes();
         int drawnBytes = chance.hits(0.5) ? ReplicationConfig.DEFAULT.pieceBytes() : (int) chance.between(1, 800);
-        // Who is given a snapshot loses its link at the end of an epoch, or soon after: it is to last for longer.
+        // A learner that is receiving a snapshot is disconnected at or soon after the end of an epoch, so the epoch
+        // must outlast the transfer.
         boolean hasShortEpochs = rollOverAt != ReplicationConfig.DEFAULT.rollOverAt();
         int pieceBytes = hasShortEpochs ? ReplicationConfig.DEFAULT.pieceBytes() : drawnBytes;
         return new ReplicationConfig(true, windowEntries, sizeFactor, maxTxnBytes, pieceBytes, rollOverAt, lastCounter);
     }
 
-    /** Sometimes so few that long values and multis are refused, and sessions end unnamed; a configuration always fits. */
+    /**
+     * Chooses the transaction size limit. It is sometimes so low that large values and multis are rejected, and closeSession omits its
+     * ephemeral paths. A configuration always fits.
+     */
     private static int drawMaxTxnBytes(Chance chance, boolean isReconfigurable) {
         int least = isReconfigurable ? 1_000 : 128;
         return chance.hits(0.3) ? (int) chance.between(least, least + 400) : ReplicationConfig.DEFAULT.maxTxnBytes();
@@ -275,7 +282,9 @@ record WorldPlan(
         return isObserved ? chance.weighted(0, 3, 1) : chance.weighted(6, 3, 1);
     }
 
-    /** Every third ensemble is mixed, of one release or of several, with at least one voter of ours, which clients use. */
+    /**
+     * Makes a third of the ensembles mixed, with one or several ZooKeeper releases. At least one voter is Matriarch, to serve the clients.
+     */
     private static SortedMap<Integer, ApacheRelease> drawApache(
             Chance chance, int voters, int observers, WorldParts.Bias bias) {
         SortedMap<Integer, ApacheRelease> apache = new TreeMap<>();
@@ -299,28 +308,28 @@ record WorldPlan(
         return apache;
     }
 
-    /** Whether this is an observer of ours that does not log what it is told, once it is up to date. */
+    /** Returns whether this is a Matriarch observer that stops logging transactions once it is synchronized. */
     boolean keepsInMemory(int sid) {
         return sid > voters && releaseOf(sid) == null && !observing.isLogging();
     }
 
-    /** The release of a server; null for ours. */
+    /** Returns the ZooKeeper release of a server, or null for Matriarch. */
     @Nullable
     ApacheRelease releaseOf(int sid) {
         return apache.get(sid);
     }
 
-    /** What a server is, in a word. */
+    /** Returns the server's kind for the coverage counters. */
     String kindOf(int sid) {
         ApacheRelease release = releaseOf(sid);
         return release == null ? "Matriarch" : release.name();
     }
 
-    /** What a server of Apache's is told. */
+    /** Returns the configuration of a modeled ZooKeeper server. */
     ApacheServer.Setup apacheSetup(int sid, ApacheRelease release) {
         int commitLogCount = snapCount > 300 ? 500 : snapCount;
         boolean hasClient =
-                clients > 0 && clients % 2 == 0; // not everywhere: what it writes keeps other things from happening
+                clients > 0 && clients % 2 == 0; // only in some runs, because its writes prevent other situations from occurring
         return new ApacheServer.Setup(
                 sid,
                 release,
@@ -338,8 +347,8 @@ record WorldPlan(
     }
 
     /**
-     * Whether a server of Apache's knows {@code observerMasterPort}. Its observers go to followers then and to nobody else, so
-     * not where there may be no follower that serves them, whoever leads: two voters that do must be left at all times.
+     * Returns whether a ZooKeeper server sets {@code observerMasterPort}. ZooKeeper observers then connect only to followers. At least two
+     * voters must therefore support observers at all times, so that one is a follower whichever server leads.
      */
     private boolean hasObserverPort(ApacheRelease release) {
         if (!observing.isServed() || !release.servesObservers()) {
@@ -357,7 +366,7 @@ record WorldPlan(
                 : serving.stream().filter(sid -> sid <= voters).count() >= 2;
     }
 
-    /** Two of five ensembles of ours have local sessions; of mixed ones every tenth, from a stream of their own. */
+    /** Enables local sessions in 40% of the Matriarch-only ensembles, and in 10% of the mixed ones, using a separate random stream. */
     private static SessionRules drawSessionRules(Chance chance, boolean isMixed, WorldParts.Bias bias) {
         if (bias == WorldParts.Bias.SESSIONS || bias == WorldParts.Bias.MIXED_SESSIONS) {
             return new SessionRules(true, true, true);
@@ -366,27 +375,27 @@ record WorldPlan(
         return new SessionRules(hasLocal, chance.hits(0.75), chance.hits(0.4));
     }
 
-    /** Apache's leaders know no limit (ZAB-D16). */
+    /** Returns the transaction size limits. ZooKeeper leaders have none (ZAB-D16). */
     TxnBounds txnBounds() {
         int ours = replication.maxTxnBytes();
         return new TxnBounds(ours, apache.isEmpty() ? ours : Integer.MAX_VALUE);
     }
 
     /**
-     * How long a link takes over what it was sent at most, a piece of a snapshot or answers: the smaller the pieces, the slower
-     * are all links.
+     * Returns the longest time that a connection needs to drain a snapshot piece or responses. Runs with small pieces have slower
+     * connections.
      */
     long takingNanos() {
         boolean hasSmallPieces = replication.pieceBytes() < ReplicationConfig.DEFAULT.pieceBytes();
         return hasSmallPieces || hasSlowReaders() ? 4 * MILLI : MILLI / 50;
     }
 
-    /** In every other world clients are slower to read than to ask, and servers keep little for them. */
+    /** Returns true for half of the runs, in which clients read more slowly than they send and servers have small client buffers. */
     boolean hasSlowReaders() {
         return sessionTimeoutMillis / tickMillis % 2 == 0;
     }
 
-    /** Every fourth ensemble decides by groups; server 1 weighs something, so that all can be decided. */
+    /** Uses hierarchical quorums in a quarter of the ensembles. Server 1 has a nonzero weight, so that a quorum exists. */
     private static List<Long> drawWeights(Chance chance, int voters, WorldParts.Bias bias) {
         List<Long> weights = new ArrayList<>();
         if (voters > 1 && chance.hits(bias == WorldParts.Bias.WEIGHTED ? 1 : 0.25)) {
@@ -397,7 +406,7 @@ record WorldPlan(
         return weights;
     }
 
-    /** How a server's files are written: log files often small, a third of the snapshots compressed in either way. */
+    /** Chooses the storage options. Log files are often small, and each of the two compression formats is used in a third of the runs. */
     private static StorageOptions drawFiles(long preAllocBytes, Chance chance) {
         return StorageOptions.in(HostStorage.DATA_DIRECTORY)
                 .withPreAllocBytes(preAllocBytes)
@@ -407,8 +416,9 @@ record WorldPlan(
     }
 
     /**
-     * Half of the observers go to followers; a follower may hold back so little that they have to try again, unless snapshots
-     * take so long that they would for ever. Some keep what they are told in memory only, where none can become a participant.
+     * Chooses the observer settings. Half of the runs use observer masters. A follower's buffer can be so small that observers must retry,
+     * unless snapshots are so slow that they would retry forever. Without reconfiguration, observers sometimes keep transactions only in
+     * memory.
      */
     private static ObserverConfig drawObserving(
             Chance chance, boolean isReconfigurable, ReplicationConfig replication, WorldParts.Bias bias) {
@@ -429,7 +439,7 @@ record WorldPlan(
         return (sid - 1) % 3 + 1;
     }
 
-    /** What the core is told; null for a majority. */
+    /** Returns the quorum groups for the core, or null for majority quorums. */
     private @Nullable QuorumGroups groups() {
         if (weights.isEmpty()) {
             return null;
@@ -444,7 +454,7 @@ record WorldPlan(
         return new QuorumGroups(groups, bySid);
     }
 
-    /** What the checks are told, in their own terms. */
+    /** Returns the quorum rule for the checks. */
     Quorums quorums() {
         if (weights.isEmpty()) {
             return Quorums.majorityOf(voters);
@@ -460,7 +470,7 @@ record WorldPlan(
                 sid -> false);
     }
 
-    /** Some are rare, and drawn from streams of their own: worlds without them stay what they were. */
+    /** Returns the name of a rare fault's separate random stream, or null. Separate streams leave runs without that fault unchanged. */
     private static @Nullable String streamOfRare(Fault fault) {
         return switch (fault) {
             case CUT_SNAPSHOT -> "cut";
@@ -494,7 +504,7 @@ record WorldPlan(
         return voters + observers;
     }
 
-    /** The members at the start. */
+    /** Returns the initial configuration. */
     Configuration configuration() {
         if (servers() == 1) {
             return Configuration.standalone(new ServerId(1));
@@ -508,8 +518,8 @@ record WorldPlan(
     }
 
     /**
-     * Whether this server may lose its disk without a promise being broken: no server, all being ours, takes the empty
-     * one for a history.
+     * Returns whether this server can lose its disk without breaking a promise. All servers must be Matriarch and must not treat an empty
+     * disk as a valid history.
      */
     boolean maySpareDiskOf(int sid) {
         return apache.isEmpty()
@@ -522,12 +532,12 @@ record WorldPlan(
         return isUnlike ? replication.withWindow(UNLIKE_WINDOW, sid % 2 == 0 ? 0 : -1) : replication;
     }
 
-    /** What every server shows under /zookeeper/config. */
+    /** Returns the expected content of /zookeeper/config on every server. */
     String configText() {
         return configuration().text();
     }
 
-    /** Server {@code sid} as it starts with these configurations. */
+    /** Returns the settings with which server {@code sid} starts, given these configurations. */
     PeerConfig configOf(int sid, Configuration committed, Configuration lastSeen) {
         Limits limits = Limits.ofTicks(tickMillis, initLimit, syncLimit)
                 .withHeartbeat(heartbeat)

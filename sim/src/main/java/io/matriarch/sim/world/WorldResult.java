@@ -4,16 +4,15 @@ import io.matriarch.sim.check.InvariantViolation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How one world ended.
- *
- * @param violation null if every invariant held
- * @param virtualNanos when it ended
- * @param traceHash over all steps, if asked for
- * @param events that happened
- * @param requests that clients sent
- * @param acknowledgedWrites of them
- * @param reached what happened, and how often
- * @param plan what the seed drew, in words
+ * The result of one simulation run.
+ * @param violation null if all invariants held
+ * @param virtualNanos the virtual time at which the run ended
+ * @param traceHash the hash of all steps, if requested
+ * @param events the number of events executed
+ * @param requests the number of client requests
+ * @param acknowledgedWrites the number of acknowledged writes
+ * @param reached the coverage counters
+ * @param plan a description of the parameters generated from the seed
  */
 public record WorldResult(
         @Nullable InvariantViolation violation,

@@ -1,7 +1,6 @@
 /**
- * One world: servers (the real core on the real storage), their disks, clocks and network, their clients, their
- * misfortunes, drawn from one seed, and the checks that watch it all.
- *
- * <p>Source: docs/testing.md. May use: all other packages of {@code sim} but the root, core, storage, wire.
+ * One simulation run, generated from one seed. It contains the servers with the real core and storage code, their disks, clocks and
+ * network, the clients, the faults, and the checks.
+ * <p>Source: docs/testing.md. May use: all other packages of {@code sim} except the root, core, storage, wire.
  */
 package io.matriarch.sim.world;
