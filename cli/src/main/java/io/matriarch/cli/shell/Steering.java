@@ -117,8 +117,7 @@ final class Steering {
             }
             lines.add(
                     Wrapping.atTerminal(
-                            "Run help COMMAND for its options. Quote arguments that contain spaces. Put -- before"
-                                    + " data that starts with -."));
+                            "Run help COMMAND for options. Quote arguments with spaces. Put -- before data starting with -."));
             screen.tell(
                     lines.toString(),
                     Map.of(

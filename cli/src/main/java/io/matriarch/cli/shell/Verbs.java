@@ -87,7 +87,7 @@ final class Verbs {
         add(
                 "removewatches",
                 "removewatches [-c|-d|-a|-p|-r] [-l] PATH",
-                "Remove child, data, any, persistent or recursive watches; -l even if disconnected.",
+                "Remove child, data, any, persistent or recursive watches; -l also offline.",
                 Watching.RemoveWatches::new);
         add("printwatches", "printwatches [on|off]", "Turn printing of watch events on or off.", Watching.PrintWatches::new);
         add(

@@ -195,6 +195,6 @@ class ShellCommandTest {
         Files.writeString(file, "zookeeper.client.secure=true\nzookeeper.ssl.keyStore.location=/no/store.p12\n");
         assertThat(run(NOBODY, "--client-configuration", file.toString(), "ls", "/"))
                 .isEqualTo(2);
-        assertThat(err.toString()).contains("the settings for TLS cannot be used: /no/store.p12");
+        assertThat(err.toString()).contains("invalid TLS settings: /no/store.p12");
     }
 }

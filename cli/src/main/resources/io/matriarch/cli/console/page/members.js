@@ -3,13 +3,13 @@ import { ask } from './api.js';
 import { h, item, table } from './dom.js';
 import { leadLine } from './lead.js';
 import { nameOf } from './overview.js';
-import { ROLES, answer, capital, copyable, plural, roleOf } from './words.js';
+import { ROLES, answer, capital, copyable, roleOf } from './words.js';
 
 /** Draws a symbol for each voter: filled for the quorum, hollow for spare voters, a dot for voters that are down. */
 function seats({ voters, needed, mayFail }) {
   const seat = (_, i) => h(i < needed ? 'i.full' : i < needed + mayFail ? 'i' : 'i.away');
   return h('dd.seats', Array.from({ length: voters }, seat),
-    mayFail < 0 ? `quorum of ${needed}` : `quorum of ${needed}, tolerates ${plural(mayFail, 'failure')}`);
+    mayFail < 0 ? `quorum of ${needed}` : `quorum of ${needed}, ${mayFail} spare`);
 }
 
 /** Returns a preview of each possible change. `away` and `leads` are [row, from, to], in percent of the timeline. */
