@@ -4,7 +4,10 @@ import java.util.Map;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.commons.GeneratorAdapter;
 
-/** How arguments and results are adapted between an interface and the method behind it: the table in {@code LambdaMetafactory}. */
+/**
+ * Converts arguments and return values between a functional interface and its implementation method, as {@code LambdaMetafactory}
+ * specifies.
+ */
 final class Conversions {
     static final Type OBJECT = Type.getType(Object.class);
 
@@ -20,7 +23,10 @@ final class Conversions {
 
     private Conversions() {}
 
-    /** Makes a {@code to} of the {@code from} on top of the stack; a result that nobody wants stays there, as a return allows. */
+    /**
+     * Converts the value on top of the stack from {@code from} to {@code to}. An unused result stays on the stack, which a return
+     * instruction allows.
+     */
     static void convert(GeneratorAdapter code, Type from, Type to) {
         if (from.equals(to) || to.getSort() == Type.VOID) {
             return;
@@ -30,7 +36,8 @@ final class Conversions {
         } else if (isPrimitive(from)) {
             code.valueOf(from);
         } else if (isPrimitive(to)) {
-            // What is not known to be a wrapper is read as a Number, a Boolean or a Character, whichever fits.
+            // A type that is not a known wrapper is unboxed as a Number, Boolean or Character, depending on the target
+            // type.
             Type unboxed = PRIMITIVES.getOrDefault(from, to);
             code.unbox(unboxed);
             code.cast(unboxed, to);

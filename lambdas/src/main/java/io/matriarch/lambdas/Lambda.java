@@ -31,21 +31,24 @@ import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
- * One place where a lambda or a method reference is made, and the class that stands for it. The names are those of {@link
+ * A call site that creates a lambda or method reference, and the class generated for it. The component names follow {@link
  * java.lang.invoke.LambdaMetafactory#metafactory}.
  *
- * @param self the class to be
- * @param factoryType from what is captured to the interface
- * @param interfaceMethod the one method of the interface, erased
- * @param dynamicMethodType its types at this place, to which the arguments are cast
- * @param implementation what is called, with what was captured and then the arguments
+ * @param self the class to generate
+ * @param factoryType a method type from the captured values to the functional interface
+ * @param interfaceMethod the erased abstract method of the interface
+ * @param dynamicMethodType the method's types at this call site; arguments are cast to them
+ * @param implementation the method to call, with the captured values followed by the arguments
  */
 record Lambda(Type self, Type factoryType, Method interfaceMethod, Type dynamicMethodType, Handle implementation) {
     private static final String INSTANCE = "INSTANCE";
     private static final String FACTORY = "of";
     private static final String CONSTRUCTOR = "<init>";
 
-    /** Empty for what is left to the JVM: whatever is no lambda, one that is serializable or has markers, and a call of super. */
+    /**
+     * Returns the lambda at {@code site}. Returns empty for sites that are left to the JVM: other uses of invokedynamic, serializable
+     * lambdas, lambdas with marker interfaces, and calls to super.
+     */
     static Optional<Lambda> at(InvokeDynamicInsnNode site, String className) {
         if (!site.bsm.getOwner().equals("java/lang/invoke/LambdaMetafactory")
                 || !site.bsm.getName().equals("metafactory")
@@ -60,7 +63,7 @@ record Lambda(Type self, Type factoryType, Method interfaceMethod, Type dynamicM
                 (Handle) site.bsmArgs[1]));
     }
 
-    /** Takes from the stack and leaves there the same as the instruction that it replaces. What captures nothing is made once. */
+    /** Returns the instruction that replaces the invokedynamic, with the same stack effect. A non-capturing lambda is a singleton. */
     AbstractInsnNode making() {
         return captured().length == 0
                 ? new FieldInsnNode(
@@ -71,7 +74,7 @@ record Lambda(Type self, Type factoryType, Method interfaceMethod, Type dynamicM
                 : new MethodInsnNode(INVOKESTATIC, self.getInternalName(), FACTORY, factoryType.getDescriptor());
     }
 
-    /** The class file; as a member of the nest of {@code nestHost} it may call what is private there. */
+    /** Generates the class file. The class joins the nest of {@code nestHost}, so that it can call private methods there. */
     byte[] classFile(int version, String nestHost) {
         ClassWriter out = new ClassWriter(ClassWriter.COMPUTE_MAXS);
         String[] interfaces = {functionalInterface().getInternalName()};

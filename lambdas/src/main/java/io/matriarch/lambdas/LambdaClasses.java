@@ -12,7 +12,7 @@ import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** Replaces the lambdas of some classes by classes: those of {@code Peer} are {@code Peer$Lambda1}, {@code Peer$Lambda2} and so on. */
+/** Replaces lambdas with generated classes. The lambdas of {@code Peer} become {@code Peer$Lambda1}, {@code Peer$Lambda2} and so on. */
 final class LambdaClasses {
     private final SortedMap<String, ClassNode> given = new TreeMap<>();
     private final SortedMap<String, ClassNode> changed = new TreeMap<>();
@@ -21,10 +21,10 @@ final class LambdaClasses {
     private LambdaClasses() {}
 
     /**
-     * The class files that are new or take the place of a given one, by internal name. The same input gives the same bytes.
+     * Returns the new and modified class files by internal name. The output is deterministic.
      *
-     * @param classFiles with each nested class also the one at the top of its file
-     * @throws IllegalArgumentException if that one is missing, or a class has the name that a lambda would get
+     * @param classFiles the input classes, including the top-level class of every nested class
+     * @throws IllegalArgumentException if a top-level class is missing, or a class has the same name as a generated class
      */
     static SortedMap<String, byte[]> of(Iterable<byte[]> classFiles) {
         LambdaClasses classes = new LambdaClasses();
@@ -35,7 +35,7 @@ final class LambdaClasses {
         }
         classes.given.values().forEach(classes::replaceLambdas);
         for (Map.Entry<String, ClassNode> entry : classes.changed.entrySet()) {
-            // Frames and the depth of the stack stay as they are.
+            // Stack map frames and the maximum stack depth do not change.
             ClassWriter out = new ClassWriter(0);
             entry.getValue().accept(out);
             classes.written.put(entry.getKey(), out.toByteArray());
@@ -45,7 +45,7 @@ final class LambdaClasses {
 
     private void replaceLambdas(ClassNode caller) {
         if ((caller.version & 0xffff) < Opcodes.V11) {
-            return; // it knows no nests
+            return; // nests require Java 11
         }
         int count = 0;
         for (MethodNode method : caller.methods) {

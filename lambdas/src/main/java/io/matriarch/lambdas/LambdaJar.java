@@ -14,14 +14,14 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
-/** Copies a jar, with classes in the place of Matriarch's lambdas. The libraries in it stay as their makers built them. */
+/** Copies a jar and replaces Matriarch's lambdas with generated classes. Third-party classes are not modified. */
 public final class LambdaJar {
     private static final String OURS = "io/matriarch/";
     private static final String CLASS = ".class";
 
     private LambdaJar() {}
 
-    /** {@code main FROM.jar TO.jar}; the copy is not compressed. */
+    /** Usage: {@code LambdaJar FROM.jar TO.jar}. The output jar is not compressed. */
     public static void main(String[] arguments) throws IOException {
         if (arguments.length != 2) {
             throw new IllegalArgumentException("usage: LambdaJar FROM.jar TO.jar");
@@ -36,7 +36,7 @@ public final class LambdaJar {
         write(entries, Path.of(arguments[1]));
     }
 
-    /** In their order, so that the manifest stays first. */
+    /** Reads the entries in their original order, so that the manifest stays first. */
     private static Map<String, byte[]> read(Path jar) throws IOException {
         Map<String, byte[]> entries = new LinkedHashMap<>();
         try (ZipFile zip = new ZipFile(jar.toFile())) {

@@ -6,16 +6,16 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** A small text file whose content is replaced entirely or not at all (DISK-1.1). */
+/** A small text file whose content is replaced atomically (DISK-1.1). */
 final class AtomicFile {
-    /** Longer files are none of ours. */
+    /** Matriarch never writes a longer file. */
     private static final int MAX_BYTES = 4096;
 
     private final FileSystem files;
     private final String directory;
     private final String path;
 
-    /** Whether the name is known to be durable, so that what is forced into the file is found again under it. */
+    /** Whether the directory entry is known to be durable, so that fsynced content can be found under this name after a crash. */
     private boolean isNameDurable;
 
     AtomicFile(FileSystem files, String directory, String name) {
@@ -28,24 +28,24 @@ final class AtomicFile {
         return path;
     }
 
-    /** The temporary file that a replacement goes through. */
+    /** Returns the path of the temporary file that {@link #replace} uses. */
     String tmpPath() {
         return path + Layout.TMP_SUFFIX;
     }
 
-    /** The first line, or null if there is no file. */
+    /** Returns the first line, or null if the file does not exist. */
     @Nullable
     String read() throws IOException {
         return files.exists(path) ? firstLine(path) : null;
     }
 
-    /** The first line of a leftover temporary file, or null if there is none. */
+    /** Returns the first line of a leftover temporary file, or null if there is none. */
     @Nullable
     String readTmp() throws IOException {
         return files.exists(tmpPath()) ? firstLine(tmpPath()) : null;
     }
 
-    /** Replaces the content by {@code line}; durable on return. */
+    /** Replaces the content with {@code line}. Durable on return. */
     void replace(String line) throws IOException {
         try (FileSystem.WritableFile tmp = files.openForWriting(tmpPath())) {
             tmp.truncate(0);
@@ -58,9 +58,12 @@ final class AtomicFile {
     }
 
     /**
-     * The same in place, where that is as safe: in a file whose name this object has made durable, and with a text as long
-     * as the old one, since a disk writes a sector entirely or not at all ({@link FileSystem}) but length and content apart.
-     * It takes a fifth of the time, because no names change. Whoever reads the file after a crash must {@link #force} it.
+     * Like {@link #replace}, but overwrites the file in place when that is equally safe. This takes a fifth of the time, because it avoids
+     * the rename.
+     *
+     * <p>It is safe if this object has made the directory entry durable and the new text has the same length as the old. A disk writes a
+     * sector atomically ({@link FileSystem}), but writes length and content separately. Code that reads the file after a crash must call
+     * {@link #force}.
      */
     void replaceInPlace(String line) throws IOException {
         ByteBuffer content = content(line);
@@ -76,7 +79,7 @@ final class AtomicFile {
         replace(line);
     }
 
-    /** Makes the content durable as it is now: an earlier process may have left it unforced. */
+    /** Makes the current content durable. A previous process may have written it without an fsync. */
     void force() throws IOException {
         try (FileSystem.WritableFile file = files.openForWriting(path)) {
             file.force();
@@ -85,7 +88,7 @@ final class AtomicFile {
         isNameDurable = true;
     }
 
-    /** Removes the file; durable on return. */
+    /** Deletes the file. Durable on return. */
     void delete() throws IOException {
         isNameDurable = false;
         files.delete(path);
@@ -101,7 +104,7 @@ final class AtomicFile {
         try (FileSystem.ReadableFile file = files.openForReading(from)) {
             ByteBuffer bytes = ByteBuffer.allocate(MAX_BYTES);
             while (bytes.hasRemaining() && file.read(bytes.position(), bytes) > 0) {
-                // Until the end or enough.
+                // Read until the end of the file or until the buffer is full.
             }
             ByteArrayOutputStream line = new ByteArrayOutputStream();
             for (int i = 0; i < bytes.position() && bytes.get(i) != '\n'; i++) {

@@ -5,11 +5,11 @@ import io.matriarch.wire.JuteReader;
 import io.matriarch.wire.disk.LogFormat;
 
 /**
- * Tells a record in which one byte changed from one that was never written in full. Both may lie before good records
- * and both may hold long runs of zeros, as data often does; but of the first, all other bytes still fit together.
+ * Distinguishes a record with one corrupted byte from a partially written record. Either can precede valid records and contain long runs of
+ * zeros, which are common in data. But with one corrupted byte, all other bytes are still consistent.
  *
- * <p>Adler-32 (RFC 1950) keeps a = 1 + the sum of all bytes and b = the sum of all values of a, modulo 65521. A byte at
- * distance k from the end (1 for the last) that is off by d shifts a by d and b by k*d: the two shifts tell d and k.
+ * <p>Adler-32 (RFC 1950) computes a = 1 + the sum of all bytes and b = the sum of all values of a, modulo 65521. If the byte at distance k
+ * from the end (1 for the last) is off by d, then a changes by d and b by k*d. The two differences therefore determine d and k.
  */
 final class ByteDamage {
     private static final int MODULUS = 65521;
@@ -18,7 +18,7 @@ final class ByteDamage {
 
     private ByteDamage() {}
 
-    /** Whether {@code frame}, from one record's start to the next one's, is a record but for one byte. */
+    /** Whether {@code frame}, the bytes from the start of one record to the start of the next, is a valid record except for one byte. */
     static boolean explains(Bytes frame) {
         int length = frame.length() - LogFormat.RECORD_OVERHEAD_BYTES;
         if (length <= 0) {

@@ -13,28 +13,27 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files beside a server's configuration file {@code zoo.cfg} that hold the members as they are agreed and as they were
- * proposed last (SURFACE-2):
+ * Manages the files next to {@code zoo.cfg} that store the committed and the last proposed membership (SURFACE-2).
  *
  * <ul>
- *   <li>{@code zoo.cfg.dynamic.<hex version>}: an agreed configuration, its lines sorted, without a version line; at a server that is
- *       still to become a member its own line too, below a comment that says so
- *   <li>{@code zoo.cfg.dynamic.next}: a newer one that is only proposed, with its version line
- *   <li>{@code zoo.cfg}: names the agreed one; what that holds is taken out of it
- *   <li>{@code zoo.cfg.bak}: zoo.cfg as it was when it held the members itself
+ *   <li>{@code zoo.cfg.dynamic.<hex version>}: a committed configuration, sorted and without a version line. A server that has yet to join
+ *       appends its own line below a marker comment.
+ *   <li>{@code zoo.cfg.dynamic.next}: a newer, proposed configuration, with its version line.
+ *   <li>{@code zoo.cfg}: refers to the committed file. Settings that the committed file contains are removed from it.
+ *   <li>{@code zoo.cfg.bak}: the last zoo.cfg that listed the members itself.
  * </ul>
  *
- * <p>Every file is replaced entirely or not at all, and one that another needs is durable before that one names it.
+ * <p>Every file is replaced atomically, and is durable before another file refers to it.
  */
 public final class ConfigurationFiles {
     private static final String DYNAMIC = ".dynamic.";
     private static final String NEXT = "next";
     private static final String BACKUP = ".bak";
     private static final String TMP = ".tmp";
-    /** What follows it in a file of members is only for the server whose file it is. */
+    /** A marker in a dynamic configuration file. The lines after it apply only to this server. */
     private static final String TO_JOIN = "# This server is no member yet, and starts with this line:";
 
-    /** A longer file is no configuration: a thousand members with long names need less. */
+    /** The size limit of a configuration file. A thousand members with long hostnames need less. */
     private static final int MAX_BYTES = 1 << 20;
 
     private final FileSystem files;
@@ -44,8 +43,10 @@ public final class ConfigurationFiles {
     private long writtenVersion = -1;
 
     /**
-     * @param configFile path of zoo.cfg, with its directory
-     * @param self whose line may hold the client port that zoo.cfg must not repeat
+     * Creates the accessor for one server's files.
+     *
+     * @param configFile the path of zoo.cfg, including its directory
+     * @param self this server; if its server line has a client port, zoo.cfg must not repeat that port
      */
     public ConfigurationFiles(FileSystem files, String configFile, ServerId self) {
         this.files = new NamedFailures(files);
@@ -54,12 +55,12 @@ public final class ConfigurationFiles {
         this.directory = configFile.substring(0, Math.max(1, configFile.lastIndexOf('/')));
     }
 
-    /** The configuration that was proposed and not known to be agreed when the server stopped; null if none was. */
+    /** Returns the configuration that was proposed but not known to be committed when the server stopped, or null. */
     public @Nullable Configuration readNext() {
         return read(configFile + DYNAMIC + NEXT);
     }
 
-    /** The configuration that zoo.cfg names, with the version in that name; null if zoo.cfg names none. */
+    /** Returns the configuration that zoo.cfg refers to, with the version from its file name, or null if there is none. */
     public @Nullable Configuration readAgreed() {
         try {
             String named =
@@ -71,7 +72,7 @@ public final class ConfigurationFiles {
         }
     }
 
-    /** Makes both durable; {@code lastSeen} is newer than {@code committed}, or the same. */
+    /** Stores both configurations durably. {@code lastSeen} must be at least as new as {@code committed}. */
     void store(Configuration committed, Configuration lastSeen) throws IOException {
         boolean isPending = lastSeen.version() > committed.version();
         if (isPending) {
@@ -103,7 +104,7 @@ public final class ConfigurationFiles {
         replace(configFile, Bytes.wrap(StaticFile.escaped(after).getBytes(StandardCharsets.ISO_8859_1)), true);
     }
 
-    /** Whether this server's own line, here or in the file that is named here, has a wildcard, which the agreed one has not. */
+    /** Whether this server's own line, in zoo.cfg or its dynamic file, has a wildcard address. The committed line never has one. */
     private boolean listensOnAll(StaticFile zooCfg) throws IOException {
         String named = zooCfg.dynamicFile();
         return zooCfg.listensOnAll(self.toString())
@@ -113,9 +114,9 @@ public final class ConfigurationFiles {
     }
 
     /**
-     * The line of this server where it is still to become a member; null if it was one, and is none any more.
+     * Returns this server's line if it has yet to join the ensemble, or null if it was a member and has been removed.
      *
-     * <p>Deviation: Apache's server that is to join loses its line, and cannot start again until somebody gives it one.
+     * <p>Deviation: a joining ZooKeeper server loses its line, and cannot restart until an operator adds the line again.
      */
     private @Nullable String lineToJoinWith(StaticFile zooCfg) throws IOException {
         String named = zooCfg.dynamicFile();
@@ -130,14 +131,14 @@ public final class ConfigurationFiles {
         return isToJoin ? StaticFile.of(members).lineOf(self.toString()) : null;
     }
 
-    /** What the members agreed to, without the line of a server that is none yet. */
+    /** Returns the committed configuration, without the line of a server that has yet to join. */
     private String agreedText(String path) throws IOException {
         String text = text(path);
         int end = text.indexOf(TO_JOIN);
         return end < 0 ? text : text.substring(0, end);
     }
 
-    /** Compat: lines sorted, none for the version, which the name of the file holds. */
+    /** Compat: the lines are sorted, and the version is in the file name instead of a line. */
     private static String dynamicText(Configuration configuration) {
         List<String> lines = new ArrayList<>(configuration.text().lines().toList());
         lines.removeIf(line -> line.startsWith("version="));
@@ -186,7 +187,7 @@ public final class ConfigurationFiles {
             }
             ByteBuffer bytes = ByteBuffer.allocate((int) file.size());
             while (bytes.hasRemaining() && file.read(bytes.position(), bytes) > 0) {
-                // Until the end.
+                // Read until the end of the file.
             }
             return Bytes.wrap(bytes.array());
         }
@@ -196,11 +197,15 @@ public final class ConfigurationFiles {
         replace(path, Bytes.utf8(text), false);
     }
 
-    /** @param isCopy whether it holds what stands in zoo.cfg, so that nobody else may read it */
+    /**
+     * Replaces a file atomically.
+     *
+     * @param isCopy whether the content comes from zoo.cfg, in which case the file gets the permissions of zoo.cfg
+     */
     private void replace(String path, Bytes content, boolean isCopy) throws IOException {
         try (FileSystem.WritableFile tmp = files.openForWriting(path + TMP)) {
             tmp.truncate(0);
-            // Before anything is in it: passwords may stand there.
+            // Set the permissions before writing, because the content may include passwords.
             if (isCopy) {
                 files.copyPermissions(configFile, path + TMP);
             }

@@ -7,18 +7,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * From which zxid on the log on disk is one history without holes (ZAB-R11). A snapshot that came from a leader leaves a
- * hole before it, which nobody sees who finds an epoch's end before it and an epoch's beginning behind it
- * (ZOOKEEPER-2846). So it is written down, in a file that ZooKeeper ignores:
+ * Tracks the zxid after which the log on disk has no gaps (ZAB-R11). A snapshot received from a leader leaves a gap in the log. The zxids
+ * do not reveal that gap if it lies between the end of one epoch and the start of another (ZOOKEEPER-2846). The start of the contiguous
+ * range is therefore stored in a file that ZooKeeper ignores:
  *
  * <pre>
- * 0 100000001 2000000f1 2000000f0     hexadecimal: the start; the log with the first record above it, 0 while there is
- *                                     none; our newest log; our newest snapshot
+ * 0 100000001 2000000f1 2000000f0     hexadecimal: the start; the log with the first record after it (0 if none);
+ *                                     the newest log and the newest snapshot that Matriarch wrote
  * </pre>
  *
- * <p>A newer log or snapshot is the work of another server on this directory, which may have left a hole: then the start is
- * where replay began, since that server leaves a snapshot behind every hole. Each name is written down before its file gets
- * it. Without the file less is known, never more.
+ * <p>A newer log or snapshot means that ZooKeeper has used the directory and may have left a gap. The start is then reset to the snapshot
+ * that replay began with, because ZooKeeper writes a snapshot after every gap. Each file name is recorded before the file is created.
+ * Losing this file is safe: it can only shorten the known range.
  */
 final class Contiguity {
     private static final String NAME = "contiguous";
@@ -36,20 +36,20 @@ final class Contiguity {
         this.layout = layout;
     }
 
-    /** Everything logged above it is there; NONE if nothing is known. */
+    /** Returns the zxid after which the log is complete, or NONE if unknown. */
     Zxid start() {
         return start;
     }
 
     /**
-     * Whether the record that follows {@link #start} must be the first above it in {@code logs}: the file that it was
-     * written to is still there. Were it purged, the first record of a later epoch could be taken for it.
+     * Whether {@code logs} still includes the file with the first record after {@link #start}. If that file was purged, the first record of
+     * a later epoch could be mistaken for that record.
      */
     boolean isStartIn(List<NumberedFile> logs) {
         return logs.stream().anyMatch(log -> log.zxid().equals(firstLog));
     }
 
-    /** Takes what a running server has written down for its directory. */
+    /** Loads the state that a running server has stored for its directory. */
     void load() throws IOException {
         String line = file.read();
         Zxid[] mark = line == null ? null : parse(line);
@@ -59,7 +59,7 @@ final class Contiguity {
         }
     }
 
-    /** Replay began at the snapshot {@code base} and found the log above it whole. Durable on return. */
+    /** Records that replay started at the snapshot {@code base} and found the log after it complete. Durable on return. */
     void recovered(Zxid base) throws IOException {
         String line = file.read();
         Zxid[] mark = line == null ? null : parse(line);
@@ -76,14 +76,14 @@ final class Contiguity {
         }
     }
 
-    /** A log with this name is about to be created. Durable on return. */
+    /** Records that a log starting at {@code first} is about to be created. Durable on return. */
     void logComing(Zxid first) throws IOException {
         newestLog = first;
         firstLog = firstLog.equals(Zxid.ZERO) ? first : firstLog;
         file.replace(text());
     }
 
-    /** A snapshot of our own tree is about to get this name. Durable on return. */
+    /** Records that a local snapshot is about to be renamed to its final name. Durable on return. */
     void snapshotComing(Zxid zxid) throws IOException {
         if (zxid.isAfter(newestSnapshot)) {
             newestSnapshot = zxid;
@@ -91,14 +91,14 @@ final class Contiguity {
         }
     }
 
-    /** The history was replaced by the snapshot {@code zxid}: there is no log below it or above it. Durable on return. */
+    /** Records that the snapshot {@code zxid} replaced the history, so that no log exists. Durable on return. */
     void installed(Zxid zxid) throws IOException {
         start = zxid;
         firstLog = Zxid.ZERO;
         changed();
     }
 
-    /** The log was cut above {@code zxid}. Durable on return. */
+    /** Records that the log was truncated to {@code zxid}. Durable on return. */
     void truncated(Zxid zxid) throws IOException {
         if (!zxid.isAfter(start)) {
             start = zxid;
@@ -113,7 +113,7 @@ final class Contiguity {
         file.replace(text());
     }
 
-    /** The newest log that starts at or below the one after {@code base}, else the first (DISK-3.3). */
+    /** Returns the first zxid of the newest log that starts at or before {@code base} + 1, or else of the oldest log (DISK-3.3). */
     private Zxid firstAbove(Zxid base) throws IOException {
         List<NumberedFile> logs = LogCursor.logsFrom(layout.logs(), base.next());
         return logs.isEmpty() ? Zxid.ZERO : logs.get(0).zxid();

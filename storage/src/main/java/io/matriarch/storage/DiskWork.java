@@ -2,7 +2,7 @@ package io.matriarch.storage;
 
 import java.io.IOException;
 
-/** Something that is done with files. */
+/** An action that performs file I/O. */
 @FunctionalInterface
 interface DiskWork {
     void run() throws IOException;

@@ -88,7 +88,7 @@ final class DurableMarks {
         }
     }
 
-    /** Whether the file counts, which shows that Matriarch was the last to use this directory. */
+    /** Whether the file is valid, which shows that Matriarch was the last to use this directory. */
     boolean isLoaded() {
         return isLoaded;
     }

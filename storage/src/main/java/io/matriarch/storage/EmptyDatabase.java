@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The database before its first transaction: the four znodes of DISK-8, as {@code snapshot.0}. Compat: byte for byte
- * what Apache 3.9.5 writes, without a digest as it has none before the first transaction.
+ * The database before its first transaction: the four znodes of DISK-8, stored as {@code snapshot.0}. Compat: identical to the bytes that
+ * ZooKeeper 3.9.5 writes. There is no digest before the first transaction.
  */
 final class EmptyDatabase {
     private static final long CONFIG_ACL_ID = 1;

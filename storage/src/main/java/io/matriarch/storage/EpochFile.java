@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** {@code acceptedEpoch} or {@code currentEpoch}: one epoch as decimal text (DISK-1.1). */
+/** The file {@code acceptedEpoch} or {@code currentEpoch}, which holds one epoch as decimal text (DISK-1.1). */
 final class EpochFile {
     static final String ACCEPTED = "acceptedEpoch";
     static final String CURRENT = "currentEpoch";
@@ -20,9 +20,11 @@ final class EpochFile {
     }
 
     /**
-     * The stored epoch; empty if there is none. If the file is not a number, what a replacement left in its temporary
-     * file counts (deviation: Apache does not start), and else nothing; {@code notices} says so. For {@link #CURRENT}:
-     * what was logged in an epoch raises it again (ZAB-R28), and in an epoch without a record nothing was committed.
+     * Returns the stored epoch, or empty if there is none. If the file does not contain a number, falls back to a leftover temporary file,
+     * then to empty, and adds a notice. Deviation: ZooKeeper refuses to start.
+     *
+     * <p>This is safe for {@link #CURRENT}. Logged records restore the epoch (ZAB-R28), and nothing was committed in an epoch without
+     * records.
      */
     OptionalLong read(Notices notices) throws IOException {
         String text = file.read();
@@ -38,10 +40,10 @@ final class EpochFile {
     }
 
     /**
-     * The same for {@link #ACCEPTED}, a promise of which the log knows nothing: whoever guessed too low a number could
-     * accept an epoch for a second leader.
+     * Like {@link #read}, but for {@link #ACCEPTED}, which cannot be derived from the log. If the server guessed too low a value, it could
+     * accept the same epoch from two leaders.
      *
-     * @throws StorageException if neither the file nor the temporary one is a number
+     * @throws StorageException if neither the file nor its temporary file contains a number
      */
     OptionalLong readPromise(Notices notices) throws IOException {
         String text = file.read();
@@ -58,7 +60,7 @@ final class EpochFile {
         return tmp;
     }
 
-    /** A replacement that a crash left is never older than the file. */
+    /** Reads the temporary file that a crash may have left. It is never older than the file itself. */
     private OptionalLong readTmp(Notices notices) throws IOException {
         OptionalLong tmp = parse(file.readTmp());
         if (tmp.isPresent()) {
@@ -67,12 +69,14 @@ final class EpochFile {
         return tmp;
     }
 
-    /** Replaces the epoch; durable on return. */
+    /** Replaces the epoch. Durable on return. */
     void write(long epoch) throws IOException {
         file.replaceInPlace(Long.toString(epoch));
     }
 
-    /** Makes the file hold {@code epoch}, durably: what it holds already may be unforced still (DISK-R6). */
+    /**
+     * Ensures that the file durably contains {@code epoch}. Fsyncs even if the value matches, since it may not be durable yet (DISK-R6).
+     */
     void settle(long epoch) throws IOException {
         OptionalLong stored = parse(file.read());
         if (stored.isEmpty() || stored.getAsLong() != epoch) {
@@ -88,7 +92,7 @@ final class EpochFile {
         }
         try {
             long epoch = Long.parseLong(text);
-            // Compat: Apache stores -1 as the epoch of "no history".
+            // Compat: ZooKeeper stores -1 when it has no history.
             return epoch < -1 || epoch > Integer.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(Math.max(0, epoch));
         } catch (NumberFormatException notANumber) {
             return OptionalLong.empty();

@@ -6,37 +6,34 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * The few file operations that storage needs, and what may be relied on after a crash. Paths are texts with {@code /}
- * between their parts.
+ * The file operations that storage needs, and their guarantees after a crash. Paths are strings separated by {@code /}.
  *
- * <p>While the process lives, every operation sees the effects of all earlier ones. After the <em>machine</em> stopped:
+ * <p>While the process runs, every operation sees the effects of all earlier operations. After a <em>machine</em> crash:
  *
  * <ul>
- *   <li>Bytes written before a completed {@link WritableFile#force()} of that file are there.
- *   <li>Of bytes written since, any subset of the {@value #SECTOR_BYTES}-byte sectors (counted from the start of the
- *       file) may be there; each sector has either its old or its new content, zeros being the old content of what was
- *       never written. A write that made the file longer may instead be cut at any byte.
- *   <li>A change of length is durable with {@code force} too; before, the old or the new length, or one between, may be
- *       found.
- *   <li>A rename happens entirely or not at all; the target is never missing and never half. It, and likewise the
- *       creation and deletion of a name, is durable only after {@link #forceDirectory(String)}; before, any subset of
- *       those changes may be found, in any order.
- *   <li>Forcing a file does not make its name durable, and forcing a directory no content.
+ *   <li>Bytes written before a completed {@link WritableFile#force()} (fsync) of that file are present.
+ *   <li>Of the bytes written later, any subset of the {@value #SECTOR_BYTES}-byte sectors (counted from the start of the file) may be
+ *       present. Each sector has either its old or its new content. The old content of an unwritten sector is zeros. A write that extended the
+ *       file may instead be cut off at any byte.
+ *   <li>A change of length is also durable after {@code force}. Until then, the file may have the old length, the new length or any length
+ *       in between.
+ *   <li>A rename is atomic: the target is never missing or partial. Renames, creations and deletions are durable only after {@link
+ *       #forceDirectory(String)}. Until then, any subset of them may survive, regardless of their order.
+ *   <li>An fsync of a file does not make its name durable, and an fsync of a directory does not make file content durable.
  * </ul>
  *
- * <p>After a crash of only the process, everything written and renamed is there, but none of it need be durable yet
- * (DISK-R6).
+ * <p>After a <em>process</em> crash, all writes and renames are visible, but they may not be durable yet (DISK-R6).
  *
- * <p>Every method may throw {@link IOException}; what it was to do may then have happened in part.
+ * <p>Every method may throw {@link IOException}, in which case the operation may have partially completed.
  */
 public interface FileSystem {
-    /** The unit that a disk writes entirely or not at all. */
+    /** The unit that a disk writes atomically. */
     int SECTOR_BYTES = 512;
 
-    /** Creates {@code directory} and those above it where missing, and makes their names durable. */
+    /** Creates {@code directory} and any missing parents, and makes their names durable. */
     void createDirectories(String directory) throws IOException;
 
-    /** Names of the files (not the directories) in {@code directory}, sorted; none if it does not exist. */
+    /** Returns the sorted names of the regular files in {@code directory}, or an empty list if it does not exist. */
     List<String> list(String directory) throws IOException;
 
     /** Whether there is a file at {@code path}. */
@@ -45,55 +42,55 @@ public interface FileSystem {
     /** Opens an existing file. */
     ReadableFile openForReading(String path) throws IOException;
 
-    /** Opens a file with the content it has; a missing one is created empty. */
+    /** Opens a file without truncating it. Creates the file if it does not exist. */
     WritableFile openForWriting(String path) throws IOException;
 
-    /** Gives the file {@code from} the name {@code to} in the same directory, in place of a file that had it. */
+    /** Renames {@code from} to {@code to} within one directory, replacing any existing file. */
     void rename(String from, String to) throws IOException;
 
     /**
-     * Lets only those read and write {@code to} who may do so with {@code from}, as far as the system knows owners and
-     * permissions; nothing happens if either file is missing.
+     * Copies the owner and permissions of {@code from} to {@code to}, as far as the file system supports them. Does nothing if either file
+     * is missing.
      */
     default void copyPermissions(String from, String to) throws IOException {
-        // Without permissions there is nothing to copy.
+        // By default, a file system has no permissions.
     }
 
-    /** Gives the file {@code from} a second name, where the system can; says whether it did. A later change shows under both. */
+    /** Creates {@code to} as a hard link to {@code from}. Returns false if the link could not be created. */
     default boolean link(String from, String to) throws IOException {
         return false;
     }
 
-    /** Removes a file; nothing happens if it is missing. */
+    /** Deletes a file if it exists. */
     void delete(String path) throws IOException;
 
-    /** Makes all names in {@code directory} durable as they are now. */
+    /** Fsyncs {@code directory}, which makes its current entries durable. */
     void forceDirectory(String directory) throws IOException;
 
-    /** A file to read at any place. */
+    /** A file opened for random-access reads. */
     interface ReadableFile extends Closeable {
-        /** Its length in bytes. */
+        /** Returns the length in bytes. */
         long size() throws IOException;
 
         /**
-         * Reads from {@code position} on into what remains of {@code target}, at least one byte unless nothing remains
-         * there or the file ends; answers how many, 0 at or behind the end.
+         * Reads from {@code position} into {@code target} and returns the number of bytes read. Reads at least one byte, unless {@code
+         * target} is full or {@code position} is at or past the end of the file.
          */
         int read(long position, ByteBuffer target) throws IOException;
     }
 
-    /** A file to write at any place. Closing forces nothing. */
+    /** A file opened for random-access writes. Closing it does not fsync. */
     interface WritableFile extends Closeable {
-        /** Its length in bytes. */
+        /** Returns the length in bytes. */
         long size() throws IOException;
 
-        /** Writes all of what remains in {@code source} at {@code position}; what lies between the end and it is zeros. */
+        /** Writes all remaining bytes of {@code source} at {@code position}. Any gap after the previous end of the file reads as zeros. */
         void write(long position, ByteBuffer source) throws IOException;
 
-        /** Cuts the file to {@code size} bytes; nothing happens if it is no longer than that. */
+        /** Truncates the file to {@code size} bytes. Does nothing if the file is not longer than that. */
         void truncate(long size) throws IOException;
 
-        /** Makes content and length durable; other attributes need not be. */
+        /** Fsyncs the content and the length, but not necessarily other metadata. */
         void force() throws IOException;
     }
 }

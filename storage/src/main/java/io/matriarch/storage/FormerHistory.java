@@ -14,19 +14,18 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Keeps a copy of a history of which a leader has this server drop the newer part, or an operator all of it, in directories {@code former.1} to
- * {@code former.3} beside the files. So a backup that was restored on one server is not lost when others, that began
- * empty, elected a leader before it came.
+ * Saves a copy of the history before a leader truncates it or an operator replaces it. Copies go to the directories {@code former.1} to
+ * {@code former.3}, next to the data files. This protects a backup that was restored on one server, if the other servers started empty and
+ * elected a leader before that server joined.
  *
- * <p>Every change of leaders can leave proposals in a log that were never committed. They are few, of the old leader's last
- * moments, and worth nothing; nothing is kept for them.
+ * <p>Any leader change can leave a few uncommitted proposals at the end of a log. No copy is saved if only those are discarded.
  */
 final class FormerHistory {
     private static final int MOST_KEPT = 3;
-    /** A leader whose proposals are not committed for this long has given up by then. */
+    /** A leader steps down before its proposals stay uncommitted for this long. */
     private static final long UNFINISHED_MILLIS = 30_000;
 
-    /** A young ensemble that loses its first leader has no more proposals under way than this, as a rule. */
+    /** The usual maximum of proposals in flight when a new ensemble loses its first leader. */
     private static final long FEW = 10;
 
     private static final String ABOUT = "about.txt";
@@ -42,8 +41,8 @@ final class FormerHistory {
     }
 
     /**
-     * Keeps what there is, up to {@code last}, if more than unfinished proposals above {@code to} is about to go. Without
-     * room for it the server goes on all the same, and says so.
+     * Saves the history up to {@code last} if truncating it to {@code to} would discard more than uncommitted proposals. If the copy fails,
+     * for example on a full disk, adds a notice and continues.
      */
     void keepIfWorthIt(Zxid to, Zxid last) throws IOException {
         if (last.isAfter(to) && losesMoreThanProposals(to)) {
@@ -51,7 +50,7 @@ final class FormerHistory {
         }
     }
 
-    /** Keeps all that there is, up to {@code last}: an operator puts another database in its place. */
+    /** Saves the whole history, which ends at {@code last}, before an operator restores another database. */
     void keepReplaced(Zxid last) throws IOException {
         keep(Zxid.NONE, Why.OPERATOR, "history up to " + last);
     }
@@ -65,7 +64,7 @@ final class FormerHistory {
         keepOrFail(numberToUse(), Zxid.NONE, Why.SUSPECT, "history");
     }
 
-    /** Why a history goes: in the log, and in the file beside the copy. */
+    /** The reason for discarding a history, with its texts for the server log and for about.txt. */
     private enum Why {
         LEADER(
                 "the leader has a different history, so this server drops its own ",
@@ -109,12 +108,12 @@ final class FormerHistory {
                 + directory(layout.snapshotDirectory(), number) + "/" + ABOUT);
     }
 
-    // --- what is worth a copy ------------------------------------------------------------------------------------
+    // --- deciding whether to save a copy ---
 
     private boolean losesMoreThanProposals(Zxid to) throws IOException {
         List<NumberedFile> snapshots = layout.snapshots();
         if (!snapshots.isEmpty() && snapshots.get(0).zxid().isAfter(to)) {
-            return true; // Only what is committed gets into a snapshot.
+            return true; // Snapshots contain only committed transactions.
         }
         boolean isYoung =
                 snapshots.stream().allMatch(snapshot -> snapshot.zxid().equals(Zxid.ZERO));
@@ -134,7 +133,8 @@ final class FormerHistory {
                     firstMillis = dropped == 0 ? millis : firstMillis;
                     firstEpoch = dropped == 0 ? zxid.epoch() : firstEpoch;
                     dropped++;
-                    // The next leader kept what is of an older epoch; and only a young history can be mostly proposals.
+                    // Uncommitted proposals cannot span epochs, because the next leader kept those of the older epoch.
+                    // They can be the majority of the records only in a new database.
                     if (zxid.epoch() != firstEpoch
                             || millis - firstMillis > UNFINISHED_MILLIS
                             || (isYoung && dropped > Math.max(kept, FEW))) {
@@ -154,9 +154,9 @@ final class FormerHistory {
         }
     }
 
-    // --- the copy ------------------------------------------------------------------------------------------------
+    // --- copying ---
 
-    /** The newest two snapshots, in case one is damaged, and the log from there on. */
+    /** Copies the two newest snapshots, in case one is damaged, and the logs from the older one onward. */
     private void copyAll(int number, Zxid to) throws IOException {
         List<NumberedFile> snapshots = layout.snapshots();
         List<NumberedFile> needed = new ArrayList<>(snapshots.subList(0, Math.min(2, snapshots.size())));
@@ -172,7 +172,8 @@ final class FormerHistory {
         }
         for (NumberedFile file : needed) {
             String target = directory(file.directory(), number) + "/" + file.name();
-            // A log from before the cut may be changed in place; all others only ever go.
+            // A log that starts before the truncation point may be modified in place. Other files are only ever
+            // deleted, so a hard link is enough.
             boolean mayChange =
                     file.name().startsWith(Layout.LOG_PREFIX) && !file.zxid().isAfter(to);
             if (mayChange || !files.link(file.path(), target)) {
@@ -184,9 +185,9 @@ final class FormerHistory {
         }
     }
 
-    // --- the directories -----------------------------------------------------------------------------------------
+    // --- directories ---
 
-    /** A free one, or else the one that was filled first. */
+    /** Returns the number of an unused directory, or else of the directory with the oldest copy. */
     private int numberToUse() throws IOException {
         int oldest = 1;
         long least = Long.MAX_VALUE;
@@ -200,7 +201,7 @@ final class FormerHistory {
         return oldest;
     }
 
-    /** Which copy is in there, counted from 1; 0 if none is. */
+    /** Returns the sequence number of the copy in a directory, starting at 1, or 0 if the directory has no copy. */
     private long filled(int number) throws IOException {
         String path = directory(layout.snapshotDirectory(), number) + "/" + ABOUT;
         if (!files.exists(path)) {

@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** A file system that passes everything on to another, for those that change a little of one. */
+/** A file system that delegates every call. Subclasses override the operations that they change. */
 public class ForwardingFileSystem implements FileSystem {
     private final FileSystem files;
 
-    /** Passes on to {@code files}. */
+    /** Creates a file system that delegates to {@code files}. */
     protected ForwardingFileSystem(FileSystem files) {
         this.files = files;
     }
@@ -63,11 +63,11 @@ public class ForwardingFileSystem implements FileSystem {
         files.forceDirectory(directory);
     }
 
-    /** A file that passes everything on to another. */
+    /** A file that delegates every call. */
     public static class ForwardingFile implements WritableFile {
         private final WritableFile file;
 
-        /** Passes on to {@code file}. */
+        /** Creates a file that delegates to {@code file}. */
         public ForwardingFile(WritableFile file) {
             this.file = file;
         }

@@ -8,13 +8,12 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Which file lies where, by DISK-1: {@code version-2/log.<hex zxid of its first record>} below the log directory,
- * {@code version-2/snapshot.<hex zxid it contains>[.gz|.snappy]} and all else below the data directory.
+ * Defines the names and locations of the data files (DISK-1). Logs are {@code version-2/log.<hex zxid of the first record>} in the log
+ * directory. Snapshots are {@code version-2/snapshot.<hex zxid>[.gz|.snappy]} in the data directory, which also holds all other files.
  *
- * <p>Files of our own have names that ZooKeeper ignores: {@code pending} ({@link PendingChange}), {@code contiguous} ({@link
- * Contiguity}), {@code durable} ({@link DurableMarks}), {@code ensembleId} ({@link EnsembleIdFile}),
- * {@code incoming.<id>.tmp[.gz|.snappy]} (a snapshot being written), {@code aside.<old name>} ({@link
- * PendingChange.Kind#ASIDE}).
+ * <p>Matriarch's additional files have names that ZooKeeper ignores: {@code pending} ({@link PendingChange}), {@code contiguous} ({@link
+ * Contiguity}), {@code durable} ({@link DurableMarks}), {@code ensembleId} ({@link EnsembleIdFile}), {@code incoming.<id>.tmp[.gz|.snappy]}
+ * (a snapshot being written) and {@code aside.<old name>} ({@link PendingChange.Kind#ASIDE}).
  */
 final class Layout {
     static final String LOG_PREFIX = "log.";
@@ -41,7 +40,7 @@ final class Layout {
         this.logDirectory = options.logDir() + VERSION_DIRECTORY;
     }
 
-    /** A log or snapshot by its name. */
+    /** A log or snapshot file, with the zxid from its name. */
     record NumberedFile(String directory, String name, Zxid zxid) {
         String path() {
             return directory + "/" + name;
@@ -56,12 +55,12 @@ final class Layout {
         }
     }
 
-    /** Where snapshots and epoch files are. */
+    /** Returns the directory of the snapshots and epoch files. */
     String snapshotDirectory() {
         return snapshotDirectory;
     }
 
-    /** Where logs are. */
+    /** Returns the directory of the transaction logs. */
     String logDirectory() {
         return logDirectory;
     }
@@ -70,7 +69,7 @@ final class Layout {
         return new NumberedFile(logDirectory, LOG_PREFIX + Long.toHexString(first.value()), first);
     }
 
-    /** What a snapshot written now is called. */
+    /** Returns the file for a new snapshot, with the extension of the configured compression. */
     NumberedFile snapshotAt(Zxid zxid) {
         String name = SNAPSHOT_PREFIX
                 + Long.toHexString(zxid.value())
@@ -78,13 +77,13 @@ final class Layout {
         return new NumberedFile(snapshotDirectory, name, zxid);
     }
 
-    /** Where snapshot {@code id} grows; a name that ZooKeeper does not take for a snapshot. */
+    /** Returns the temporary path of snapshot {@code id}. ZooKeeper does not treat this name as a snapshot. */
     String incomingPath(long id) {
         return snapshotDirectory + "/" + INCOMING_PREFIX + id + TMP_SUFFIX
                 + options.compression().suffix();
     }
 
-    /** All logs, by zxid. */
+    /** Returns all logs, oldest first. */
     List<NumberedFile> logs() throws IOException {
         List<NumberedFile> found = new ArrayList<>();
         for (String name : files.list(logDirectory)) {
@@ -97,7 +96,7 @@ final class Layout {
         return found;
     }
 
-    /** All snapshots, newest first. */
+    /** Returns all snapshots, newest first. */
     List<NumberedFile> snapshots() throws IOException {
         List<NumberedFile> found = new ArrayList<>();
         for (String name : files.list(snapshotDirectory)) {
@@ -110,7 +109,7 @@ final class Layout {
         return found;
     }
 
-    /** Files set aside earlier, as paths. */
+    /** Returns the paths of files that were set aside. */
     List<String> asides() throws IOException {
         List<String> found = new ArrayList<>(pathsWith(snapshotDirectory, ASIDE_PREFIX));
         if (!logDirectory.equals(snapshotDirectory)) {
@@ -119,7 +118,7 @@ final class Layout {
         return found;
     }
 
-    /** Snapshots and repairs that an earlier process did not finish, as paths. */
+    /** Returns the paths of snapshots and repairs that a previous process did not finish. */
     List<String> incomings() throws IOException {
         List<String> found = new ArrayList<>(pathsWith(snapshotDirectory, INCOMING_PREFIX));
         if (!logDirectory.equals(snapshotDirectory)) {
@@ -128,14 +127,14 @@ final class Layout {
         return found;
     }
 
-    /** Places where the marker of DISK-1.2 may be. */
+    /** Returns the possible paths of the {@code initialize} marker file (DISK-1.2). */
     List<String> initializeMarkers() {
         return List.of(options.dataDir() + INITIALIZE_MARKER, options.logDir() + INITIALIZE_MARKER);
     }
 
     /**
-     * Creates missing directories, and checks that no log is where snapshots belong and none the other way round. Names
-     * that look like logs or snapshots but are not ours to read go to {@code notices}.
+     * Creates missing directories, and checks that there are no logs in the snapshot directory and vice versa. Adds a notice for each file
+     * that looks like a log but has an invalid name.
      */
     void prepare(Notices notices) throws IOException {
         files.createDirectories(snapshotDirectory);
@@ -147,7 +146,7 @@ final class Layout {
         for (String path : pathsWith(logDirectory, LOG_PREFIX)) {
             String name = path.substring(logDirectory.length() + 1);
             if (zxidIn(name, LOG_PREFIX, name.length()).isEmpty()) {
-                // Deviation: ZooKeeper reads log.5.bak as a log; we only read names that a server writes.
+                // Deviation: ZooKeeper reads log.5.bak as a log. Matriarch reads only names that a server generates.
                 notices.add("ignored " + path + ": invalid log file name. ZooKeeper would read this file, so move it elsewhere");
             }
         }
@@ -168,7 +167,7 @@ final class Layout {
                 .toList();
     }
 
-    /** Length of the extension that says how a snapshot is compressed; 0 without. */
+    /** Returns the length of a snapshot's compression extension, or 0 if it has none. */
     static int extensionLength(String name) {
         if (name.endsWith(GZIP_SUFFIX)) {
             return GZIP_SUFFIX.length();
@@ -176,7 +175,7 @@ final class Layout {
         return name.endsWith(SNAPPY_SUFFIX) ? SNAPPY_SUFFIX.length() : 0;
     }
 
-    /** The zxid between {@code prefix} and {@code end} in {@code name}; empty if that is no log's or snapshot's name. */
+    /** Parses the zxid in {@code name} between {@code prefix} and index {@code end}. Returns empty if the name is invalid. */
     static OptionalLong zxidIn(String name, String prefix, int end) {
         if (!name.startsWith(prefix) || end <= prefix.length()) {
             return OptionalLong.empty();

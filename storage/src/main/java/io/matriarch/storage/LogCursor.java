@@ -15,15 +15,16 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a part of the log for a learner, piece by piece, while the log grows (ZAB-8.1 case 5, DISK-R10, DISK-R11). It begins
- * right behind a position that the log must hold: the record of that zxid, the start of the known history, or the beginning
- * of an epoch of which the first record is there. Every entry must follow the one before it.
+ * Reads a range of the log in batches for a learner, while the log grows (ZAB-8.1 case 5, DISK-R10, DISK-R11).
+ *
+ * <p>The range starts directly after a position that the log must contain. That position is a record, the start of the known history, or
+ * the start of an epoch whose first record is present. The entries must be contiguous.
  */
 final class LogCursor implements Closeable {
-    /** Bytes of entries in a piece, if one entry is not longer. */
+    /** The target size of a batch. A single entry may exceed it. */
     private static final int PIECE_BYTES = 256 << 10;
 
-    /** Bytes of records passed over in search of the position before the reading is interrupted: forces wait for it. */
+    /** The maximum bytes that one call skips while searching for the start position. Log fsyncs wait during the call. */
     private static final int SEARCH_BYTES = 256 << 10;
 
     private final FileSystem files;
@@ -35,11 +36,11 @@ final class LogCursor implements Closeable {
     private @Nullable LogReader reader;
 
     /**
-     * Begins behind {@code after}.
+     * Creates a cursor that starts after {@code after}.
      *
-     * @param logs the file that holds the position, and all later ones
-     * @param upTo the last zxid that is wanted
-     * @param isStart whether {@code after} is where the known history begins
+     * @param logs the file that contains the start position, and all later files
+     * @param upTo the last zxid to read
+     * @param isStart whether {@code after} is the start of the known history
      */
     LogCursor(FileSystem files, List<NumberedFile> logs, Zxid after, Zxid upTo, boolean isStart) {
         this.files = files;
@@ -54,7 +55,7 @@ final class LogCursor implements Closeable {
         predecessors = marks::predecessorOf;
     }
 
-    /** The newest log that starts at or below {@code zxid}, or the first, and all behind it. */
+    /** Returns the logs from the newest one that starts at or before {@code zxid}, or all logs if none does. */
     static List<NumberedFile> logsFrom(List<NumberedFile> all, Zxid zxid) {
         int first = 0;
         for (int i = 0; i < all.size() && !all.get(i).zxid().isAfter(zxid); i++) {
@@ -63,7 +64,7 @@ final class LogCursor implements Closeable {
         return all.subList(first, all.size());
     }
 
-    /** The next piece, perhaps without entries. Nothing is to be read after one that is not {@link Progress#MORE}. */
+    /** Reads the next batch, which may be empty. Call again only if the result is {@link Progress#MORE}. */
     Event.LogRead next(long readId) throws IOException {
         List<LogEntry> entries = new ArrayList<>();
         long pieceBytes = 0;
@@ -71,7 +72,7 @@ final class LogCursor implements Closeable {
         while (pieceBytes < PIECE_BYTES && searchedBytes < SEARCH_BYTES) {
             LogRecord record = nextRecord();
             if (record == null || record.entry().zxid().isAfter(upTo)) {
-                // The label of a snapshot, (e,0), is the end of a history without being a record of it.
+                // A history can end at a snapshot label (e,0), which has no log record.
                 boolean isWhole = isFound && (last.equals(upTo) || upTo.counter() == 0);
                 return new Event.LogRead(readId, entries, isWhole ? Progress.DONE : Progress.UNAVAILABLE);
             }
@@ -98,7 +99,7 @@ final class LogCursor implements Closeable {
     private boolean follows(Zxid zxid) {
         boolean isNext = zxid.equals(last.next());
         if (!isFound) {
-            // (e,0) stands for all before (e,1).
+            // (e,0) represents everything before (e,1).
             return isNext && last.counter() == 0;
         }
         if (isNext || zxid.epoch() <= last.epoch() || zxid.counter() != 1) {

@@ -14,8 +14,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Iterates over the records of one log file, and tells at the end of them a clean end from a torn one from damage
- * (DISK-R1). Judges only what the bytes show; what it means for the history is for {@link LogReplay}.
+ * Iterates over the records of one log file, and classifies its end as clean, torn or damaged (DISK-R1). The classification uses only the
+ * bytes of the file. {@link LogReplay} decides what it means for the history.
  */
 final class LogReader implements Closeable {
     /** clientId long, cxid int, zxid long, time long, type int (ZAB-6.1). */
@@ -38,14 +38,14 @@ final class LogReader implements Closeable {
     private @Nullable Zxid last;
 
     /**
-     * One record.
+     * A log record and its position.
      *
-     * @param entry zxid and payload, in an array of its own
-     * @param offset where in the file it starts
-     * @param end where the next one starts
+     * @param entry the zxid and a private copy of the payload
+     * @param offset the file offset of this record
+     * @param end the file offset of the next record
      */
     record LogRecord(LogEntry entry, long offset, long end) {
-        /** Who asked for what: two records of one zxid with the same identity mean the same (DISK-R7). */
+        /** Returns the fields that identify the request. Records with equal zxid and identity are the same transaction (DISK-R7). */
         Identity identity() {
             JuteReader in = new JuteReader(entry.payload());
             long clientId = in.readLong();
@@ -56,29 +56,29 @@ final class LogReader implements Closeable {
         }
     }
 
-    /** The fields of a transaction header that tell transactions of one zxid apart. */
+    /** The header fields that distinguish transactions with the same zxid. */
     record Identity(long clientId, int cxid, int type) {}
 
-    /** How the records of a file end. */
+    /** The ways in which a sequence of valid records can end. */
     enum EndKind {
-        /** Nothing or zeros follow. */
+        /** Only zeros follow, or nothing. */
         CLEAN,
         /** An interrupted write follows, and no valid record. */
         TORN,
         /** The file has no complete header and no valid record. */
         NO_HEADER,
-        /** Valid records follow, or a record that was complete once. */
+        /** Invalid bytes are followed by valid records, or a fully written record has been corrupted. */
         DAMAGED
     }
 
     /**
-     * The end of the records that can be read in order.
+     * The end of the records that can be read sequentially.
      *
-     * @param offset right behind the last good record
-     * @param reason what is wrong there, for an operator
-     * @param later if {@link EndKind#DAMAGED}, the next valid record, if any
-     * @param isLostSector if {@link EndKind#DAMAGED}, whether the damage shows a sector that was never written, and lies
-     *     within one unforced group of the end: what a crash leaves of a group that was not forced
+     * @param offset the offset directly after the last valid record
+     * @param reason a description of the problem, for the operator
+     * @param later for {@link EndKind#DAMAGED}, the next valid record, if any
+     * @param isLostSector for {@link EndKind#DAMAGED}, whether the damage is an unwritten sector within the last batch that may not have
+     *     been fsynced; a crash can cause this
      */
     record LogEnd(
             EndKind kind,
@@ -101,16 +101,17 @@ final class LogReader implements Closeable {
         return new LogReader(files.openForReading(path));
     }
 
-    /** Whether the file starts as a log should. If not, {@link #end} says what it is instead. */
+    /** Whether the file starts with a valid log header. If not, {@link #end} describes the problem. */
     boolean hasHeader() throws IOException {
         if (!isHeaderRight) {
-            // Asked at every record: to look again would move the window to the file's start and back.
+            // Cached, because this is called for every record and rereading would move the window to the start of the
+            // file.
             isHeaderRight = fileSize >= LogFormat.HEADER_BYTES && intAt(0) == LogFormat.MAGIC;
         }
         return isHeaderRight;
     }
 
-    /** The next record, or null where {@link #end} must be asked. */
+    /** Returns the next record, or null if there is no valid one. In that case, {@link #end} gives the reason. */
     @Nullable
     LogRecord next() throws IOException {
         if (!hasHeader()) {
@@ -124,14 +125,14 @@ final class LogReader implements Closeable {
         return record;
     }
 
-    /** Goes on reading at {@code record}, which {@link #end} found behind the damage. */
+    /** Continues reading at {@code record}, which {@link #end} found after the damage. */
     void resumeAt(LogRecord record) {
         position = record.offset();
-        // A wrong header was part of the damage; asked for again, it would lead back to it for ever.
+        // An invalid header was part of the damage. Checking it again would cause an infinite loop.
         isHeaderRight = true;
     }
 
-    /** What is behind the last record that {@link #next} gave. Reads the rest of the file. */
+    /** Classifies the bytes after the last record that {@link #next} returned. Reads the rest of the file. */
     LogEnd end() throws IOException {
         boolean hasHeader = hasHeader();
         long from = hasHeader ? position : 0;
@@ -189,7 +190,7 @@ final class LogReader implements Closeable {
         return byteAt(end - 1) == LogFormat.END_MARK ? "the checksum is wrong" : "the end mark is missing";
     }
 
-    /** The valid record at {@code at}, or null. */
+    /** Returns the valid record at offset {@code at}, or null. */
     private @Nullable LogRecord recordAt(long at) throws IOException {
         if (at > fileSize - LogFormat.RECORD_OVERHEAD_BYTES) {
             return null;
@@ -199,7 +200,7 @@ final class LogReader implements Closeable {
             return null;
         }
         int frameBytes = LogFormat.RECORD_OVERHEAD_BYTES + length;
-        // The end mark first: a torn length must not make us read, or hold, what is not a record.
+        // Check the end mark first, so that a torn length field does not cause a large read or allocation.
         if (frameBytes > fileSize - at || byteAt(at + frameBytes - 1) != LogFormat.END_MARK) {
             return null;
         }
@@ -214,11 +215,11 @@ final class LogReader implements Closeable {
         return new LogRecord(new LogEntry(new Zxid(header.readLong()), payload), at, at + frameBytes);
     }
 
-    /** The first valid record from {@code from} on, at any byte, with a zxid above the last good one (DISK-R1). */
+    /** Searches byte by byte from {@code from} for a valid record that is newer than the last valid one (DISK-R1). */
     private @Nullable LogRecord search(long from) throws IOException {
         long at = from;
         while (at <= fileSize - LogFormat.RECORD_OVERHEAD_BYTES) {
-            // Four zero bytes, then a checksum that is never 0: between long runs of zeros nothing can start.
+            // A record starts with four zero bytes and a nonzero checksum, so long runs of zeros can be skipped.
             long data = nextNonZero(at);
             if (data == fileSize) {
                 return null;
@@ -236,9 +237,9 @@ final class LogReader implements Closeable {
     }
 
     /**
-     * Whether the bytes from {@code from} to the record at {@code later} look like those of a group of which the disk had
-     * not yet written every sector when the machine stopped: some sector there still holds the zeros it was allocated
-     * with, the file ends before another group could have followed, and no single changed byte explains it.
+     * Whether the bytes from {@code from} to the record at {@code later} look like a batch that was only partly on disk when the machine
+     * crashed. Three conditions must hold: a sector still contains its preallocated zeros, the data ends before another batch could have
+     * followed, and no single corrupted byte explains the damage.
      */
     private boolean isLostSector(long from, long later) throws IOException {
         if (lastNonZero() - from > TransactionLog.MAX_UNFORCED_BYTES) {
@@ -249,8 +250,8 @@ final class LogReader implements Closeable {
     }
 
     /**
-     * Whether the header was not written, or only in part: every byte of it is right or still the zero of an allocated
-     * sector. Then nothing in the file was ever forced, since a force covers the header too.
+     * Whether the header is unwritten or partly written, so that each byte is either correct or zero. In that case the file was never
+     * fsynced, because any fsync includes the header.
      */
     private boolean isHeaderUnwritten() throws IOException {
         JuteWriter expected = new JuteWriter(LogFormat.HEADER_BYTES);
@@ -265,7 +266,7 @@ final class LogReader implements Closeable {
         return true;
     }
 
-    /** Offset of the first byte from {@code from} on that is not zero, or the file's size. */
+    /** Returns the offset of the first nonzero byte at or after {@code from}, or the file size if there is none. */
     private long nextNonZero(long from) throws IOException {
         for (long at = from; at < fileSize; at = windowStart + windowLength) {
             for (int i = load(at, 1); i < windowLength; i += ZEROS.length) {
@@ -306,7 +307,7 @@ final class LogReader implements Closeable {
         return file.read(at, one) == 1 ? one.get(0) : 0;
     }
 
-    /** Brings {@code count} bytes from {@code at} on, which the file has, into the window; answers their index. */
+    /** Loads {@code count} bytes at offset {@code at} into the window and returns their index there. The range must be within the file. */
     private int load(long at, int count) throws IOException {
         if (at < windowStart || at + count > windowStart + windowLength) {
             if (count > window.length) {
@@ -318,7 +319,8 @@ final class LogReader implements Closeable {
             while (windowLength < count) {
                 int read = file.read(at + windowLength, target);
                 if (read <= 0) {
-                    // The size was asked once; a file that shrinks meanwhile reads as zeros.
+                    // The size was read when the file was opened. If the file has shrunk since, the missing part reads
+                    // as zeros.
                     Arrays.fill(window, windowLength, count, (byte) 0);
                     windowLength = count;
                 } else {

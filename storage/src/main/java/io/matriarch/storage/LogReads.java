@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The parts of the log that are being read for learners, each by a cursor of its own. */
+/** Tracks the log reads in progress for learners. Each read has its own cursor. */
 final class LogReads {
-    /** Compat: larger factors count as this one (ZAB-8.1). */
+    /** Compat: larger size factors are capped at this value (ZAB-8.1). */
     private static final double LARGEST_FACTOR = 0.33;
 
     private final FileSystem files;
@@ -29,7 +29,7 @@ final class LogReads {
         this.contiguity = contiguity;
     }
 
-    /** The next piece. A file that cannot be read, or was purged meanwhile, makes the rest unavailable. */
+    /** Reads the next batch. If a file is unreadable or has been purged, the rest of the range is reported as unavailable. */
     Event.LogRead next(Effect.ReadLog effect) throws IOException {
         long id = effect.readId();
         Event.LogRead piece;
@@ -65,7 +65,7 @@ final class LogReads {
         return cursor;
     }
 
-    /** Whether a snapshot would be shorter: Apache's rule, by the sizes of all files but the first (ZAB-8.1). */
+    /** Whether sending a snapshot would be cheaper. Uses ZooKeeper's rule, which sums the sizes of all logs but the first (ZAB-8.1). */
     private boolean isTooLong(List<NumberedFile> logs, double sizeFactor) throws IOException {
         List<NumberedFile> snapshots = layout.snapshots();
         if (sizeFactor == 0 || snapshots.isEmpty()) {
@@ -89,7 +89,7 @@ final class LogReads {
         return new Event.LogRead(id, List.of(), Progress.UNAVAILABLE);
     }
 
-    /** Nothing more is wanted of this read. */
+    /** Ends a read and closes its cursor. */
     void end(long id) throws IOException {
         LogCursor cursor = cursors.remove(id);
         if (cursor != null) {

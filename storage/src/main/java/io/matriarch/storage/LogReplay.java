@@ -16,14 +16,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the history above a base through all log files that hold a part of it, and refuses whatever is not contiguous
- * (DISK-R1, DISK-R2, DISK-R4, DISK-R7). Damage is reported with the {@link LogHole} that would repair it. Changes nothing on disk; {@link Outcome} says what should be.
+ * Replays the log after a base snapshot, across files, and rejects any gap (DISK-R1, DISK-R2, DISK-R4, DISK-R7). Damage is reported with
+ * the {@link LogHole} that would repair it. Does not modify any file; {@link Outcome} lists the necessary changes.
  *
- * <p>Contiguous means: each zxid is the one before plus one, or has counter 1 in a later epoch. That one rule also
- * decides whether a torn end in the middle of the files lost anything.
+ * <p>The log is contiguous if each zxid is its predecessor plus one, or has counter 1 in a later epoch. The same rule decides whether
+ * records were lost at the torn end of a file other than the last.
  */
 final class LogReplay {
-    /** How many zxids back a duplicate can be recognised for what it is. */
+    /** The number of recent zxids that are remembered in order to verify duplicate records. */
     private static final int REMEMBERED = 1024;
 
     private static final int ERROR_TYPE = -1;
@@ -54,23 +54,23 @@ final class LogReplay {
 
     private record Ending(NumberedFile file, LogEnd end, Zxid remnantZxid) {}
 
-    /** Takes the records above the base, ascending; false ends the reading. */
+    /** Receives the records after the base in ascending order. Returning false stops the replay. */
     @FunctionalInterface
     interface Taker {
         boolean take(LogEntry entry, NumberedFile file, long offset);
     }
 
-    /** A file and the offset behind its last good record. */
+    /** A file and the offset after its last valid record. */
     record Cut(NumberedFile file, long offset) {}
 
     /**
-     * What was read.
+     * The result of a replay.
      *
-     * @param last the last zxid taken, or the base
-     * @param cuts files that end in something torn, and where to cut them
-     * @param empties files without any record
-     * @param corrupt files among those whose end is corrupt, not torn
-     * @param behindLast where the record {@code last} ends, if nothing but zeros or a cut follows; null if there is none
+     * @param last the last zxid replayed, or the base if there was none
+     * @param cuts the files with a torn end, and the offsets to truncate them to
+     * @param empties the files that contain no records
+     * @param corrupt the files in {@code cuts} and {@code empties} whose end is corrupt rather than torn
+     * @param behindLast the end of the record {@code last}, if only zeros or bytes to truncate follow; null if there is no such record
      */
     record Outcome(
             Zxid last,
@@ -87,9 +87,9 @@ final class LogReplay {
     }
 
     /**
-     * Reads {@code logs}, ascending by name, above {@code base}.
+     * Replays the records after {@code base} from {@code logs}, which must be sorted by zxid.
      *
-     * @throws DamagedLogException if something above {@code base} is damaged or missing
+     * @throws DamagedLogException if a record after {@code base} is damaged or missing
      */
     Outcome run(List<NumberedFile> logs, Zxid base) throws IOException {
         last = base;
@@ -154,7 +154,7 @@ final class LogReplay {
         return read.equals(last.next()) || last.epoch() == currentEpoch ? last.next() : null;
     }
 
-    /** The newest file that starts at or below base + 1 (DISK-3.3). */
+    /** Returns the index of the newest file that starts at or before base + 1 (DISK-3.3). */
     private static int firstNeeded(List<NumberedFile> logs, Zxid base) {
         int first = 0;
         for (int i = 0; i < logs.size() && !logs.get(i).zxid().isAfter(base.next()); i++) {
@@ -200,7 +200,7 @@ final class LogReplay {
             if (next.isAfter(base.next()) && !followsBase) {
                 throw holeIn(file, describe(file, what), next, what.offset(), later.offset());
             }
-            // All that is lost here is in the base.
+            // The base snapshot contains all the records that were lost here.
             notices.add("ignored damage in " + file.path() + " at offset " + what.offset() + ": " + what.reason()
                     + "; the snapshot contains everything up to " + base);
             reader.resumeAt(later);
@@ -297,7 +297,10 @@ final class LogReplay {
         behindLast = new Cut(file, record.end());
     }
 
-    /** DISK-R7. Compat: Apache leaves duplicates behind when a role change is cut short, and error records by ZAB-D1. */
+    /**
+     * Skips a duplicate record (DISK-R7). Compat: ZooKeeper leaves duplicates when a role change is interrupted, and duplicate error
+     * records as described in ZAB-D1.
+     */
     private void skipDuplicate(LogRecord record, NumberedFile file) {
         Zxid zxid = record.entry().zxid();
         Identity first = remembered.get(zxid);

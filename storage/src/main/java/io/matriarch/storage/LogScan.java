@@ -8,33 +8,33 @@ import io.matriarch.wire.Zxid;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Reads every record of one log file that can be read, and goes on behind damage. Changes nothing (DISK-2, DISK-R1). */
+/** Reads all readable records of one log file and continues past damage. Does not modify the file (DISK-2, DISK-R1). */
 public final class LogScan {
     private LogScan() {}
 
-    /** Takes what is found, in the order of the file. */
+    /** Receives records and damage in file order. */
     public interface Visitor {
         /**
-         * A record with a right checksum.
+         * Receives a record with a valid checksum.
          *
-         * @param offset where in the file it starts
-         * @param sizeBytes of the whole record; the next one starts behind them
-         * @return whether to go on
+         * @param offset the file offset of the record
+         * @param sizeBytes the size of the whole record, including its framing
+         * @return whether to continue
          */
         boolean takeRecord(LogEntry entry, long offset, int sizeBytes) throws IOException;
 
-        /** Something that is neither a record nor space ahead of the writes. */
+        /** Receives bytes that are neither a record nor preallocated space. */
         void takeDamage(Damage damage) throws IOException;
     }
 
     /**
-     * Bytes that are no record.
+     * A range of bytes that is not a valid record.
      *
-     * @param offset where they begin
-     * @param what is wrong with them
-     * @param next the record that follows; null if none does
-     * @param nextOffset where that one starts, else -1
-     * @param hasRecords whether there is any record in the file before
+     * @param offset the file offset of the range
+     * @param what a description of the problem
+     * @param next the zxid of the next valid record; null if there is none
+     * @param nextOffset the file offset of that record, or -1
+     * @param hasRecords whether a valid record precedes the range in this file
      * @param isTorn whether an interrupted write at the end of the file explains the bytes
      */
     public record Damage(

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Puts the path into the failures of open files, of which the system says no more than "Input/output error". One step of
- * storage may touch files on two disks, and the operator has to know which of them to look at.
+ * Adds the file path to I/O errors, which the operating system often reports only as "Input/output error". One storage operation may touch
+ * two disks, and the operator needs to know which one failed.
  */
 final class NamedFailures extends ForwardingFileSystem {
     NamedFailures(FileSystem files) {

@@ -3,7 +3,7 @@ package io.matriarch.storage;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What recovery met that an operator may want to know though it does not stop the start; bounded. */
+/** A bounded list of non-fatal findings, mostly from recovery, to be logged for the operator. */
 final class Notices {
     private static final int MAX_NOTICES = 100;
 
@@ -18,7 +18,7 @@ final class Notices {
         }
     }
 
-    /** All lines, which are forgotten then. */
+    /** Returns all lines and clears the list. */
     List<String> take() {
         List<String> all = lines();
         lines.clear();
@@ -26,7 +26,7 @@ final class Notices {
         return all;
     }
 
-    /** All lines, and how many more there were. */
+    /** Returns all lines, followed by a count of any that were dropped. */
     List<String> lines() {
         if (dropped == 0) {
             return List.copyOf(lines);

@@ -12,22 +12,20 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Another file system with changes that are only remembered: whoever writes here finds what was written, and nothing below
- * is touched. So the very code that repairs a directory can say beforehand what it would do.
- *
- * <p>For a few small changes: they stay in memory.
+ * A file system that keeps all changes in memory, on top of a file system that it only reads. This allows a dry run of the real recovery
+ * code. Suitable only for a few small changes.
  */
 public final class OverlayFileSystem implements FileSystem {
     private final FileSystem below;
-    /** By path: what a file has become; null if it was deleted. Missing: as it is below. */
+    /** The modified files by path. A null value marks a deleted file; an absent path is unchanged. */
     private final Map<String, @Nullable Content> changed = new HashMap<>();
 
-    /** Shows what {@code below} holds, and reads only. */
+    /** Creates an overlay on {@code below}, which is never modified. */
     public OverlayFileSystem(FileSystem below) {
         this.below = below;
     }
 
-    /** Bytes of a file below, up to a length, with writes over them. */
+    /** The content of a modified file: a prefix of the underlying file, with writes applied on top. */
     private static final class Content {
         private final @Nullable String origin;
         private final List<Write> writes = new ArrayList<>();
@@ -55,7 +53,7 @@ public final class OverlayFileSystem implements FileSystem {
             }
             size = length;
             originSize = Math.min(originSize, length);
-            // What is cut off reads as zeros if the file grows again.
+            // The truncated part must read as zeros if the file grows again.
             writes.replaceAll(write -> new Write(write.position, upTo(write, length)));
         }
 
@@ -63,7 +61,7 @@ public final class OverlayFileSystem implements FileSystem {
             return write.bytes.slice(0, (int) Math.max(0, Math.min(write.bytes.length(), end - write.position)));
         }
 
-        /** Reads like {@link ReadableFile#read}; {@code file} is the one of {@link #origin}. */
+        /** Reads like {@link ReadableFile#read}. {@code file} is the open {@link #origin} file. */
         int read(@Nullable ReadableFile file, long position, ByteBuffer target) throws IOException {
             int length = (int) Math.max(0, Math.min(target.remaining(), size - position));
             byte[] bytes = new byte[length];
@@ -71,7 +69,7 @@ public final class OverlayFileSystem implements FileSystem {
             if (file != null) {
                 ByteBuffer old = ByteBuffer.wrap(bytes, 0, fromBelow);
                 while (old.hasRemaining() && file.read(position + old.position(), old) > 0) {
-                    // Until all is there, or the file below has become shorter.
+                    // Read until the range is complete or the underlying file ends.
                 }
             }
             for (Write write : writes) {
@@ -89,7 +87,7 @@ public final class OverlayFileSystem implements FileSystem {
 
     @Override
     public void createDirectories(String directory) {
-        // A missing directory lists nothing, and takes new files as it is.
+        // Not needed: a missing directory lists as empty and accepts new files.
     }
 
     @Override
@@ -168,12 +166,12 @@ public final class OverlayFileSystem implements FileSystem {
 
             @Override
             public void force() {
-                // Nothing of it lasts.
+                // The overlay is never durable.
             }
 
             @Override
             public void close() {
-                // Nothing is open.
+                // There is no resource to release.
             }
         };
     }
@@ -208,6 +206,6 @@ public final class OverlayFileSystem implements FileSystem {
 
     @Override
     public void forceDirectory(String directory) {
-        // Nothing of it lasts.
+        // The overlay is never durable.
     }
 }

@@ -13,20 +13,20 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the log of a running server still holds, for those who ask later what happened. Reads the files beside the server, on any
- * thread, and changes none.
+ * Reads past transactions from the log of a running server. Can be used on any thread while the server writes, and does not modify any
+ * file.
  */
 public final class PastLog {
     private final FileSystem files;
     private final Layout layout;
 
-    /** Of the server that keeps its files as {@code options} say. */
+    /** Creates a reader for the server whose directories are given by {@code options}. */
     public PastLog(FileSystem files, StorageOptions options) {
         this.files = files;
         this.layout = new Layout(files, options);
     }
 
-    /** Everything that was logged above it is still there; null if that is known of nothing. */
+    /** Returns the zxid after which the log is still complete, or null if unknown. */
     public @Nullable Zxid start() throws IOException {
         Contiguity mark = new Contiguity(files, layout);
         mark.load();
@@ -59,10 +59,11 @@ public final class PastLog {
     }
 
     /**
-     * Gives {@code taker} in order what was logged above {@code after}, which must not be below {@link #start}, until it says no.
+     * Passes the entries after {@code after} to {@code taker} in order, until it returns false.
      *
-     * @param upTo no more than this; what is newer may not be committed
-     * @return whether everything up to there was read: the newest may still be on its way to the disk
+     * @param after the exclusive start of the range; must not be before {@link #start}
+     * @param upTo the last zxid to read; newer entries may be uncommitted
+     * @return whether the whole range was read; the newest entries may not have been written yet
      * @throws GapException if a log file that covers a part of the range is damaged, unreadable or missing
      */
     public boolean read(Zxid after, Zxid upTo, Predicate<LogEntry> taker) throws IOException {
@@ -87,7 +88,7 @@ public final class PastLog {
                                 || follows(last, record.entry().zxid()))) {
                     Zxid zxid = record.entry().zxid();
                     if (zxid.isAfter(upTo)) {
-                        // The label of a snapshot, (e,0), is the end of a history without being a record of it.
+                        // A history can end at a snapshot label (e,0), which has no log record.
                         return upTo.counter() == 0;
                     } else if (zxid.isAfter(last) && zxid.isAfter(after) && !taker.test(record.entry())) {
                         return false;
@@ -152,14 +153,14 @@ public final class PastLog {
         }
     }
 
-    /** The snapshots in its data directory, the newest first. */
+    /** Returns the snapshots in the data directory, newest first. */
     public List<StoredFile> snapshots() throws IOException {
         return layout.snapshots().stream()
                 .map(file -> new StoredFile(file.directory(), file.name(), file.zxid()))
                 .toList();
     }
 
-    /** A log is named after its first record. */
+    /** Returns the zxid before the first record of {@code log}, based on the file name. */
     private static Zxid before(NumberedFile log) {
         return new Zxid(log.zxid().value() - 1);
     }

@@ -10,14 +10,14 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change of several files that must happen as one. The file {@code pending} is made durable first and says what is to
- * be done; whoever finds it at a start does it, or does it again; when all is durable it goes. So no crash leaves a
- * history made of old and new files (DISK-11, DISK-R9, DISK-R16).
+ * Makes a change to several files atomic. The intent is first written durably to the file {@code pending}, which is deleted once the whole
+ * change is durable. A server that finds this file at startup redoes the change. A crash therefore never leaves a mix of old and new files
+ * (DISK-11, DISK-R9, DISK-R16).
  *
  * <pre>
- * install 200000000     snapshot.200000000 is the base: all logs and all other snapshots go
- * truncate 100000005    log records, logs and snapshots above it go
- * aside 0               logs and snapshots get names starting with "aside.": this server has no history (DISK-R4)
+ * install 200000000     snapshot.200000000 becomes the base; delete all logs and all other snapshots
+ * truncate 100000005    delete log records, logs and snapshots after this zxid
+ * aside 0               rename logs and snapshots to "aside.*", which leaves no history (DISK-R4)
  * </pre>
  */
 final class PendingChange {
@@ -28,7 +28,7 @@ final class PendingChange {
     private final Layout layout;
     private final AtomicFile mark;
 
-    /** What is to be done. */
+    /** The type of change. */
     enum Kind {
         INSTALL,
         TRUNCATE,
@@ -41,17 +41,20 @@ final class PendingChange {
         this.mark = new AtomicFile(files, layout.snapshotDirectory(), NAME);
     }
 
-    /** From here on the change will be done, whatever happens; durable on return. */
+    /** Records the intent. Once this returns, the change will complete even after a crash. */
     void begin(Kind kind, Zxid zxid) throws IOException {
         mark.replace(kind.name().toLowerCase(Locale.ROOT) + " " + Long.toHexString(zxid.value()));
     }
 
-    /** Does what an earlier process announced, if anything; durable on return. */
+    /** Completes the change that a previous process began, if any. Durable on return. */
     void finishLeftover() throws IOException {
         finish(false);
     }
 
-    /** Does what {@link #begin} announced; durable on return. The snapshot of an installation was verified and named. */
+    /**
+     * Completes the change that {@link #begin} recorded. Durable on return. For an install, the caller must already have verified and
+     * renamed the snapshot.
+     */
     void finish() throws IOException {
         finish(true);
     }
@@ -81,7 +84,7 @@ final class PendingChange {
     private void install(Zxid zxid, boolean isVerified) throws IOException {
         NumberedFile base = isVerified ? layout.snapshotAt(zxid) : readableAt(zxid);
         if (base == null) {
-            // The crash came before the rename: the old history stands.
+            // The crash happened before the rename, so the old history is still valid.
             return;
         }
         if (!isVerified) {
@@ -98,7 +101,7 @@ final class PendingChange {
         }
     }
 
-    /** However it is compressed: the setting may have changed since. */
+    /** Finds a valid snapshot at {@code zxid} with any compression, because the setting may have changed since the crash. */
     private @Nullable NumberedFile readableAt(Zxid zxid) throws IOException {
         for (NumberedFile snapshot : layout.snapshots()) {
             if (snapshot.zxid().equals(zxid) && SnapshotReader.isWhole(files, snapshot)) {
@@ -125,7 +128,7 @@ final class PendingChange {
         }
     }
 
-    /** Whether the snapshot may hold effects above {@code to}: by its name, or by where a fuzzy one ended. */
+    /** Whether the snapshot may contain transactions after {@code to}, based on its name or, if it is fuzzy, its trailers. */
     boolean mayExceed(NumberedFile snapshot, Zxid to) throws IOException {
         if (snapshot.zxid().isAfter(to)) {
             return true;
@@ -158,7 +161,7 @@ final class PendingChange {
         }
     }
 
-    /** Cuts a file; durable on return. */
+    /** Truncates a file. Durable on return. */
     void cut(NumberedFile log, long offset) throws IOException {
         try (FileSystem.WritableFile file = files.openForWriting(log.path())) {
             file.truncate(offset);

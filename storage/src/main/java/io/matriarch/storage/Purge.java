@@ -10,16 +10,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Removes snapshots and logs that no start needs any more (DISK-6). The newest whole snapshots are kept, and with the
- * oldest of them every log that leads on from it; what is older goes. A snapshot counts only if it was read to its end and
- * its seals are right: keeping three that are broken would keep nothing.
+ * Deletes snapshots and logs that recovery no longer needs (DISK-6). Keeps the newest valid snapshots and every log needed to replay from
+ * the oldest of them. A snapshot counts as valid only if it was read completely and its checksums match.
  *
- * <p>Two steps, because reading large snapshots takes long and nothing else may wait for it: {@link #plan} only reads and
- * may run beside a server that writes; {@link #perform} only deletes. A snapshot that appears between the two is newer than
- * what is kept, and where one vanished nothing is deleted. Both steps may run in another process than the server.
+ * <p>Purging has two steps, because reading large snapshots is slow and must not block other work. {@link #plan} only reads, and can run
+ * while the server writes. {@link #perform} only deletes. A snapshot created between the steps is newer than the retained ones, and nothing
+ * is deleted if a retained snapshot has disappeared. Both steps can run outside the server process.
  */
 public final class Purge {
-    /** Compat: the least that Apache keeps. */
+    /** Compat: ZooKeeper's minimum number of retained snapshots. */
     public static final int MIN_RETAINED = 3;
 
     /** The marker of a {@link PendingChange}. */
@@ -28,10 +27,14 @@ public final class Purge {
     private final FileSystem files;
     private final Layout layout;
     private final int retained;
-    /** Sizes of snapshots that were found whole, so that each is read only once. */
+    /** The sizes of the snapshots already verified, by path, so that each is read only once. */
     private final Map<String, Long> whole = new HashMap<>();
 
-    /** @param retained how many whole snapshots to keep, at least {@link #MIN_RETAINED} */
+    /**
+     * Creates a purge for the directories in {@code options}.
+     *
+     * @param retained the number of valid snapshots to keep, at least {@link #MIN_RETAINED}
+     */
     public Purge(FileSystem files, StorageOptions options, int retained) {
         if (retained < MIN_RETAINED) {
             throw new IllegalArgumentException("at least " + MIN_RETAINED + " snapshots must be retained, not " + retained);
@@ -42,15 +45,15 @@ public final class Purge {
     }
 
     /**
-     * What can go, and why the rest stays.
+     * The files to keep and to delete.
      *
-     * @param kept the whole snapshots that are kept, newest first, as paths
-     * @param broken snapshots that cannot be read, and therefore do not count, as paths
-     * @param removable what no start needs, oldest first, as paths
+     * @param kept the paths of the retained valid snapshots, newest first
+     * @param broken the paths of unreadable snapshots, which do not count as retained
+     * @param removable the paths of the files that recovery does not need, oldest first
      */
     public record Plan(List<String> kept, List<String> broken, List<String> removable) {}
 
-    /** Looks what can go; changes nothing. If there is no whole snapshot, nothing can. */
+    /** Determines which files can be deleted, without modifying any. If there is no valid snapshot, no file can be deleted. */
     public Plan plan() throws IOException {
         List<String> kept = new ArrayList<>();
         List<String> broken = new ArrayList<>();
@@ -77,8 +80,8 @@ public final class Purge {
     }
 
     /**
-     * Deletes what {@code plan} allows, oldest first, so that an interruption leaves no gap; answers how many files. Stops as
-     * soon as the history is replaced or truncated, because a file in the plan may then be needed again.
+     * Deletes the removable files of {@code plan} and returns their number. Deletes the oldest first, so that an interruption leaves no
+     * gap. Stops as soon as the history is replaced or truncated, because a file in the plan may then be needed again.
      */
     public int perform(Plan plan) throws IOException {
         int count = 0;
@@ -129,7 +132,7 @@ public final class Purge {
 
     private List<String> removableBelow(Zxid oldestKept) throws IOException {
         List<NumberedFile> logs = layout.logs();
-        // The newest log that starts at or below the snapshot may hold the transaction right after it.
+        // The newest log that starts at or before the snapshot may contain the first transaction after it.
         Zxid firstNeeded = null;
         for (NumberedFile log : logs) {
             if (!log.zxid().isAfter(oldestKept)) {

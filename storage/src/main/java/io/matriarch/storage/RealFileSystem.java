@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The machine's own file system. */
+/** A {@link FileSystem} backed by the operating system. */
 public final class RealFileSystem implements FileSystem {
     private static final Set<PosixFilePermission> OF_GROUP =
             Set.of(PosixFilePermission.GROUP_READ, PosixFilePermission.GROUP_WRITE, PosixFilePermission.GROUP_EXECUTE);
@@ -85,7 +85,7 @@ public final class RealFileSystem implements FileSystem {
         Set<PosixFilePermission> permissions = EnumSet.noneOf(PosixFilePermission.class);
         permissions.addAll(wanted.permissions());
         if (!takesGroup(target, wanted.group())) {
-            // The permissions of one group are not for another.
+            // Do not grant the original group's permissions to a different group.
             permissions.removeAll(OF_GROUP);
         }
         target.setPermissions(permissions);
@@ -116,12 +116,12 @@ public final class RealFileSystem implements FileSystem {
         }
     }
 
-    /** Only the super user may give files away; whoever else writes a file is its owner from then on. */
+    /** Changes the owner if possible. Only root may do so. */
     private static void giveTo(PosixFileAttributeView file, UserPrincipal owner) {
         try {
             file.setOwner(owner);
         } catch (IOException mayNot) {
-            // It stays with this process, which must be able to read it anyway.
+            // The current user remains the owner. This process must be able to read the file anyway.
         }
     }
 

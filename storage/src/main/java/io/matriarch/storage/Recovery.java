@@ -18,14 +18,14 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * From files to a history: finishes what a crash interrupted, finds the newest whole snapshot, replays the log above it,
- * repairs a torn end, settles the epochs (DISK-2.5, DISK-3; ZAB-R28).
+ * Recovers the history from disk. Completes any change that a crash interrupted, loads the newest valid snapshot, replays the log after it,
+ * truncates a torn end, and reconciles the epoch files (DISK-2.5, DISK-3; ZAB-R28).
  *
- * <p>Before anything is reported as known it is forced: a dead process leaves records in the page cache that a dead
- * machine would take with it (DISK-R6).
+ * <p>All data is fsynced before it is reported as recovered. After a process crash, records may exist only in the page cache, where a later
+ * power loss would destroy them (DISK-R6).
  */
 final class Recovery {
-    /** How many snapshots are tried, as many as Apache tries. */
+    /** The maximum number of snapshots to try, as in ZooKeeper. */
     private static final int MAX_CANDIDATES = 100;
 
     private final FileSystem files;
@@ -46,14 +46,14 @@ final class Recovery {
     private Zxid replayed = Zxid.ZERO;
 
     /**
-     * Where the history ends.
+     * The end of the recovered history.
      *
-     * @param base of the snapshot that replay began with
-     * @param lastLogged the last zxid of log and snapshot; {@link Zxid#NONE} if there is no history to trust
-     * @param behindLast where its record ends, to append there; null if the next record starts a file
+     * @param base the zxid of the snapshot that replay started from
+     * @param lastLogged the last zxid in the log or snapshot; {@link Zxid#NONE} if there is no trusted history
+     * @param behindLast the position at which to append; null if the next record starts a new file
      */
     record Position(Zxid base, Zxid lastLogged, @Nullable Cut behindLast) {
-        /** Whether this server may vote with what it has. */
+        /** Whether this server may vote with this history. */
         boolean isTrusted() {
             return !lastLogged.equals(Zxid.NONE);
         }
@@ -147,7 +147,7 @@ final class Recovery {
             }
             sink.snapshotStarted(Zxid.ZERO);
             Position position = replay(Zxid.ZERO, new LinkedHashMap<>());
-            // From now on the directory is like any other: the log has the base that it was replayed on.
+            // Write the empty snapshot that the log was replayed on, so that later starts recover normally.
             createDatabase();
             return position;
         }
@@ -166,7 +166,7 @@ final class Recovery {
         return recoverFromSnapshot();
     }
 
-    /** Null if an empty directory may become an empty database. */
+    /** Returns the reason why an empty directory must not become a new database, or null if it may. */
     private @Nullable String whyNoNewDatabase() throws IOException {
         if (!layout.asides().isEmpty()) {
             return ", only damaged files that were set aside";
@@ -229,7 +229,7 @@ final class Recovery {
                 + (reasons.size() > 1 ? ", and " + (reasons.size() - 1) + " older snapshots are also damaged" : ""));
     }
 
-    /** Replays the log above {@code base}; the newer, broken snapshots must have been only copies of what it holds. */
+    /** Replays the log after {@code base}. The log must cover every newer snapshot in {@code broken}. */
     private Position replay(Zxid base, Map<Zxid, String> broken) throws IOException {
         replayBase = base;
         replayed = base;
@@ -266,7 +266,7 @@ final class Recovery {
         }
     }
 
-    /** DISK-R3 and DISK-R6. */
+    /** Truncates torn ends, deletes empty logs and fsyncs the rest (DISK-R3, DISK-R6). */
     private void repair(Outcome outcome) throws IOException {
         for (NumberedFile file : outcome.corrupt()) {
             notices.add("kept the damaged file as " + FileCopy.keepAside(files, file));
@@ -310,8 +310,8 @@ final class Recovery {
     }
 
     /**
-     * ZAB-R28: a record or snapshot of an epoch proves that its initial history is here. acceptedEpoch is written
-     * first, so that it is never the lower one.
+     * Raises the epoch files to match the history. A record or snapshot of an epoch proves that this server has that epoch's initial
+     * history (ZAB-R28). acceptedEpoch is written first, so that it is never less than currentEpoch.
      */
     private void settleEpochs(Position position) throws IOException {
         EpochFile acceptedFile = new EpochFile(files, layout, EpochFile.ACCEPTED);

@@ -8,27 +8,27 @@ import java.nio.file.NoSuchFileException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Small text files as editors save them. A byte order mark says how the rest is written and is no part of the text; UTF-16
- * without one shows by its zeros, which no text of ours has. Anything else is read as whoever asks for it is used to.
+ * Decodes small text files in the encodings that editors use. A byte order mark determines the encoding and is removed. UTF-16 without a
+ * mark is detected by its zero bytes, which configuration text never contains. Any other file is decoded with the caller's default charset.
  */
 public final class SavedText {
     private static final char MARK = '\uFEFF';
 
     private SavedText() {}
 
-    /** The text of {@code content}; {@code usual} says how it is written where nothing else shows. */
+    /** Decodes {@code content}, using {@code usual} if no other encoding is detected. */
     public static String decode(byte[] content, Charset usual) {
         Charset shown = shownBy(content);
         String text = new String(content, shown == null ? usual : shown);
         return !text.isEmpty() && text.charAt(0) == MARK ? text.substring(1) : text;
     }
 
-    /** Whether the bytes themselves say how they are written, so that programs which expect plain text misread them. */
+    /** Whether the content has a byte order mark or is UTF-16. Programs that expect plain text misread such files. */
     public static boolean isMarked(byte[] content) {
         return shownBy(content) != null;
     }
 
-    /** Why a file could not be read, for its user. */
+    /** Returns a user-facing reason why a file could not be read. */
     public static String whyUnread(IOException e) {
         String message = e.getMessage();
         if (e instanceof NoSuchFileException) {
@@ -53,7 +53,7 @@ public final class SavedText {
         return (first == 0xFE && second == 0xFF) || (first == 0 && second > 0) ? StandardCharsets.UTF_16BE : null;
     }
 
-    /** -1 behind the end. */
+    /** Returns the unsigned byte at {@code index}, or -1 past the end. */
     private static int byteAt(byte[] content, int index) {
         return index < content.length ? content[index] & 0xFF : -1;
     }

@@ -3,17 +3,17 @@ package io.matriarch.storage;
 import io.matriarch.wire.MalformedException;
 
 /**
- * Decodes one raw block of the Snappy format. Every length and distance in it is checked before it is used.
+ * Decodes one raw Snappy block. Every length and distance is validated before use.
  *
  * <pre>
- * length     of the decoded bytes, varint (7 bits a byte, low first)
- * literal    tag xxxxxx00: x + 1 bytes follow; x = 60 to 63: the length - 1 is in the next 1 to 4 bytes, low first
+ * length     of the decoded bytes, varint (7 bits per byte, little-endian)
+ * literal    tag xxxxxx00: x + 1 bytes follow; x = 60 to 63: length - 1 is in the next 1 to 4 bytes, little-endian
  * copy 1     tag oooxxx01, byte o: x + 4 bytes from distance ooo oooooooo
- * copy 2     tag xxxxxx10, 2 bytes: x + 1 bytes from that distance, low first
- * copy 4     tag xxxxxx11, 4 bytes: x + 1 bytes from that distance, low first
+ * copy 2     tag xxxxxx10, 2 bytes: x + 1 bytes from that distance, little-endian
+ * copy 4     tag xxxxxx11, 4 bytes: x + 1 bytes from that distance, little-endian
  * </pre>
  *
- * Source: Snappy's format description. Written here because storage uses nothing but the JDK, and reading is this little.
+ * Source: the Snappy format description. The decoder is implemented here because it is small and storage uses no third-party libraries.
  */
 final class SnappyBlock {
     private static final int MAX_VARINT_SHIFT = 28;
@@ -37,9 +37,9 @@ final class SnappyBlock {
     }
 
     /**
-     * The decoded bytes of the first {@code length} bytes of {@code block}.
+     * Decodes the first {@code length} bytes of {@code block}.
      *
-     * @throws MalformedException if they are no block, or decode to more than {@code maxBytes}
+     * @throws MalformedException if they are not a valid block, or decode to more than {@code maxBytes}
      */
     static byte[] decode(byte[] block, int length, int maxBytes) {
         return new SnappyBlock(block, length).decode(maxBytes);
@@ -81,7 +81,7 @@ final class SnappyBlock {
         if (distance <= 0 || distance > filled || length > target.length - filled) {
             throw new MalformedException("invalid snappy data: a copy refers to bytes outside its block");
         }
-        // One by one: source and target may overlap, which repeats a pattern.
+        // Copy byte by byte, because source and target may overlap to repeat a pattern.
         for (int i = 0; i < length; i++) {
             target[filled] = target[filled - distance];
             filled++;
@@ -100,7 +100,7 @@ final class SnappyBlock {
         throw new MalformedException("invalid snappy data: malformed block length");
     }
 
-    /** The next {@code count} (1 to 4) bytes as a number, the low byte first; negative beyond 2^31 - 1. */
+    /** Reads {@code count} (1 to 4) bytes as a little-endian number. Values above 2^31 - 1 are returned as negative. */
     private int unsigned(int count) {
         if (count > end - at) {
             throw new MalformedException("invalid snappy data: a block is truncated");

@@ -7,29 +7,29 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 
 /**
- * What a snappy snapshot holds, uncompressed (DISK-5.8).
+ * Decompresses a Snappy snapshot (DISK-5.8).
  *
  * <pre>
  * header   82 53 4E 41 50 50 59 00 | version int 1 | compatible from int 1         16 bytes
  * blocks   compressed length int | raw block ({@link SnappyBlock})
  * </pre>
  *
- * A header may come again between blocks: the writer joined streams.
+ * The header may be repeated between blocks if the writer concatenated streams.
  */
 final class SnappyInput extends InputStream {
     private static final long MAGIC = 0x82534E41_50505900L;
     private static final int FIRST_INT_OF_MAGIC = (int) (MAGIC >>> Integer.SIZE);
     private static final int READABLE_VERSION = 1;
-    /** ZooKeeper's blocks have 32 KiB; whoever was given another block size may have made them larger. */
+    /** ZooKeeper writes 32 KiB blocks, but a writer configured with another block size may write larger ones. */
     private static final int MAX_BLOCK_BYTES = 1 << 20;
-    /** A block that cannot be compressed grows a little. */
+    /** An incompressible block grows slightly. */
     private static final int MAX_COMPRESSED_BYTES = MAX_BLOCK_BYTES + MAX_BLOCK_BYTES / 6 + 32;
 
     private final InputStream in;
     private byte[] block = new byte[0];
     private int position;
 
-    /** Starts with the header. */
+    /** Reads and validates the stream header. */
     SnappyInput(InputStream in) throws IOException {
         this.in = in;
         readHeader(readInt());

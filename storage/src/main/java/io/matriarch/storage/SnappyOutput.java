@@ -6,17 +6,17 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Writes a stream as Apache's snapshots have it, compressed with Snappy (DISK-5.8).
+ * Writes a Snappy stream in the format of ZooKeeper's snapshots (DISK-5.8).
  *
  * <pre>
  * 8 bytes   82 53 4E 41 50 50 59 00
  * int       1, the version
- * int       1, the least version that can read it
- * then      int length, a raw block ({@link SnappyBlock}) of at most 32 KiB of input; to the end of the file
+ * int       1, the minimum version that can read the stream
+ * repeated  int length, then a raw block ({@link SnappyBlock}) of at most 32 KiB of input
  * </pre>
  *
- * <p>Matches are sought greedily, four bytes at a time, through one table of the places last seen: what Snappy is meant
- * for, speed before size. Equal input gives equal bytes.
+ * <p>The compressor favors speed over size. It matches greedily on four-byte sequences, using one hash table of their last positions. The
+ * output is deterministic.
  */
 final class SnappyOutput extends OutputStream {
     private static final byte[] MAGIC = {(byte) 0x82, 'S', 'N', 'A', 'P', 'P', 'Y', 0};
@@ -26,7 +26,7 @@ final class SnappyOutput extends OutputStream {
     private static final int MULTIPLIER = 0x1E35A7BD;
     private static final int MIN_MATCH_BYTES = 4;
     private static final int MAX_COPY_BYTES = 64;
-    /** Longer literals have their length behind the tag. */
+    /** Longer literals store their length after the tag. */
     private static final int MAX_TAG_LITERAL_BYTES = 60;
 
     private static final int TAG_LITERAL_TWO_LENGTH_BYTES = 61 << 2;
@@ -35,7 +35,7 @@ final class SnappyOutput extends OutputStream {
     private final OutputStream out;
     private final byte[] input = new byte[BLOCK_BYTES];
     private final int[] lastSeen = new int[1 << TABLE_BITS];
-    /** A block that holds literals only is longer than its input by their tags and the length before all. */
+    /** Sized for the worst case: a block of only literals, which adds their tags and the length prefix to the input. */
     private final byte[] block = new byte[BLOCK_BYTES + BLOCK_BYTES / MAX_TAG_LITERAL_BYTES + 64];
 
     private int filled;
@@ -135,7 +135,7 @@ final class SnappyOutput extends OutputStream {
         written += length;
     }
 
-    /** Copies of at most 64 bytes each; what is left of a match may be as short as one byte. */
+    /** Encodes a match as copies of at most 64 bytes each. The last copy may be as short as one byte. */
     private void putCopies(int distance, int length) {
         for (int left = length; left > 0; left -= MAX_COPY_BYTES) {
             put(((Math.min(left, MAX_COPY_BYTES) - 1) << 2) | TAG_COPY_2);

@@ -5,15 +5,15 @@ import java.io.OutputStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * How snapshots are written ({@code zookeeper.snapshot.compression.method}, DISK-5.8). How one is read is told by its
- * name alone.
+ * The compression of new snapshots ({@code zookeeper.snapshot.compression.method}, DISK-5.8). When a snapshot is read, its file extension
+ * determines the compression.
  */
 public enum SnapshotCompression {
-    /** As they are; every release of ZooKeeper reads that. */
+    /** No compression. Readable by every ZooKeeper release. */
     NONE(""),
-    /** ZooKeeper reads it since 3.6. */
+    /** Readable by ZooKeeper 3.6 and later. */
     GZIP(Layout.GZIP_SUFFIX),
-    /** ZooKeeper reads it since 3.6; less small, and quicker than gzip. */
+    /** Readable by ZooKeeper 3.6 and later. Faster than gzip, but produces larger files. */
     SNAPPY(Layout.SNAPPY_SUFFIX);
 
     private static final int BUFFER_BYTES = 64 << 10;
@@ -24,7 +24,7 @@ public enum SnapshotCompression {
         this.suffix = suffix;
     }
 
-    /** What a file's name ends in. */
+    /** Returns the file extension. */
     String suffix() {
         return suffix;
     }

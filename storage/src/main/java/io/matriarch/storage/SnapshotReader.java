@@ -18,11 +18,11 @@ import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one snapshot file, plain, gzip or snappy, in one pass, and checks its seals (DISK-5). Both trailers are recognised by
- * the seal that fits, whatever the settings of the writer were (DISK-R13).
+ * Reads an uncompressed, gzip or Snappy snapshot in one pass and verifies its seals, the checksums after each section (DISK-5). The two
+ * optional trailers are detected by which checksum matches, regardless of the writer's settings (DISK-R13).
  */
 final class SnapshotReader {
-    /** No text, datum or access list of a snapshot may be longer. */
+    /** The maximum size of a string, znode data or ACL in a snapshot. */
     private static final int MAX_FIELD_BYTES = 64 << 20;
 
     private static final int CHUNK_BYTES = 64 << 10;
@@ -39,17 +39,19 @@ final class SnapshotReader {
     }
 
     /**
-     * What the trailers say.
+     * The content of a snapshot's trailers.
      *
-     * @param digestZxid the last transaction that the digest covers; null without digest trailer
-     * @param digest the tree's digest then
-     * @param lastZxid the last transaction when writing ended; null without last-zxid trailer
+     * @param digestZxid the last transaction that the digest covers; null if there is no digest trailer
+     * @param digest the tree digest at {@code digestZxid}
+     * @param lastZxid the last transaction when writing ended; null if there is no last-zxid trailer
      */
     record Trailers(
             @Nullable Zxid digestZxid,
             long digest,
             @Nullable Zxid lastZxid) {
-        /** The last zxid that the snapshot may contain, at least {@code named}; a fuzzy one contains more than its name. */
+        /**
+         * Returns the last zxid that the snapshot may contain, at least {@code named}. A fuzzy snapshot extends past the zxid in its name.
+         */
         Zxid endOf(Zxid named) {
             Zxid end = named;
             if (digestZxid != null && digestZxid.isAfter(end)) {
@@ -63,16 +65,16 @@ final class SnapshotReader {
     }
 
     /**
-     * Reads {@code file} and gives its pieces to {@code taker}; the last, End, only after all seals were found right. End
-     * carries the digest trailer only if that is newer than the file's name, that is, if the snapshot is fuzzy.
+     * Reads {@code file} and passes its pieces to {@code taker}. The final End piece is passed only after all checksums are verified. It
+     * carries the digest only if the digest's zxid is after the zxid in the file name, which means that the snapshot is fuzzy.
      *
-     * @throws MalformedException if this is not a whole, unharmed snapshot, or if {@code taker} found it so
+     * @throws MalformedException if the snapshot is incomplete or damaged, or {@code taker} rejects it
      */
     static Trailers read(FileSystem files, NumberedFile file, Consumer<SnapshotPiece> taker) throws IOException {
         return new SnapshotReader(taker).readFile(files, file);
     }
 
-    /** Whether all of {@code file} can be read and its seals are right. */
+    /** Whether {@code file} can be read completely and all its checksums match. */
     static boolean isWhole(FileSystem files, NumberedFile file) throws IOException {
         try {
             read(files, file, piece -> {});
@@ -82,7 +84,7 @@ final class SnapshotReader {
         }
     }
 
-    /** As {@link #read}, on a reader that tells afterwards how far it came. */
+    /** Like {@link #read}, but the caller can query {@link #goodBytes} afterward. */
     Trailers readFile(FileSystem files, NumberedFile file) throws IOException {
         try (FileSystem.ReadableFile opened = files.openForReading(file.path());
                 InputStream in = uncompressed(new FileInput(opened), file)) {
@@ -93,7 +95,7 @@ final class SnapshotReader {
         }
     }
 
-    /** How many bytes, uncompressed, were found in order; where the trouble is, if reading failed. */
+    /** Returns the number of valid uncompressed bytes. After a failure, this is the offset of the damage. */
     long goodBytes() {
         return stream == null ? 0 : fedBytes - stream.rest().length();
     }
@@ -122,7 +124,7 @@ final class SnapshotReader {
             fedBytes += length;
             takePieces(decoder);
             if (decoder.isDone()) {
-                // Whatever was joined from an earlier chunk belongs to the stream: the rest is a part of this one.
+                // Bytes carried over from an earlier chunk were decoded, so the undecoded rest lies within this chunk.
                 Bytes rest = decoder.rest();
                 adler.update(chunk, 0, length - rest.length());
                 byte[] more = in.readNBytes(Math.max(0, MAX_TAIL_BYTES - rest.length()));
@@ -143,10 +145,9 @@ final class SnapshotReader {
     private Trailers finish(Bytes tail, Zxid named) {
         Trailers trailers = checkSeals(tail);
         Zxid digestZxid = trailers.digestZxid();
-        // Compat: Apache writes nodes while it applies transactions, so that they may hold a part of the transaction
-        // after
-        // the one that the trailer names; two of six snapshots of one idle 3.9.5 server did. A digest at the file's own
-        // zxid therefore proves nothing; a later one says how far the snapshot is fuzzy.
+        // Compat: ZooKeeper serializes znodes while it applies transactions, so a snapshot may contain part of the
+        // transaction after the one in the trailer. This was seen in two of six snapshots of an idle 3.9.5 server. A
+        // digest at the file's own zxid is therefore unreliable. A later digest marks the end of the fuzzy range.
         boolean isDigestOfUse = digestZxid != null && digestZxid.isAfter(named);
         taker.accept(isDigestOfUse ? new SnapshotPiece.End(digestZxid, trailers.digest()) : SnapshotPiece.End.BARE);
         return trailers;
@@ -196,7 +197,7 @@ final class SnapshotReader {
         return SnapshotFormat.decodeSeal(tail.slice(at, at + SnapshotFormat.SEAL_BYTES));
     }
 
-    /** Adler-32 (RFC 1950) continued from {@code value}: unlike the JDK's, it can try two continuations. */
+    /** Continues an Adler-32 (RFC 1950) from {@code value}. The JDK class cannot resume from a saved value to try two alternatives. */
     private static long adlerOver(long value, Bytes bytes, int from, int to) {
         final int modulus = 65521;
         long a = value & 0xFFFF;
@@ -214,7 +215,7 @@ final class SnapshotReader {
         return Bytes.wrap(joined.array());
     }
 
-    /** A file from its beginning to its end. */
+    /** Reads a file sequentially as a stream. */
     private static final class FileInput extends InputStream {
         private final FileSystem.ReadableFile file;
         private long position;

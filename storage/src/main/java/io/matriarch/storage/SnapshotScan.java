@@ -9,13 +9,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What reading one snapshot file came to (DISK-5). Changes nothing.
+ * The result of reading one snapshot file without modifying it (DISK-5).
  *
- * @param digestZxid the transaction after which the digest was taken; null without digest trailer
- * @param digest the tree's digest then
- * @param lastZxid the last transaction when writing ended; null without that trailer
- * @param damage what is wrong; null if the file is whole and all its seals are right
- * @param goodBytes how many bytes, uncompressed, were in order: where the damage is
+ * @param digestZxid the last transaction that the digest covers; null if there is no digest trailer
+ * @param digest the tree digest at {@code digestZxid}
+ * @param lastZxid the last transaction when writing ended; null if there is no last-zxid trailer
+ * @param damage a description of the problem; null if the file is complete and all checksums match
+ * @param goodBytes the number of valid uncompressed bytes, which is the offset of any damage
  */
 public record SnapshotScan(
         @Nullable Zxid digestZxid,
@@ -23,7 +23,7 @@ public record SnapshotScan(
         @Nullable Zxid lastZxid,
         @Nullable String damage,
         long goodBytes) {
-    /** Reads {@code file} and gives its pieces to {@code taker}; End only if all seals are right. */
+    /** Reads {@code file} and passes its pieces to {@code taker}. The End piece is passed only if all checksums match. */
     public static SnapshotScan read(FileSystem files, StoredFile file, Consumer<SnapshotPiece> taker)
             throws IOException {
         SnapshotReader reader = new SnapshotReader(taker);
@@ -36,7 +36,7 @@ public record SnapshotScan(
         }
     }
 
-    /** The last zxid of which the snapshot may hold a part, at least {@code named}: it may be fuzzy (DISK-5.7). */
+    /** Returns the last zxid that a possibly fuzzy snapshot may contain in part, at least {@code named} (DISK-5.7). */
     public Zxid endOf(Zxid named) {
         return new Trailers(digestZxid, digest, lastZxid).endOf(named);
     }

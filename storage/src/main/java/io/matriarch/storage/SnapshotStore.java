@@ -10,10 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Snapshots that are being written, each in a temporary file of its own until it is complete, forced and gets its name
- * (DISK-R11).
- */
+/** Manages the snapshots being written. Each is written to a temporary file, then fsynced and renamed (DISK-R11). */
 final class SnapshotStore {
     private final FileSystem files;
     private final Layout layout;
@@ -26,7 +23,7 @@ final class SnapshotStore {
         this.options = options;
     }
 
-    /** Writes a piece. Tables open the file; other pieces of a snapshot that is not open (any more) are ignored. */
+    /** Writes a piece. The Tables piece opens the file. Other pieces are ignored if their snapshot is not open. */
     void write(Effect.WriteSnapshot effect) throws IOException {
         if (effect.piece() instanceof SnapshotPiece.Tables) {
             abandon(effect.snapshotId());
@@ -40,9 +37,9 @@ final class SnapshotStore {
     }
 
     /**
-     * Makes a written snapshot durable under its name. False if it was abandoned before.
+     * Fsyncs a written snapshot and renames it durably. Returns false if the snapshot was abandoned.
      *
-     * @throws StorageException if it is not complete
+     * @throws StorageException if the snapshot is incomplete
      */
     boolean finish(long id, Zxid zxid) throws IOException {
         SnapshotWriter writer = writers.remove(id);
@@ -55,10 +52,9 @@ final class SnapshotStore {
     }
 
     /**
-     * Makes a written snapshot durable, reads it back whole, and answers its temporary path; {@link #name} remains to be
-     * done.
+     * Fsyncs a written snapshot, verifies it by reading it back, and returns its temporary path. The caller must then call {@link #name}.
      *
-     * @throws StorageException if it is not there, not complete or does not read back
+     * @throws StorageException if the snapshot is missing, incomplete or fails verification
      */
     String finishVerified(long id, Zxid zxid) throws IOException {
         SnapshotWriter writer = writers.remove(id);
@@ -78,7 +74,7 @@ final class SnapshotStore {
         return writer.path();
     }
 
-    /** Writes a snapshot at once; durable under its name on return. */
+    /** Writes a complete snapshot in one call. It is durable under its final name on return. */
     void writeWhole(Zxid zxid, List<SnapshotPiece> pieces) throws IOException {
         SnapshotWriter writer = new SnapshotWriter(files, layout.incomingPath(0), zxid, options);
         for (SnapshotPiece piece : pieces) {
@@ -88,13 +84,13 @@ final class SnapshotStore {
         name(writer.path(), zxid);
     }
 
-    /** Gives a complete, forced snapshot its name; durable on return. */
+    /** Renames a complete, fsynced snapshot to its final name. Durable on return. */
     void name(String incomingPath, Zxid zxid) throws IOException {
         files.rename(incomingPath, layout.snapshotAt(zxid).path());
         files.forceDirectory(layout.snapshotDirectory());
     }
 
-    /** Forgets a snapshot that is being written. */
+    /** Discards an unfinished snapshot and deletes its temporary file. */
     void abandon(long id) throws IOException {
         SnapshotWriter writer = writers.remove(id);
         if (writer != null) {
@@ -103,14 +99,14 @@ final class SnapshotStore {
         }
     }
 
-    /** Forgets every snapshot that is being written, because the history it was taken from is being replaced. */
+    /** Discards all unfinished snapshots, because the history that they were taken from is being replaced. */
     void abandonAll() throws IOException {
         for (long id : writers.keySet().toArray(Long[]::new)) {
             abandon(id);
         }
     }
 
-    /** Closes all files as they are. */
+    /** Closes all files without finishing them. */
     void close() throws IOException {
         for (SnapshotWriter writer : writers.values()) {
             writer.close();

@@ -11,12 +11,12 @@ import java.nio.ByteBuffer;
 import java.util.zip.Adler32;
 
 /**
- * Writes one snapshot, piece by piece, with its seals and trailers (DISK-5.1), compressed if that is wanted.
+ * Writes one snapshot piece by piece, with checksums, trailers (DISK-5.1) and optional compression.
  *
- * <p>Forces it as it grows: all at once, at the end, would take time with the size of the tree, and the log would wait.
+ * <p>The file is fsynced as it grows. A single fsync at the end would take time proportional to the tree size and delay the log.
  */
 final class SnapshotWriter {
-    /** No more than this is unforced, but for a single write that is longer. */
+    /** The maximum number of bytes written between fsyncs, unless a single write is larger. */
     static final int MAX_UNFORCED_BYTES = 1 << 20;
 
     private static final int FLUSH_BYTES = 256 << 10;
@@ -32,7 +32,7 @@ final class SnapshotWriter {
     private long unforcedBytes;
     private boolean isComplete;
 
-    /** Starts over at {@code path} the snapshot whose content is the history up to {@code zxid}. */
+    /** Starts a snapshot of the history up to {@code zxid}, overwriting any file at {@code path}. */
     SnapshotWriter(FileSystem files, String path, Zxid zxid, StorageOptions options) throws IOException {
         this.path = path;
         this.zxid = zxid;
@@ -56,7 +56,7 @@ final class SnapshotWriter {
         return isComplete;
     }
 
-    /** Writes the next piece; after the End piece nothing may follow. */
+    /** Writes the next piece. The End piece must be the last. */
     void write(SnapshotPiece piece) throws IOException {
         if (isComplete) {
             throw new IllegalStateException("cannot write a piece after the end of snapshot " + path);
@@ -78,7 +78,7 @@ final class SnapshotWriter {
         file.close();
     }
 
-    /** Closes the file as it is. */
+    /** Closes the file without flushing or fsyncing it. */
     void close() throws IOException {
         file.close();
     }
@@ -89,7 +89,8 @@ final class SnapshotWriter {
         if (writesTrailers) {
             flush();
             Zxid digestZxid = end.zxid();
-            // Compat: a trailer of zeros, older than the file's name, says that no digest is known (DISK-5.7).
+            // Compat: a trailer of zeros, whose zxid precedes the one in the file name, means that the digest is
+            // unknown (DISK-5.7).
             SnapshotFormat.encodeDigest(
                     buffer, digestZxid == null ? Zxid.ZERO : digestZxid, digestZxid == null ? 0 : end.digest());
             flush();
@@ -108,7 +109,7 @@ final class SnapshotWriter {
         buffer.reset();
     }
 
-    /** The file, from its beginning on. Closing leaves it open: it is forced first. */
+    /** Writes the file sequentially. Closing this stream leaves the file open, so that it can still be fsynced. */
     private final class FileOutput extends OutputStream {
         @Override
         public void write(int b) throws IOException {

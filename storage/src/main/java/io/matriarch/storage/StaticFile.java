@@ -6,15 +6,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The text of a zoo.cfg, as far as it has to be rewritten when the members move to a file of their own (SURFACE-2).
- * Everything else in it stays as it is, comments too.
+ * Rewrites the text of a zoo.cfg when the membership moves to a dynamic configuration file (SURFACE-2). All other lines are preserved,
+ * including comments.
  */
 final class StaticFile {
     private static final String DYNAMIC_FILE = "dynamicConfigFile";
     private static final String ON_ALL = "quorumListenOnAllIPs";
     private static final char LAST_LATIN_1 = 0xFF;
 
-    /** One setting with the lines it stands on, or a comment or blank line, whose key is empty. */
+    /** A setting and its source lines. A comment or blank line has an empty key. */
     private record Entry(String key, String value, String text) {}
 
     private final List<Entry> entries;
@@ -39,12 +39,12 @@ final class StaticFile {
         return new StaticFile(entries);
     }
 
-    /** Whether members stand in the file itself. */
+    /** Whether the file itself lists members. */
     boolean hasMembers() {
         return entries.stream().anyMatch(entry -> isMembership(entry.key));
     }
 
-    /** The file that holds the members; null if none is named. */
+    /** Returns the value of {@code dynamicConfigFile}, or null if it is not set. */
     @Nullable
     String dynamicFile() {
         String named = null;
@@ -64,14 +64,17 @@ final class StaticFile {
                 .orElse(null);
     }
 
-    /** Whether the line of member {@code sid} says to listen on all addresses, which its line for all members does not. */
+    /** Whether the local line of member {@code sid} has a wildcard address. The line shared with other members does not. */
     boolean listensOnAll(String sid) {
         return entries.stream()
                 .filter(entry -> entry.key.equals("server." + sid))
                 .anyMatch(entry -> entry.value.startsWith("0.0.0.0:") || entry.value.startsWith("[::]:"));
     }
 
-    /** The text without what {@code dynamicFile} holds, and naming it; whose file it is may have listened on all addresses. */
+    /**
+     * Returns the text with a reference to {@code dynamicFile} and without the settings that moved there. If {@code listensOnAll}, sets
+     * {@code quorumListenOnAllIPs} to preserve the effect of a wildcard address.
+     */
     String naming(String dynamicFile, boolean listensOnAll, boolean holdsClientPort) {
         StringBuilder text = new StringBuilder();
         for (Entry entry : entries) {
@@ -95,7 +98,7 @@ final class StaticFile {
                 .toString();
     }
 
-    /** The same text for whoever reads Latin-1: other letters, which only a marked file can hold, become escapes. */
+    /** Replaces characters outside Latin-1 with Unicode escapes. They occur only in files with a byte order mark or in UTF-16. */
     static String escaped(String text) {
         StringBuilder escaped = new StringBuilder();
         for (int i = 0; i < text.length(); i++) {

@@ -1,17 +1,17 @@
 package io.matriarch.storage;
 
 /**
- * Storage cannot go on: a file is damaged, or the disk failed. The message is for the operator and says what, where
- * (file, and offset and zxid where there are any) and what to do. After one came out of a {@link StorageLane}, nothing
- * more may be asked of that lane but to close it.
+ * Signals that storage cannot continue because a file is damaged or the disk failed. The message gives the operator the problem, its
+ * location (file, offset and zxid where known) and the fix. After a {@link StorageLane} throws this exception, the caller may only close
+ * it.
  */
 public class StorageException extends RuntimeException {
-    /** What, where, and what to do. */
+    /** Creates an exception whose message gives the problem, its location and the fix. */
     public StorageException(String message) {
         super(message);
     }
 
-    /** The same with the failure underneath. */
+    /** Creates an exception with an underlying cause. */
     public StorageException(String message, Throwable cause) {
         super(message, cause);
     }

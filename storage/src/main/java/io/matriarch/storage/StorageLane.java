@@ -12,15 +12,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one ordered lane down which all writes go that a promise can rest on. The host gives it the core's storage effects
- * in order, forces them in groups of any size, and reports the ticket that {@link #force} returns.
+ * Performs, in order, all writes whose durability the protocol depends on. The host passes the core's storage effects in order, fsyncs them
+ * in batches of any size, and reports the ticket that {@link #force} returns.
  *
- * <p>Effects other than an append are durable when {@link #perform} returns, and everything before them is too: an epoch
- * is never on disk before the history that it vouches for (DISK-11, ZAB-D4).
+ * <p>When {@link #perform} returns for any effect but an append, that effect and all earlier ones are durable. An epoch is therefore never
+ * on disk before the history that it refers to (DISK-11, ZAB-D4).
  *
- * <p>For one thread at a time. Every method throws {@link StorageException} when the disk fails; nothing may then be
- * assumed about what was being written, and the lane refuses everything that follows: the process must start again from
- * what the disk really holds.
+ * <p>Not thread-safe. Every method throws {@link StorageException} if the disk fails. The outcome of the failed write is then unknown, and
+ * all later operations are rejected. The process must restart and recover from disk.
  */
 public final class StorageLane {
     private final FileSystem files;
@@ -58,9 +57,9 @@ public final class StorageLane {
     }
 
     /**
-     * Recovers what is on disk into {@code sink}, repairs a torn end, and stands ready to append.
+     * Recovers the data on disk into {@code sink}, truncates a torn end, and prepares for appends.
      *
-     * @throws StorageException if the files are damaged or do not fit together; nothing was repaired then
+     * @throws StorageException if the files are damaged or inconsistent; nothing has been repaired in that case
      */
     public static StorageLane open(FileSystem files, StorageOptions options, RecoverySink sink) {
         StorageLane lane = new StorageLane(new NamedFailures(files), options);
@@ -68,7 +67,7 @@ public final class StorageLane {
         return lane;
     }
 
-    /** From now on configurations are kept in {@code there}; without, none can be stored. */
+    /** Sets the files in which configurations are stored. Storing a configuration fails until this is called. */
     public void keepConfigurationIn(ConfigurationFiles there) {
         configuration = there;
     }
@@ -77,22 +76,22 @@ public final class StorageLane {
         return options;
     }
 
-    /** What recovery met that an operator may want to know, a line each. */
+    /** Returns the pending notices for the operator, one line each. */
     public List<String> notices() {
         return notices.lines();
     }
 
-    /** The same as far as it was not taken before. */
+    /** Returns the pending notices and clears them. */
     public List<String> takeNotices() {
         return notices.take();
     }
 
-    /** The zxid of the last record appended or recovered, or of the snapshot below; NONE if there is no history. */
+    /** Returns the zxid of the last appended or recovered record, or else of the snapshot; NONE if there is no history. */
     public Zxid lastLogged() {
         return lastLogged;
     }
 
-    /** Performs the next effect. An append is only buffered; anything else is durable on return, with all before it. */
+    /** Performs the next effect. An append is only buffered. Any other effect is durable on return, along with all earlier effects. */
     public void perform(Effect.StorageEffect effect) {
         if (effect instanceof Effect.Append append) {
             onDisk("appending to the log", () -> append(append));
@@ -122,7 +121,7 @@ public final class StorageLane {
         performed = effect.ticket();
     }
 
-    /** Makes everything performed so far durable; answers the highest ticket that now is. */
+    /** Makes all performed effects durable and returns the highest durable ticket. */
     public long force() {
         onDisk("fsyncing the log", () -> {
             log.force();
@@ -131,15 +130,12 @@ public final class StorageLane {
         return performed;
     }
 
-    /**
-     * Writes a piece of a snapshot to a temporary file. Pieces of a snapshot that was abandoned meanwhile, by the caller
-     * or because the history was replaced, are ignored.
-     */
+    /** Writes a snapshot piece to a temporary file. Ignores the piece if the caller abandoned the snapshot or the history was replaced. */
     public void writeSnapshot(Effect.WriteSnapshot effect) {
         onDisk("writing a snapshot", () -> snapshots.write(effect));
     }
 
-    /** Makes a snapshot of our own tree durable under its name, unless it was abandoned meanwhile. */
+    /** Makes a local snapshot durable under its final name, unless it was abandoned. */
     public void finishSnapshot(Effect.FinishSnapshot effect) {
         onDisk("finishing the snapshot at " + effect.zxid(), () -> {
             contiguity.snapshotComing(effect.zxid());
@@ -149,14 +145,14 @@ public final class StorageLane {
         });
     }
 
-    /** Forgets a snapshot that is being written. */
+    /** Discards an unfinished snapshot. */
     public void abandonSnapshot(long snapshotId) {
         onDisk("removing an unfinished snapshot", () -> snapshots.abandon(snapshotId));
     }
 
     /**
-     * Reads the next piece of a part of the log, for a learner. Sees everything performed and forced so far; what is not
-     * certainly there without a hole is unavailable.
+     * Reads the next batch of a log range for a learner. Sees all effects that have been performed and fsynced. A range that is not known
+     * to be contiguous is reported as unavailable.
      */
     public Event.LogRead readLog(Effect.ReadLog effect) {
         AtomicReference<Event.LogRead> piece = new AtomicReference<>();
@@ -164,7 +160,7 @@ public final class StorageLane {
         return piece.get();
     }
 
-    /** Nothing more is wanted of this read. */
+    /** Ends a log read and closes its file. */
     public void endLogRead(long readId) {
         onDisk("closing a log", () -> reads.end(readId));
     }
@@ -193,7 +189,7 @@ public final class StorageLane {
         });
     }
 
-    /** Closes all files. What was not forced may be lost. */
+    /** Closes all files. Data that was not fsynced may be lost. */
     public void close() {
         try {
             log.close();

@@ -2,9 +2,9 @@ package io.matriarch.storage;
 
 import java.util.function.Consumer;
 
-/** Where a server keeps its files, and how. Never changes; the {@code with} methods answer another. */
+/** The directories and storage settings of a server. Immutable: the {@code with} methods return a modified copy. */
 public final class StorageOptions {
-    /** Growth of a log file unless set otherwise: 64 MiB. */
+    /** The default preallocation size of a log file: 64 MiB. */
     public static final long DEFAULT_PRE_ALLOC_BYTES = 64L << 20;
 
     private String dataDir;
@@ -24,55 +24,56 @@ public final class StorageOptions {
         this.logDir = logDir;
     }
 
-    /** Everything in {@code dataDir}, with Apache's defaults. */
+    /** Returns options with ZooKeeper's defaults that keep all files in {@code dataDir}. */
     public static StorageOptions in(String dataDir) {
         return new StorageOptions(dataDir, dataDir);
     }
 
-    /** Directory of snapshots and epoch files as in zoo.cfg, without {@code version-2}. */
+    /** Returns the directory of snapshots and epoch files as set in zoo.cfg, without {@code version-2}. */
     public String dataDir() {
         return dataDir;
     }
 
-    /** Directory of the transaction log as in zoo.cfg (dataLogDir); the same as dataDir if not separate. */
+    /** Returns the directory of the transaction log ({@code dataLogDir}), which defaults to {@code dataDir}. */
     public String logDir() {
         return logDir;
     }
 
-    /** By how much a log file grows at once ({@code zookeeper.preAllocSize}, DISK-2.2); 0 or less: not. */
+    /** Returns the step by which a log file grows ({@code zookeeper.preAllocSize}, DISK-2.2). 0 or less disables preallocation. */
     public long preAllocBytes() {
         return preAllocBytes;
     }
 
-    /** From this size on a log file is followed by another ({@code txnLogSizeLimitInKb}, DISK-2.3); 0 or less: never. */
+    /** Returns the size at which the log rolls to a new file ({@code txnLogSizeLimitInKb}, DISK-2.3). 0 or less means no limit. */
     public long maxLogFileBytes() {
         return maxLogFileBytes;
     }
 
-    /** How snapshots are written; one is read however it is compressed. */
+    /** Returns the compression of new snapshots. Snapshots with any compression can be read. */
     public SnapshotCompression compression() {
         return compression;
     }
 
     /**
-     * Whether snapshots carry the digest and last-zxid trailers (DISK-5.6); without, every release reads them whatever
-     * its settings.
+     * Whether snapshots include the digest and last-zxid trailers (DISK-5.6). Without them, every ZooKeeper release can read the snapshots
+     * regardless of its settings.
      */
     public boolean writesTrailers() {
         return writesTrailers;
     }
 
     /**
-     * Whether an empty directory is a new, empty database ({@code zookeeper.db.autocreate}, DISK-1.2); otherwise only
-     * with the marker file {@code initialize}.
+     * Whether an empty directory becomes a new database ({@code zookeeper.db.autocreate}, DISK-1.2). If false, that requires the marker
+     * file {@code initialize}.
      */
     public boolean createsDatabase() {
         return createsDatabase;
     }
 
     /**
-     * Whether no other server could give a lost history back. Else a directory that has followed a leader, by its epochs, and
-     * holds no history is no new database: an empty history of a high epoch would win elections (deviation from Apache).
+     * Whether there is no other server from which a lost history could be restored. If there is one, a directory with no history whose
+     * epoch files show that it had a leader does not become a new database. Deviation: ZooKeeper creates one, although an empty history
+     * with a high epoch would win elections.
      */
     public boolean isAlone() {
         return isAlone;
@@ -86,7 +87,7 @@ public final class StorageOptions {
         return trustsLogWithoutSnapshot;
     }
 
-    /** Whether the log is really fsynced. If not, a power loss may take records that were reported as durable. */
+    /** Whether the log is fsynced. If not, a power loss can destroy records that were reported as durable. */
     public boolean fsyncsLog() {
         return fsyncsLog;
     }
@@ -96,57 +97,57 @@ public final class StorageOptions {
         return repairsFromPeers;
     }
 
-    /** The same with the log in {@code directory}. */
+    /** Returns a copy with the given {@link #logDir()}. */
     public StorageOptions withLogDir(String directory) {
         return with(options -> options.logDir = directory);
     }
 
-    /** The same with another growth of log files. */
+    /** Returns a copy with the given {@link #preAllocBytes()}. */
     public StorageOptions withPreAllocBytes(long bytes) {
         return with(options -> options.preAllocBytes = bytes);
     }
 
-    /** The same with another limit of log files. */
+    /** Returns a copy with the given {@link #maxLogFileBytes()}. */
     public StorageOptions withMaxLogFileBytes(long bytes) {
         return with(options -> options.maxLogFileBytes = bytes);
     }
 
-    /** The same with another way of writing snapshots. */
+    /** Returns a copy with the given {@link #compression()}. */
     public StorageOptions withCompression(SnapshotCompression method) {
         return with(options -> options.compression = method);
     }
 
-    /** The same with or without trailers in snapshots. */
+    /** Returns a copy with the given {@link #writesTrailers()}. */
     public StorageOptions withTrailers(boolean isWriting) {
         return with(options -> options.writesTrailers = isWriting);
     }
 
-    /** The same with or without creating an empty database. */
+    /** Returns a copy with the given {@link #createsDatabase()}. */
     public StorageOptions withCreatesDatabase(boolean isCreating) {
         return with(options -> options.createsDatabase = isCreating);
     }
 
-    /** The same for a server that is, or is not, the only one. */
+    /** Returns a copy with the given {@link #isAlone()}. */
     public StorageOptions withAlone(boolean isOnlyOne) {
         return with(options -> options.isAlone = isOnlyOne);
     }
 
-    /** The same with or without trust in a log that has no snapshot. */
+    /** Returns a copy with the given {@link #trustsLogWithoutSnapshot()}. */
     public StorageOptions withTrustInLogWithoutSnapshot(boolean isTrusting) {
         return with(options -> options.trustsLogWithoutSnapshot = isTrusting);
     }
 
-    /** The same with or without repair from peers. */
+    /** Returns a copy with the given {@link #repairsFromPeers()}. */
     public StorageOptions withRepairFromPeers(boolean isRepairing) {
         return with(options -> options.repairsFromPeers = isRepairing);
     }
 
-    /** The same for a log that is, or is not, really fsynced. */
+    /** Returns a copy with the given {@link #fsyncsLog()}. */
     public StorageOptions withFsync(boolean isFsyncing) {
         return with(options -> options.fsyncsLog = isFsyncing);
     }
 
-    /** As a record tells of itself: equal options, equal texts. */
+    /** Formats the options like a record. Equal options produce equal strings. */
     @Override
     public String toString() {
         return "StorageOptions[dataDir=" + dataDir + ", logDir=" + logDir + ", preAllocBytes=" + preAllocBytes

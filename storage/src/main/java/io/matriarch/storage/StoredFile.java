@@ -10,16 +10,16 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A log or snapshot, for tools that look at files and change none (DISK-1).
+ * A log or snapshot file, for read-only tools (DISK-1).
  *
- * @param directory where it lies
- * @param name its name there
- * @param zxid the one in its name: the first record of a log, what a snapshot contains at least; null if the name is not
- *     one that a server gives
+ * @param directory the directory that contains the file
+ * @param name the file name
+ * @param zxid the zxid in the name, which is a log's first record or the minimum that a snapshot contains; null if the name is not one that
+ *     a server generates
  */
 public record StoredFile(
         String directory, String name, @Nullable Zxid zxid) {
-    /** The log or snapshot at {@code path}, whatever its name. */
+    /** Returns the log or snapshot at {@code path}, which may have any name. */
     public static StoredFile at(String path) {
         int slash = path.lastIndexOf('/');
         String directory = slash < 0 ? "." : path.substring(0, Math.max(1, slash));
@@ -54,7 +54,7 @@ public record StoredFile(
         return ascending(found);
     }
 
-    /** Directory and name. */
+    /** Returns the full path. */
     public String path() {
         return directory + "/" + name;
     }

@@ -10,28 +10,28 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes log records in Apache's format (DISK-2). Records gather in one buffer and go to the file with one write per
- * group; {@link #force} makes them durable.
+ * Writes log records in ZooKeeper's format (DISK-2). Records are buffered and written with one write per batch. {@link #force} makes them
+ * durable.
  *
- * <p>Two laws on which recovery rests: a new file begins only when the one before it is forced, and never more than
- * {@link #MAX_UNFORCED_BYTES} are unforced. So what a crash can tear is the end of the last file, and not much of it.
+ * <p>Recovery relies on two invariants. A new file is created only after the previous one is fsynced, and at most {@link
+ * #MAX_UNFORCED_BYTES} are written between fsyncs. A crash can therefore tear only a bounded part at the end of the last file.
  */
 final class TransactionLog {
-    /** Before more bytes than this are unforced the log forces itself (a longer single write excepted). */
+    /** The maximum number of bytes written between fsyncs, unless a single write is larger. */
     static final long MAX_UNFORCED_BYTES = 8L << 20;
 
-    /** Distance to the end of the file at which it grows (DISK-2.2). */
+    /** The file is extended when a write comes within this distance of its end (DISK-2.2). */
     private static final int GROWTH_DISTANCE_BYTES = 4096;
 
     /**
-     * Deviation: from this length on a file doubles until its steps are those of {@code preAllocSize}. A start reads all zeros behind the
-     * last record, to see that no record stands among them, and 64 MiB of them are a sixth of its time.
+     * Deviation: a file starts at this size and doubles until the step reaches {@code preAllocSize}. Recovery scans all zeros after the
+     * last record for further records, and scanning 64 MiB takes a sixth of the startup time.
      */
     private static final int FIRST_GROWTH_BYTES = 1 << 20;
 
     /**
-     * The length of the file is one thing, its blocks are another: a force that has to record new ones takes a third longer. So a
-     * small group takes them for those behind it too, by writing the zeros that are there already.
+     * Extending a file does not allocate its disk blocks, and an fsync that must record new blocks takes a third longer. A small batch
+     * therefore writes this many zeros after itself, which allocates the blocks for later batches.
      */
     private static final int BLOCKS_AHEAD_BYTES = 128 << 10;
 
@@ -51,12 +51,12 @@ final class TransactionLog {
     private FileSystem.@Nullable WritableFile file;
     private long position;
     private long knownSize;
-    /** Up to here the file surely has its blocks. */
+    /** The offset up to which disk blocks are known to be allocated. */
     private long blocksEnd;
 
     private long unforcedBytes;
 
-    /** Is told which log is about to be created. */
+    /** A callback that is invoked before a log file is created. */
     @FunctionalInterface
     interface Creation {
         void coming(Zxid first) throws IOException;
@@ -70,7 +70,7 @@ final class TransactionLog {
         this.maxFileBytes = options.maxLogFileBytes();
     }
 
-    /** Goes on behind the last record of an existing file (DISK-R8); nothing but zeros may follow there. */
+    /** Resumes appending after the last record of an existing file (DISK-R8). Only zeros may follow {@code offset}. */
     void continueAt(NumberedFile existing, long offset) throws IOException {
         FileSystem.WritableFile opened = files.openForWriting(existing.path());
         file = opened;
@@ -79,7 +79,7 @@ final class TransactionLog {
         blocksEnd = offset;
     }
 
-    /** Adds a record to the group. */
+    /** Adds a record to the current batch. */
     void append(LogEntry entry) throws IOException {
         if (firstBuffered == null) {
             firstBuffered = entry.zxid();
@@ -97,13 +97,13 @@ final class TransactionLog {
             file.force();
             unforcedBytes = 0;
         }
-        // Compat: looked at after a force, so that a file may be longer by one group (DISK-2.3).
+        // Compat: the size is checked after an fsync, so a file may exceed the limit by one batch (DISK-2.3).
         if (file != null && maxFileBytes > 0 && position > maxFileBytes) {
             close();
         }
     }
 
-    /** Forces, and lets the next append start a new file. What was allocated ahead of the last record is given back. */
+    /** Fsyncs and closes the file, so that the next append starts a new one. Releases the unused preallocated space. */
     void roll() throws IOException {
         force();
         if (file != null && knownSize > position) {
@@ -112,7 +112,7 @@ final class TransactionLog {
         close();
     }
 
-    /** Closes the file without forcing; what was not forced may be lost. */
+    /** Closes the file without an fsync. Data that was not fsynced may be lost. */
     void close() throws IOException {
         FileSystem.WritableFile closing = file;
         file = null;
@@ -148,7 +148,9 @@ final class TransactionLog {
         }
     }
 
-    /** The header and the name are durable before the first record is written: a crash never takes them alone. */
+    /**
+     * Creates a log file. Its header and name are durable before the first record is written, so a crash cannot lose them and keep records.
+     */
     private FileSystem.WritableFile create(Zxid first) throws IOException {
         NumberedFile created = layout.logStartingAt(first);
         if (files.exists(created.path())) {
@@ -171,7 +173,7 @@ final class TransactionLog {
         return opened;
     }
 
-    /** Keeps zeros ahead of the writes, so that most of them leave the file's length alone. */
+    /** Extends the file with zeros ahead of the writes, so that most writes do not change its length. */
     private void preallocate(FileSystem.WritableFile target, int length) throws IOException {
         if (preAllocBytes <= 0 || position + length + GROWTH_DISTANCE_BYTES < knownSize) {
             return;
@@ -182,7 +184,7 @@ final class TransactionLog {
         target.write(knownSize - 1, ByteBuffer.allocate(1));
     }
 
-    /** Keeps blocks ahead of small groups. */
+    /** Allocates disk blocks ahead of small batches; see {@link #BLOCKS_AHEAD_BYTES}. */
     private void takeBlocks(FileSystem.WritableFile target, int length) throws IOException {
         long end = Math.min(position + BLOCKS_AHEAD_BYTES, knownSize);
         if (position > blocksEnd && length <= SMALL_GROUP_BYTES && end > position) {

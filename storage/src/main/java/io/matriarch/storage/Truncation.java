@@ -6,9 +6,9 @@ import io.matriarch.wire.Zxid;
 import java.io.IOException;
 
 /**
- * Cuts the history back to a zxid (DISK-R9, ZAB-R17): what remains must be a snapshot that holds nothing above it
- * and a contiguous log from there to it. Where there is no such base, all files are set aside, and the server asks for a
- * snapshot: it never keeps a history that is neither the old nor the wanted one.
+ * Truncates the history to a zxid (DISK-R9, ZAB-R17). The result must be a snapshot with no later transactions, plus a contiguous log from
+ * that snapshot to the zxid. If that is impossible, all files are set aside and the server requests a snapshot from the leader. The server
+ * never keeps a history that is neither the old one nor the requested one.
  */
 final class Truncation {
     private final FileSystem files;
@@ -26,8 +26,8 @@ final class Truncation {
     }
 
     /**
-     * Cuts everything above {@code to}, of a history that ends at {@code last}; durable on return. False if no base was found
-     * and all was set aside.
+     * Removes everything after {@code to} from a history that ends at {@code last}. Durable on return. Returns false if there was no
+     * suitable snapshot and log, in which case all files were set aside.
      */
     boolean cutTo(Zxid to, Zxid last) throws IOException {
         boolean isPossible = leadsTo(to);
@@ -59,7 +59,7 @@ final class Truncation {
             LogReplay replay = new LogReplay(files, marks, notices, (entry, file, offset) -> !entry.zxid()
                     .isAfter(to));
             Outcome outcome = replay.run(layout.logs(), base);
-            // (e,0) is the label of a history, never a record in it.
+            // (e,0) is a snapshot label, which has no log record.
             return outcome.last().equals(to) || to.counter() == 0;
         } catch (DamagedLogException damage) {
             notices.add(damage.getMessage());

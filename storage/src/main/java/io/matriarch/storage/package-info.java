@@ -1,14 +1,13 @@
 /**
- * Everything a server keeps on disk: transaction log, snapshots and epoch files in Apache ZooKeeper's formats, and their
- * recovery after any crash. Start at {@link io.matriarch.storage.StorageLane}; all else is package-private but the {@link
- * io.matriarch.storage.FileSystem} underneath it, and {@link io.matriarch.storage.StoredFile} with the scans, for tools
- * that look at files and change none.
+ * A server's persistent state: the transaction log, snapshots and epoch files in ZooKeeper's formats, and their crash recovery. Start at
+ * {@link io.matriarch.storage.StorageLane}, which runs on a {@link io.matriarch.storage.FileSystem}. {@link
+ * io.matriarch.storage.StoredFile} and the scan classes serve read-only tools.
  *
- * <p>No clock, no thread, no lock: one caller at a time, everything through the file-system port, so that a simulator can
- * stop and crash it at any operation.
+ * <p>The package uses no clocks, threads or locks, and supports one caller at a time. All I/O goes through the file system interface, so
+ * that the simulator can inject a crash at any operation.
  *
- * <p>Source: docs/protocol/disk.md (DISK-R1 to DISK-R17), ZAB-7, ZAB-8, ZAB-14 and ZAB-16, SURFACE-2. May use: wire, and {@code core.port} for the effects it performs, with the
- * configuration of {@code core.quorum} that one of them carries.
+ * <p>Source: docs/protocol/disk.md (DISK-R1 to DISK-R17), ZAB-7, ZAB-8, ZAB-14 and ZAB-16, SURFACE-2. May use: wire, {@code core.port} for
+ * the effects that it performs, and {@code core.quorum} for the configuration that one effect carries.
  */
 @NullMarked
 package io.matriarch.storage;

@@ -23,7 +23,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Describes an ensemble; everything has a default. */
+/** Configures and creates a {@link TestEnsemble}. Every setting has a default. Not thread-safe. */
 public final class EnsembleBuilder {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final int PORTS_PER_SERVER = 3;
@@ -39,7 +39,11 @@ public final class EnsembleBuilder {
 
     EnsembleBuilder() {}
 
-    /** So many servers, 1 to 31; 1 if nothing is said, which is standalone. */
+    /**
+     * Sets the number of servers. The default is 1, which runs a standalone server.
+     *
+     * @throws IllegalArgumentException if {@code count} is not between 1 and 31
+     */
     public EnsembleBuilder servers(int count) {
         if (count < 1 || count > MAX_SERVERS) {
             throw new IllegalArgumentException("invalid number of servers " + count + ": expected 1 to " + MAX_SERVERS);
@@ -49,40 +53,49 @@ public final class EnsembleBuilder {
     }
 
     /**
-     * Each server gets a directory in this one, which stays. Otherwise they are in a temporary one, which does not stay and
-     * where no write is forced to the disk, which {@link #settings} may change.
+     * Stores each server's data in a subdirectory of {@code parent}, which is kept after the ensemble is closed. By default, the servers
+     * use a temporary directory that is deleted on close, and do not fsync the log unless {@link #settings} enables that.
      */
     public EnsembleBuilder directory(Path parent) {
         directory = parent;
         return this;
     }
 
-    /** Changes settings of each server; ports, members and directories are set afterwards. */
+    /**
+     * Customizes the configuration of every server. Multiple calls are applied in order. Ports, members and directories are set afterward
+     * and cannot be changed here.
+     */
     public EnsembleBuilder settings(UnaryOperator<ServerConfig.Builder> change) {
         UnaryOperator<ServerConfig.Builder> before = adjust;
         adjust = settings -> change.apply(before.apply(settings));
         return this;
     }
 
-    /** Told what each server traces, with its id, on that server's thread: to return at once. */
+    /** Sets a callback that receives each trace event with the id of its server. It runs on that server's thread and must not block. */
     public EnsembleBuilder observer(BiConsumer<Long, TraceEvent> told) {
         observer = told;
         return this;
     }
 
-    /** Clients of server 1 connect to this port, those of the next one to the next; otherwise to any that are free. */
+    /** Assigns consecutive client ports, starting with {@code first} for server 1. The default, 0, uses free ports. */
     public EnsembleBuilder clientPorts(int first) {
         firstClientPort = first;
         return this;
     }
 
-    /** No relay is between servers, nor between them and clients: for measurements. Links cannot fail then. */
+    /**
+     * Connects servers and clients directly instead of through relays, for example for benchmarks. Link faults cannot be injected in this
+     * mode.
+     */
     public EnsembleBuilder straightConnections() {
         isStraight = true;
         return this;
     }
 
-    /** The ensemble, of which nothing runs yet; {@link TestServer#start} each. Its ports are kept until then. */
+    /**
+     * Creates the ensemble without starting it. Start each server with {@link TestServer#start}. A server's ports are reserved until it
+     * starts.
+     */
     public TestEnsemble build() {
         Path parent = directory == null ? temporaryDirectory() : directory;
         Runnable cleanUp = directory == null ? () -> delete(parent) : () -> {};
@@ -98,7 +111,12 @@ public final class EnsembleBuilder {
         }
     }
 
-    /** The ensemble, with all servers serving. */
+    /**
+     * Creates the ensemble, starts all servers and waits until they are serving clients.
+     *
+     * @throws IllegalStateException if a server is not serving within 30 seconds
+     * @throws ServerStartException if a server repeatedly fails to start
+     */
     public TestEnsemble start() {
         for (int attempt = 1; ; attempt++) {
             TestEnsemble ensemble = build();
@@ -107,7 +125,7 @@ public final class EnsembleBuilder {
                 ensemble.awaitServing(PATIENCE);
                 return ensemble;
             } catch (ServerStartException e) {
-                // Somebody took a port between our letting go and the server's taking it.
+                // Another process may have taken a port after it was released and before the server bound it.
                 ensemble.close();
                 if (attempt == ATTEMPTS) {
                     throw e;
@@ -119,7 +137,10 @@ public final class EnsembleBuilder {
         }
     }
 
-    /** At the same time, so that none elects a leader of those that were quicker; returns when all have started, or failed to. */
+    /**
+     * Starts the servers concurrently, so that the first ones do not elect a leader without the rest. Returns when all have started or
+     * failed.
+     */
     private static void startTogether(List<TestServer> servers) {
         CompletableFuture<?>[] starts = servers.stream()
                 .map(server -> CompletableFuture.runAsync(server::start, EnsembleBuilder::onThreadOfItsOwn))
@@ -137,7 +158,7 @@ public final class EnsembleBuilder {
         thread.start();
     }
 
-    /** What the servers of one ensemble share. */
+    /** The state shared by the servers of one ensemble. */
     private final class Parts {
         private final Path parent;
         private final List<FreePorts> ports = new ArrayList<>();
@@ -192,7 +213,7 @@ public final class EnsembleBuilder {
                     .maxConnections(0, 0)
                     .fourLetterWords(List.of("*"))
                     .preAllocBytes(1 << 20)
-                    // What is in a temporary directory does not outlive the machine anyway.
+                    // Data in a temporary directory does not need to survive a machine crash.
                     .forcesLog(directory != null)
                     .electionPortBindRetry(0));
             ServerId sid = own.sid();

@@ -9,13 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Loopback ports that nobody uses, held until just before they are needed: bound, so that nobody takes them, and not
- * listening, so that to its peers a server that has not started is down.
+ * Reserves free loopback ports until a server needs them. The ports are bound, so that no other process takes them. They do not listen, so
+ * that a server that has not started appears down to its peers.
  */
 final class FreePorts implements AutoCloseable {
     private final List<Socket> held = new ArrayList<>();
 
-    /** Holds {@code count} ports, all different. */
+    /** Reserves {@code count} distinct ports. */
     static FreePorts hold(int count) {
         FreePorts ports = new FreePorts();
         try {
@@ -35,7 +35,7 @@ final class FreePorts implements AutoCloseable {
         return held.get(index).getLocalPort();
     }
 
-    /** Lets all go, for a server to take. */
+    /** Releases the ports, so that a server can bind them. */
     @Override
     public void close() {
         try {

@@ -15,8 +15,8 @@ import java.net.InetAddress;
 import java.net.Socket;
 
 /**
- * Ends somebody else's session as its expiry would: takes the session over, which needs its password, and closes it. The
- * transaction is the one that an expiry makes (CLIENT-3.4), and the owner learns of it when it connects again.
+ * Simulates the expiry of a client's session by connecting with its id and password and closing it. This produces the same transaction as
+ * an expiry (CLIENT-3.4). The client receives the expiry when it reconnects.
  */
 final class SessionEnd {
     private static final int PATIENCE_MILLIS = 10_000;
@@ -24,9 +24,9 @@ final class SessionEnd {
     private SessionEnd() {}
 
     /**
-     * Returns when the session is closed; false if the server does not know it.
+     * Closes the session and waits for the response. Returns false if the server does not know the session.
      *
-     * @param port of a server that serves
+     * @param port the client port of a server that is serving
      */
     static boolean through(int port, long sessionId) {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {

@@ -22,19 +22,19 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * An ensemble in this process, on free loopback ports and in a temporary directory, with faults to inject.
+ * An in-process ensemble for tests, with fault injection. By default it uses free loopback ports and a temporary directory.
  *
  * <pre>{@code
  * try (TestEnsemble ensemble = TestEnsemble.start(3)) {
  *     connect(ensemble.connectString());
  *     TestServer old = ensemble.leader();
  *     old.kill();                       // or pause(), or ensemble.isolate(old)
- *     ensemble.leaderOtherThan(old);    // waits for the next one
+ *     ensemble.leaderOtherThan(old);    // waits for the new leader
  * }
  * }</pre>
  *
- * Whatever waits gives up after 30 seconds, with the state of each server in the message. For one thread at a time. One
- * server alone is standalone.
+ * <p>Methods that wait time out after 30 seconds by default. They then throw an {@link IllegalStateException} whose message includes the
+ * state of each server. An ensemble of one server runs in standalone mode. This class is not thread-safe.
  */
 public final class TestEnsemble implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -47,10 +47,10 @@ public final class TestEnsemble implements AutoCloseable {
     private final Semaphore changes;
 
     /**
-     * All parts of it, none of which runs.
+     * Creates an ensemble of servers that have not been started.
      *
-     * @param changes gets a permit whenever a server's role may have changed
-     * @param cleanUp called when all has ended
+     * @param changes receives a permit whenever a server's role may have changed
+     * @param cleanUp runs after all servers have stopped
      */
     TestEnsemble(List<TestServer> servers, Wiring wiring, Transcript transcript, Semaphore changes, Runnable cleanUp) {
         this.servers = List.copyOf(servers);
@@ -60,28 +60,32 @@ public final class TestEnsemble implements AutoCloseable {
         this.cleanUp = cleanUp;
     }
 
-    /** An ensemble to be described first. */
+    /** Returns a builder for a customized ensemble. */
     public static EnsembleBuilder builder() {
         return new EnsembleBuilder();
     }
 
-    /** Starts {@code size} servers, 1 to n, and waits until all serve. */
+    /**
+     * Starts {@code size} servers, with ids from 1, and waits until all are serving clients.
+     *
+     * @throws IllegalArgumentException if {@code size} is not between 1 and 31
+     */
     public static TestEnsemble start(int size) {
         return builder().servers(size).start();
     }
 
-    /** As {@link #start(int)}; {@code adjust} may change any setting but ports, members and directories. */
+    /** Like {@link #start(int)}, with custom settings. {@code adjust} can change any setting except ports, members and directories. */
     public static TestEnsemble start(int size, UnaryOperator<ServerConfig.Builder> adjust) {
         return builder().servers(size).settings(adjust).start();
     }
 
     /**
-     * Servers 1 to {@code size}, none of which runs yet; {@link TestServer#start} each. Their ports are kept from others
-     * until then. Connections are straight, so that links cannot fail.
+     * Creates servers 1 to {@code size} without starting them. Start each with {@link TestServer#start}; its ports are reserved until then.
+     * Connections are direct, so link faults cannot be injected.
      *
-     * @param directory gets a directory for each server, and stays
-     * @param adjust as in {@link #start(int, UnaryOperator)}
-     * @param observer told what each server traces, with its id, on that server's thread
+     * @param directory the parent of the servers' data directories, which is kept after {@link #close}
+     * @param adjust customizes the settings, as in {@link #start(int, UnaryOperator)}
+     * @param observer receives each trace event with the id of its server, on that server's thread
      */
     public static TestEnsemble prepare(
             Path directory,
@@ -99,27 +103,36 @@ public final class TestEnsemble implements AutoCloseable {
 
     // --- servers -----------------------------------------------------------------------------------------------------
 
-    /** All servers, running or not, by id. */
+    /** Returns all servers, including stopped ones, ordered by id. */
     public List<TestServer> servers() {
         return servers;
     }
 
-    /** The server with this id, from 1. */
+    /**
+     * Returns the server with the given id. Ids start at 1.
+     *
+     * @throws IndexOutOfBoundsException if there is no such server
+     */
     public TestServer server(long sid) {
         return servers.get(Math.toIntExact(sid) - 1);
     }
 
-    /** Addresses of all servers, for clients. */
+    /** Returns a ZooKeeper connect string that lists all servers. */
     public String connectString() {
         return servers.stream().map(TestServer::connectString).collect(Collectors.joining(","));
     }
 
-    /** The server that leads and serves, of two the one in the later epoch; waits for one. */
+    /**
+     * Waits for a leader that is serving clients and returns it. If two servers report that they lead, returns the one with the higher
+     * epoch.
+     *
+     * @throws IllegalStateException if there is no leader within 30 seconds
+     */
     public TestServer leader() {
         return await(() -> currentLeader(server -> true), "no leader");
     }
 
-    /** As {@link #leader}, when {@code old} has been cut off, and may believe for a while that it leads. */
+    /** Like {@link #leader}, but ignores {@code old}. Use this after isolating a leader, which considers itself the leader for a while. */
     public TestServer leaderOtherThan(TestServer old) {
         return await(() -> currentLeader(server -> server != old), "no leader other than server " + old.sid());
     }
@@ -131,7 +144,7 @@ public final class TestEnsemble implements AutoCloseable {
                 .max(Comparator.comparingLong(TestEnsemble::epochLed));
     }
 
-    /** -1 if it does not lead. */
+    /** Returns the epoch in which {@code server} leads, or -1 if it is not a serving leader. */
     private static long epochLed(TestServer server) {
         Optional<PeerStatus> status = server.status();
         return status.filter(now -> now.role() == PeerState.LEADING && now.isServing())
@@ -139,7 +152,11 @@ public final class TestEnsemble implements AutoCloseable {
                 .orElse(-1L);
     }
 
-    /** A running server that follows; waits for one that serves. */
+    /**
+     * Returns a follower that is running and not paused, after waiting until it is serving clients.
+     *
+     * @throws IllegalStateException if there is no such follower, or the wait times out
+     */
     public TestServer follower() {
         TestServer leader = leader();
         for (TestServer server : servers) {
@@ -151,17 +168,22 @@ public final class TestEnsemble implements AutoCloseable {
         throw new IllegalStateException("no follower is running: " + states());
     }
 
-    /** Ends a server as {@code kill -9} would. */
+    /** Kills a server, like {@code kill -9}. See {@link TestServer#kill}. */
     public void kill(long sid) {
         server(sid).kill();
     }
 
-    /** Starts a server again that was killed or stopped. */
+    /** Starts a server that was killed or stopped. Does nothing if it is running, and does not wait until it is serving. */
     public void restart(long sid) {
         server(sid).start();
     }
 
-    /** Waits until all servers that run, and are not paused, serve clients. */
+    /**
+     * Waits until every server that is running and not paused is serving clients.
+     *
+     * @param limit the maximum time to wait for each server
+     * @throws IllegalStateException if the wait times out or is interrupted
+     */
     public void awaitServing(Duration limit) {
         servers.stream()
                 .filter(server -> server.isRunning() && !server.isPaused())
@@ -193,7 +215,7 @@ public final class TestEnsemble implements AutoCloseable {
 
     private void awaitChange() {
         try {
-            // A false return only says that nothing changed for a while.
+            // The result is ignored, because the caller checks its condition again after a timeout too.
             changes.tryAcquire(LOOK_AGAIN_MILLIS, TimeUnit.MILLISECONDS);
             changes.drainPermits();
         } catch (InterruptedException e) {
@@ -206,7 +228,7 @@ public final class TestEnsemble implements AutoCloseable {
         return servers.stream().map(TestServer::toString).collect(Collectors.joining(", "));
     }
 
-    /** Ends all faults: links heal, paused servers go on, others are started; waits until all serve. */
+    /** Clears all faults: resumes paused servers, starts stopped servers and heals all links. Then waits until all servers are serving. */
     public void restore() {
         boolean isWhole = servers.stream().allMatch(server -> server.isRunning() && !server.isPaused());
         if (!isWhole) {
@@ -219,14 +241,18 @@ public final class TestEnsemble implements AutoCloseable {
 
     // --- links -------------------------------------------------------------------------------------------------------
 
-    /** What lies between two servers. */
+    /**
+     * Returns the network link between two servers, for injecting faults.
+     *
+     * @throws IllegalArgumentException if both are the same server, or the ensemble uses direct connections
+     */
     public Link link(TestServer one, TestServer other) {
         return wiring.between(one.sid(), other.sid());
     }
 
     /**
-     * Lets nothing through between {@code side} and the other servers, until {@link #heal}. Within each side, and between
-     * any server and its clients, nothing changes.
+     * Blocks all traffic between the servers in {@code side} and the other servers until {@link #heal} is called. Traffic within each side
+     * and client traffic are not affected. See {@link Link#silence}.
      */
     public void partition(TestServer... side) {
         Set<Long> inside = Arrays.stream(side).map(TestServer::sid).collect(Collectors.toSet());
@@ -240,13 +266,13 @@ public final class TestEnsemble implements AutoCloseable {
         }
     }
 
-    /** Lets nothing through between {@code server} and everybody else, its clients included, until {@link #heal}. */
+    /** Blocks all traffic of {@code server}, including that of its clients, until {@link #heal} is called. */
     public void isolate(TestServer server) {
         partition(server);
         server.clientLink().silence();
     }
 
-    /** Ends the faults of all links. Servers that are paused or do not run stay so. */
+    /** Clears the faults of all links. Does not resume or restart servers. */
     public void heal() {
         transcript.note("all links are healed");
         wiring.links().forEach(Link::heal);
@@ -255,10 +281,10 @@ public final class TestEnsemble implements AutoCloseable {
     // --- clients -----------------------------------------------------------------------------------------------------
 
     /**
-     * Ends a client's session as its expiry would: its ephemeral znodes are gone on return, its connection is closed, and
-     * it learns of the expiry when it connects again.
+     * Expires a client session. Its ephemeral znodes are deleted before this method returns, and its connection is closed. The client
+     * receives the expiry when it reconnects.
      *
-     * @param sessionId as {@code ZooKeeper.getSessionId()} tells it
+     * @param sessionId the value of {@code ZooKeeper.getSessionId()}
      * @throws IllegalArgumentException if no server knows the session
      */
     public void expire(long sessionId) {
@@ -272,22 +298,22 @@ public final class TestEnsemble implements AutoCloseable {
         }
     }
 
-    // --- end ---------------------------------------------------------------------------------------------------------
+    // --- transcript and shutdown ---
 
-    /** Puts a line of the test's own into the transcript. */
+    /** Adds a line of text to the {@link #transcript}. */
     public void note(String what) {
         transcript.note(what);
     }
 
     /**
-     * What the servers told and what was done to them so far, one line each: seconds since the ensemble was made, the
-     * server, or {@code **} for a deed of the test, and the event. The newest 2,000 lines.
+     * Returns the latest 2,000 server events and test actions. Each line has the seconds since the ensemble was created, the server (or
+     * {@code **} for a test action), and the event.
      */
     public String transcript() {
         return transcript.text() + "           now " + states() + "\n";
     }
 
-    /** Ends all servers and removes their files, unless they are in a directory of the caller's. */
+    /** Kills all servers and deletes their data, unless the caller provided the directory. */
     @Override
     public void close() {
         servers.forEach(TestServer::kill);

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** One server of a test: it keeps its ports and its directory while it is killed and started again. */
+/** A server in a {@link TestEnsemble}. It keeps its ports and data directory across restarts. This class is thread-safe. */
 public final class TestServer {
     private final ServerConfig config;
     private final FreePorts ports;
@@ -21,18 +21,18 @@ public final class TestServer {
     private volatile boolean isPaused;
 
     /**
-     * How a server is connected.
+     * The network attachment of a server.
      *
-     * @param clientPort where clients connect
-     * @param clients what lies between it and them; null if nothing does
-     * @param route how its dials to other servers go; null if straight
+     * @param clientPort the port that clients connect to
+     * @param clients the link to its clients; null for direct connections
+     * @param route the route for its connections to other servers; null for direct connections
      */
     record Place(
             int clientPort,
             @Nullable Link clients,
             @Nullable Route route) {}
 
-    /** @param ports held until the server starts */
+    /** Creates a stopped server. {@code ports} stay reserved until it starts. */
     TestServer(ServerConfig config, FreePorts ports, Place place, Transcript transcript, TraceListener listener) {
         this.config = config;
         this.ports = ports;
@@ -41,42 +41,42 @@ public final class TestServer {
         this.listener = listener;
     }
 
-    /** Its id. */
+    /** Returns the server id, starting at 1. */
     public long sid() {
         return config.self().value();
     }
 
-    /** Where clients connect. */
+    /** Returns the port that clients connect to. */
     public int clientPort() {
         return place.clientPort;
     }
 
-    /** {@code 127.0.0.1:port}, for clients. */
+    /** Returns the connect string for this server alone: {@code 127.0.0.1:port}. */
     public String connectString() {
         return "127.0.0.1:" + clientPort();
     }
 
-    /** Its data directory, to look into or damage while it does not run. */
+    /** Returns the data directory. A test can inspect or corrupt its files while the server is stopped. */
     public Path dataDir() {
         return config.dataDir();
     }
 
-    /** Whether it was started and neither killed nor stopped since. A paused server runs. */
+    /** Whether the server has been started and not killed or stopped since. A paused server counts as running. */
     public boolean isRunning() {
         return running != null;
     }
 
-    /** Whether it stands still. */
+    /** Whether the server is paused; see {@link #pause}. */
     public boolean isPaused() {
         return isPaused;
     }
 
-    /** What runs; empty while nothing does. */
+    /** Returns the underlying server, or empty if it is not running. */
     public Optional<MatriarchServer> server() {
         return Optional.ofNullable(running);
     }
 
-    /** The state of its core; empty while it does not run or stands still. */
+    /** Returns the server's current status, or empty if it is paused or not running. */
     public Optional<PeerStatus> status() {
         MatriarchServer server = running;
         if (server == null || isPaused) {
@@ -85,15 +85,15 @@ public final class TestServer {
         try {
             return Optional.of(server.status());
         } catch (IllegalStateException e) {
-            // It stopped by itself; the transcript says why.
+            // The server stopped on its own. The transcript has the reason.
             return Optional.empty();
         }
     }
 
     /**
-     * What lies between it and its clients.
+     * Returns the network link between this server and its clients, for injecting faults.
      *
-     * @throws IllegalStateException if the ensemble was built without links
+     * @throws IllegalStateException if the ensemble was built with {@link EnsembleBuilder#straightConnections}
      */
     public Link clientLink() {
         Link link = place.clients;
@@ -103,13 +103,17 @@ public final class TestServer {
         return link;
     }
 
-    /** The port on which it really listens for clients; 0 while it does not run. */
+    /** Returns the port that the server itself listens on, as opposed to its relay's port; 0 if it is not running. */
     int boundClientPort() {
         MatriarchServer server = running;
         return server == null ? 0 : Math.max(0, server.clientPort());
     }
 
-    /** Starts it on its old ports and files; nothing happens if it runs. */
+    /**
+     * Starts the server with its existing ports and data. Does nothing if it is running, and does not wait for an election.
+     *
+     * @throws io.matriarch.server.ServerStartException if the server cannot start
+     */
     public synchronized void start() {
         if (running == null) {
             transcript.note("server " + sid() + " starts");
@@ -118,7 +122,7 @@ public final class TestServer {
         }
     }
 
-    /** Ends it as {@code kill -9} would: sockets close, nothing more is written. */
+    /** Kills the server, like {@code kill -9}: its sockets close and it writes nothing more. */
     public synchronized void kill() {
         ports.close();
         MatriarchServer server = leave("is killed");
@@ -127,7 +131,7 @@ public final class TestServer {
         }
     }
 
-    /** Stops it in order. */
+    /** Stops the server gracefully. Does nothing if it is not running. */
     public synchronized void stop() {
         MatriarchServer server = leave("stops");
         if (server != null) {
@@ -146,20 +150,20 @@ public final class TestServer {
     }
 
     /**
-     * Has it stand still, as SIGSTOP would: connections stay, nothing is read or answered, and time goes on. Nothing
-     * happens if it does not run.
+     * Pauses the server, like SIGSTOP. Its connections stay open and time passes, but it neither reads nor responds. Does nothing if the
+     * server is not running.
      */
     public synchronized void pause() {
         MatriarchServer server = running;
         if (server != null && !isPaused) {
             transcript.note("server " + sid() + " is paused");
-            // First: nobody may ask it any more.
+            // Set the flag first, so that status() does not query a paused server.
             isPaused = true;
             server.pause();
         }
     }
 
-    /** Lets it go on after {@link #pause}. */
+    /** Resumes the server after {@link #pause}. Does nothing if it is not paused. */
     public synchronized void resume() {
         MatriarchServer server = running;
         if (server != null && isPaused) {
@@ -169,7 +173,7 @@ public final class TestServer {
         }
     }
 
-    /** Its id, role and phase, for people. */
+    /** Returns the server's id, role and phase in human-readable form. */
     @Override
     public String toString() {
         String state = isPaused

@@ -5,9 +5,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Locale;
 
-/** What the servers of a test told, and what was done to them, newest last. May be used by any thread. */
+/** A bounded, chronological record of server events and test actions. Thread-safe. */
 final class Transcript {
-    /** Lines that are kept; an election of five servers takes about a hundred. */
+    /** The number of lines to keep. An election among five servers produces about a hundred. */
     static final int MAX_LINES = 2_000;
 
     private final long beganNanos = System.nanoTime();
@@ -16,15 +16,15 @@ final class Transcript {
 
     private record Line(long nanos, String who, Object what) {}
 
-    /** A server told something. */
+    /** Records a server event. */
     void traced(long sid, TraceEvent event) {
-        // One line per message of an election is more than anybody reads.
+        // TRACE events, one per election message, are too verbose.
         if (event.level() != TraceEvent.Level.TRACE) {
             add("s" + sid, event);
         }
     }
 
-    /** The test did something. */
+    /** Records a test action. */
     void note(String what) {
         add("**", what);
     }
@@ -37,7 +37,7 @@ final class Transcript {
         lines.addLast(new Line(System.nanoTime(), who, what));
     }
 
-    /** One line each: seconds since the ensemble was made, the server, the event. */
+    /** Formats one line per event: the seconds since the ensemble was created, the server, and the event. */
     synchronized String text() {
         StringBuilder text = new StringBuilder();
         if (forgotten > 0) {

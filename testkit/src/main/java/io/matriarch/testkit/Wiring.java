@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Who is connected with whom in an ensemble: a link for each pair of servers and for each server's clients. */
+/** The network topology of an ensemble: one link for each pair of servers, and one between each server and its clients. */
 final class Wiring implements AutoCloseable {
     private final @Nullable Network network;
     private final Map<Long, Map<Long, Link>> pairs = new HashMap<>();
@@ -23,12 +23,12 @@ final class Wiring implements AutoCloseable {
         this.network = network;
     }
 
-    /** Straight connections: there are no links to fail. */
+    /** Returns a topology with direct connections and no links. */
     static Wiring straight() {
         return new Wiring(null);
     }
 
-    /** Links between all of {@code members}. */
+    /** Returns a topology with a link between each pair of {@code members}. */
     static Wiring linked(List<MemberConfig> members) {
         Network network = new Network();
         Wiring wiring = new Wiring(network);
@@ -64,7 +64,7 @@ final class Wiring implements AutoCloseable {
         return link;
     }
 
-    /** How dials of {@code own} to {@code members} go; null if straight. */
+    /** Returns the route for connections from server {@code own} to {@code members}, or null for direct connections. */
     @Nullable
     Route routeOf(long own, List<MemberConfig> members, int connectTimeoutMillis) {
         if (network == null) {
@@ -87,7 +87,7 @@ final class Wiring implements AutoCloseable {
         };
     }
 
-    /** A port for the clients of server {@code sid}, which listens at {@code target}; call where {@link #isLinked}. */
+    /** Opens a relay for the clients of server {@code sid}, which listens at {@code target}. Requires {@link #isLinked}. */
     Clients clientsOf(long sid, int port, Relay.Target target) {
         Network used = network;
         if (used == null) {
@@ -98,7 +98,7 @@ final class Wiring implements AutoCloseable {
         return new Clients(link, used.relay(link, port, target).port());
     }
 
-    /** What lies between a server and its clients, and where they connect. */
+    /** The link between a server and its clients, and the port that they connect to. */
     record Clients(Link link, int port) {}
 
     /** Closes all connections. */

@@ -1,8 +1,8 @@
 /**
- * Servers and ensembles inside a test: real sockets on the loopback address, real files in a temporary directory, and
- * the faults to inject. Start at {@link io.matriarch.testkit.TestEnsemble}.
+ * In-process servers and ensembles for tests, with real loopback sockets, real files in a temporary directory, and fault injection. Start
+ * at {@link io.matriarch.testkit.TestEnsemble}.
  *
- * <p>May use: server and what it offers.
+ * <p>May use: server and its public API.
  */
 @NullMarked
 package io.matriarch.testkit;

@@ -3,7 +3,7 @@ package io.matriarch.testkit.curator;
 import io.matriarch.testkit.TestServer;
 import java.io.File;
 
-/** One server of a {@link TestingCluster}, for as long as that lives. */
+/** Identifies one server of a {@link TestingCluster}. Valid until the cluster is closed. */
 public final class InstanceSpec {
     private final TestServer server;
 
@@ -11,37 +11,37 @@ public final class InstanceSpec {
         this.server = server;
     }
 
-    /** Where its files are. */
+    /** Returns the server's data directory. */
     public File getDataDirectory() {
         return server.dataDir().toFile();
     }
 
-    /** Where its clients connect. */
+    /** Returns the port that clients connect to. */
     public int getPort() {
         return server.clientPort();
     }
 
-    /** The loopback address. */
+    /** Returns the loopback address, {@code 127.0.0.1}. */
     public String getHostname() {
         return "127.0.0.1";
     }
 
-    /** Host and port for clients. */
+    /** Returns the connect string for this server alone. */
     public String getConnectString() {
         return server.connectString();
     }
 
-    /** Its id, from 1. */
+    /** Returns the server id, starting at 1. */
     public int getServerId() {
         return Math.toIntExact(server.sid());
     }
 
-    /** The server, with all that the test kit can do to it. */
+    /** Returns the underlying {@link TestServer}, which supports fault injection. */
     public TestServer server() {
         return server;
     }
 
-    /** Host and port. */
+    /** Returns the connect string. */
     @Override
     public String toString() {
         return getConnectString();

@@ -6,48 +6,60 @@ import java.io.Closeable;
 import java.time.Duration;
 import java.util.List;
 
-/** An ensemble, in the place of {@code org.apache.curator.test.TestingCluster}. */
+/** An in-process ensemble that replaces {@code org.apache.curator.test.TestingCluster}. Not thread-safe. */
 public final class TestingCluster implements Closeable {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final TestEnsemble ensemble;
     private final List<InstanceSpec> instances;
 
-    /** So many servers, which {@link #start} starts. */
+    /**
+     * Creates a cluster of {@code instanceQty} servers without starting it. Call {@link #start} next.
+     *
+     * @throws IllegalArgumentException if {@code instanceQty} is not between 1 and 31
+     */
     public TestingCluster(int instanceQty) {
         ensemble = TestEnsemble.builder().servers(instanceQty).build();
         instances = ensemble.servers().stream().map(InstanceSpec::new).toList();
     }
 
-    /** All servers, running or not. */
+    /** Returns all servers, including stopped ones. */
     public List<InstanceSpec> getInstances() {
         return instances;
     }
 
-    /** Addresses of all servers, for clients. */
+    /** Returns a connect string that lists all servers. */
     public String getConnectString() {
         return ensemble.connectString();
     }
 
-    /** Starts all servers and waits until they serve. */
+    /**
+     * Starts all servers and waits until they are serving clients.
+     *
+     * @throws IllegalStateException if a server is not serving within 30 seconds
+     */
     public void start() {
         ensemble.servers().forEach(TestServer::start);
         ensemble.awaitServing(PATIENCE);
     }
 
-    /** Stops all servers in order; their files stay until {@link #close}. */
+    /** Stops all servers gracefully. Their data is kept until {@link #close}. */
     public void stop() {
         ensemble.servers().forEach(TestServer::stop);
     }
 
-    /** Ends a server as {@code kill -9} would; false if it does not run. */
+    /** Kills a server, like {@code kill -9}. Returns false if it was not running. */
     public boolean killServer(InstanceSpec instance) {
         boolean isRunning = instance.server().isRunning();
         instance.server().kill();
         return isRunning;
     }
 
-    /** Starts a server again and waits until it serves, which needs a quorum; false if it ran already. */
+    /**
+     * Starts a stopped server and waits until it is serving clients, which requires a quorum. Returns false if it was already running.
+     *
+     * @throws IllegalStateException if a running server is not serving within 30 seconds
+     */
     public boolean restartServer(InstanceSpec instance) {
         boolean isRunning = instance.server().isRunning();
         instance.server().start();
@@ -55,13 +67,13 @@ public final class TestingCluster implements Closeable {
         return !isRunning;
     }
 
-    /** Ends all servers and removes their files. */
+    /** Kills all servers and deletes their data. */
     @Override
     public void close() {
         ensemble.close();
     }
 
-    /** The same servers, with all that the test kit can do to them. */
+    /** Returns the underlying {@link TestEnsemble}, which supports fault injection. */
     public TestEnsemble ensemble() {
         return ensemble;
     }

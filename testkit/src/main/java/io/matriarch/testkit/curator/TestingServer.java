@@ -6,36 +6,42 @@ import java.io.Closeable;
 import java.io.File;
 import org.jspecify.annotations.Nullable;
 
-/** One standalone server, in the place of {@code org.apache.curator.test.TestingServer}. */
+/** An in-process standalone server that replaces {@code org.apache.curator.test.TestingServer}. Not thread-safe. */
 public final class TestingServer implements Closeable {
     private final TestEnsemble ensemble;
 
-    /** A server that runs, on a free port and in a temporary directory. */
+    /** Starts a server on a free port, with a temporary data directory. */
     public TestingServer() {
         this(0, null, true);
     }
 
-    /** A server on a free port and in a temporary directory, which {@code start} says whether to start. */
+    /** Creates a server on a free port, with a temporary data directory, and starts it if {@code start} is true. */
     public TestingServer(boolean start) {
         this(0, null, start);
     }
 
-    /** A server that runs at {@code port}; at any if that is negative or 0. */
+    /** Starts a server on {@code port}, or on a free port if {@code port} is 0 or negative. */
     public TestingServer(int port) {
         this(port, null, true);
     }
 
-    /** A server at {@code port}, which {@code start} says whether to start. */
+    /** Creates a server on {@code port}, and starts it if {@code start} is true. */
     public TestingServer(int port, boolean start) {
         this(port, null, start);
     }
 
-    /** A server that runs at {@code port}, with its files in {@code tempDirectory}, which stay. */
+    /** Starts a server on {@code port} with its data in {@code tempDirectory}, which is kept after {@link #close}. */
     public TestingServer(int port, File tempDirectory) {
         this(port, tempDirectory, true);
     }
 
-    /** A server at {@code port}, with its files in {@code tempDirectory}, or in one that does not stay. */
+    /**
+     * Creates a server.
+     *
+     * @param port the client port; 0 or negative for a free port
+     * @param tempDirectory the directory for the server's data, which is kept after {@link #close}; null for a temporary directory
+     * @param start whether to start the server and wait until it is serving
+     */
     public TestingServer(int port, @Nullable File tempDirectory, boolean start) {
         EnsembleBuilder builder = TestEnsemble.builder().clientPorts(Math.max(0, port));
         if (tempDirectory != null) {
@@ -44,45 +50,45 @@ public final class TestingServer implements Closeable {
         ensemble = start ? builder.start() : builder.build();
     }
 
-    /** Where clients connect. */
+    /** Returns the port that clients connect to. */
     public int getPort() {
         return ensemble.server(1).clientPort();
     }
 
-    /** Where its files are. */
+    /** Returns the server's data directory. */
     public File getTempDirectory() {
         return ensemble.server(1).dataDir().toFile();
     }
 
-    /** Host and port for clients. */
+    /** Returns the connect string. */
     public String getConnectString() {
         return ensemble.connectString();
     }
 
-    /** Starts it, if it does not run, and waits until it serves. */
+    /** Starts the server if it is not running, and waits up to 30 seconds until it is serving clients. */
     public void start() {
         ensemble.server(1).start();
         ensemble.leader();
     }
 
-    /** Stops it in order; its files stay until {@link #close}. */
+    /** Stops the server gracefully. Its data is kept until {@link #close}. */
     public void stop() {
         ensemble.server(1).stop();
     }
 
-    /** Stops it and starts it again, on its port and files; sessions live on. */
+    /** Stops and starts the server with the same port and data. Sessions survive the restart. */
     public void restart() {
         stop();
         start();
     }
 
-    /** Ends it and removes its files, unless they are in a directory of the caller's. */
+    /** Kills the server and deletes its data, unless the caller provided the directory. */
     @Override
     public void close() {
         ensemble.close();
     }
 
-    /** The same server, with all that the test kit can do to it. */
+    /** Returns the underlying {@link TestEnsemble}, which supports fault injection. */
     public TestEnsemble ensemble() {
         return ensemble;
     }

@@ -1,8 +1,8 @@
 /**
- * Stand-ins for the test servers of Apache Curator (curator-test): the same names and verbs, so that a test changes its
- * imports and nothing else. Neither Curator nor Apache's client is needed.
+ * Drop-in replacements for the test servers of Apache Curator (curator-test). Class and method names are the same, so a test only needs to
+ * change its imports. This package needs neither Curator nor the ZooKeeper client.
  *
- * <p>Compat: accessors are called as Curator's are.
+ * <p>Compat: accessors have Curator's names.
  */
 @NullMarked
 package io.matriarch.testkit.curator;

@@ -9,23 +9,23 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Gives tests an ensemble, as a parameter of type {@link io.matriarch.testkit.TestEnsemble}, or
- * {@link io.matriarch.testkit.TestServer} where there is one server.
+ * Starts an ensemble for JUnit tests and injects it as a {@link io.matriarch.testkit.TestEnsemble} parameter. With a single server, the
+ * parameter can also be a {@link io.matriarch.testkit.TestServer}.
  *
  * <pre>{@code
  * @Matriarch(servers = 3)
  * class FailoverTest {
  *     @Test
- *     void ourServiceSurvivesItsLeader(TestEnsemble ensemble) {
+ *     void serviceSurvivesLeaderFailure(TestEnsemble ensemble) {
  *         ensemble.leader().kill();
  *         ...
  *     }
  * }
  * }</pre>
  *
- * On a class, its tests share one ensemble, unless {@link #isFresh}; what a test broke is made whole after it, and the
- * znodes stay. On a method, the test has one of its own. If a test fails, what the servers did is printed to standard
- * error.
+ * <p>On a class, the annotation creates one ensemble that all tests share, unless {@link #isFresh} is set. Injected faults are cleared
+ * after each test, but znodes are kept. On a method, it creates an ensemble for that test alone. If a test fails, the servers' transcript
+ * is printed to standard error.
  */
 @Documented
 @Inherited
@@ -33,12 +33,15 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(MatriarchExtension.class)
 public @interface Matriarch {
-    /** Servers, 1 to 31; a single one is standalone. */
+    /** The number of servers, from 1 to 31. A single server runs in standalone mode. */
     int servers() default 1;
 
-    /** Whether each test of the class has an ensemble of its own. */
+    /** Whether each test in the class gets a new ensemble. */
     boolean isFresh() default false;
 
-    /** Length of a tick of the servers in milliseconds; a leader that is cut off gives up after 5 of them, say. */
+    /**
+     * The servers' {@code tickTime} in milliseconds. Server timeouts scale with it: for example, an isolated leader steps down after 5
+     * ticks.
+     */
     int tickMillis() default 500;
 }

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * Starts and ends ensembles around JUnit tests. Comes with {@link Matriarch}, or as a field, for all that a builder can
- * describe: static for one ensemble per class, an instance field for one per test.
+ * A JUnit extension that starts and stops ensembles. {@link Matriarch} registers it automatically. To use all options of the builder,
+ * register it as a field instead: a static field gives one ensemble per class, and an instance field one per test.
  *
  * <pre>{@code
  * @RegisterExtension
@@ -29,13 +29,13 @@ public final class MatriarchExtension
         implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback, ParameterResolver {
     private static final ExtensionContext.Namespace NAMESPACE =
             ExtensionContext.Namespace.create(MatriarchExtension.class);
-    /** Under it, the store of a class or test holds the ensemble that was started for it. */
+    /** The key under which the store of a class or test holds its ensemble. */
     private static final String ENSEMBLE = "ensemble";
 
     private final @Nullable EnsembleBuilder described;
     private @Nullable TestEnsemble current;
 
-    /** For {@link Matriarch}. */
+    /** Used by JUnit for the {@link Matriarch} annotation. */
     MatriarchExtension() {
         described = null;
     }
@@ -44,15 +44,15 @@ public final class MatriarchExtension
         this.described = described;
     }
 
-    /** An extension that starts what {@code described} describes. */
+    /** Returns an extension that starts ensembles from the given builder. */
     public static MatriarchExtension of(EnsembleBuilder described) {
         return new MatriarchExtension(described);
     }
 
     /**
-     * The ensemble of the test that runs; of one thread's tests.
+     * Returns the ensemble of the current test. Not suitable for tests that run in parallel.
      *
-     * @throws IllegalStateException before it started, or after it ended
+     * @throws IllegalStateException if the ensemble has not started or is already closed
      */
     public TestEnsemble ensemble() {
         TestEnsemble running = current;
@@ -62,7 +62,7 @@ public final class MatriarchExtension
         return running;
     }
 
-    // --- life --------------------------------------------------------------------------------------------------------
+    // --- lifecycle ---
 
     @Override
     public void beforeAll(ExtensionContext context) {
@@ -120,7 +120,7 @@ public final class MatriarchExtension
     }
 
     private @Nullable TestEnsemble remove(ExtensionContext context) {
-        // Only what was put into this very store: those of the contexts above are not changed by it.
+        // This removes only from the context's own store, so an ensemble of a parent context is not affected.
         TestEnsemble own = context.getStore(NAMESPACE).remove(key(), TestEnsemble.class);
         if (own != null) {
             current = null;
@@ -132,7 +132,7 @@ public final class MatriarchExtension
         return Optional.ofNullable(context.getStore(NAMESPACE).get(key(), TestEnsemble.class));
     }
 
-    /** Two fields of a class do not share an ensemble; all annotations of it do. */
+    /** Returns the store key. Each extension field has its own ensemble, while all annotations share one key. */
     private Object key() {
         return described == null ? ENSEMBLE : this;
     }
@@ -143,7 +143,7 @@ public final class MatriarchExtension
         System.err.println("---");
     }
 
-    /** The annotation of this class or method itself, or of a class above it. */
+    /** Returns the annotation on this class or method, or the one inherited from a superclass; null if there is none. */
     private static @Nullable Matriarch wishOf(ExtensionContext context) {
         return context.getElement().map(MatriarchExtension::annotationOf).orElse(null);
     }

@@ -1,7 +1,7 @@
 /**
- * Ensembles for JUnit 5 tests: {@link io.matriarch.testkit.junit.Matriarch} on a test class or method, or
- * {@link io.matriarch.testkit.junit.MatriarchExtension} as a field. JUnit itself is the user's: this package needs
- * junit-jupiter-api, the rest of the test kit does not.
+ * JUnit 5 support. Annotate a test class or method with {@link io.matriarch.testkit.junit.Matriarch}, or register a {@link
+ * io.matriarch.testkit.junit.MatriarchExtension} field. This package requires junit-jupiter-api, which your project must provide. The rest
+ * of the test kit does not depend on JUnit.
  */
 @NullMarked
 package io.matriarch.testkit.junit;

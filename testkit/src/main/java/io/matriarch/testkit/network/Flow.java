@@ -4,8 +4,8 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /**
- * What travels over a link in one direction of one connection, in order: each thing is delivered when it is due, unless
- * the link is silent. For the network's thread only.
+ * A FIFO queue for one direction of one connection. Each item is delivered when its delay has elapsed, unless the link is silenced. Use
+ * only on the network thread.
  */
 final class Flow {
     private final Link link;
@@ -23,31 +23,31 @@ final class Flow {
         link.add(this);
     }
 
-    /** Sends {@code delivery} off; at the other end it is run. */
+    /** Queues {@code delivery}, which runs when the item arrives at the other end. */
     void add(int bytes, Runnable delivery) {
         if (isOver) {
             return;
         }
         long due = link.dueNanos();
-        // A delay that became shorter lets nothing overtake.
+        // Preserve the order even if the delay has been reduced.
         lastDueNanos = due - lastDueNanos < 0 ? lastDueNanos : due;
         travelling.add(new Cargo(lastDueNanos, bytes, delivery));
         heldBytes += bytes;
         pump();
     }
 
-    /** Bytes that are on the way. */
+    /** Returns the number of bytes in flight. */
     long heldBytes() {
         return heldBytes;
     }
 
-    /** Holds everything back, or no longer. */
+    /** Suspends or resumes delivery. */
     void block(boolean isBlocked) {
         this.isBlocked = isBlocked;
         pump();
     }
 
-    /** Delivers what can be. */
+    /** Delivers all items that are due. */
     void pump() {
         while (!travelling.isEmpty() && !isBlocked && !link.isSilent()) {
             Cargo first = travelling.element();
@@ -71,13 +71,13 @@ final class Flow {
         }
     }
 
-    /** Loses what is on the way. */
+    /** Drops all items in flight. */
     void discard() {
         travelling.clear();
         heldBytes = 0;
     }
 
-    /** Nothing travels here any more. */
+    /** Closes the flow and drops its items. */
     void end() {
         isOver = true;
         discard();

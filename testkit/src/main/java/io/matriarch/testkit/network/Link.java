@@ -9,18 +9,18 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The wire between two servers, or between one server and its clients, with all connections on it. A fault acts on those
- * that are open and on those that come, and when a method returns it has begun or ended.
+ * The network link between two servers, or between a server and its clients. Faults apply to both open and future connections, and take
+ * effect before the method returns.
  *
  * <table>
- * <caption>Faults</caption>
- * <tr><th></th><th>bytes on the way</th><th>the other side's close</th><th>new connections</th></tr>
- * <tr><td>{@link #cut}</td><td>lost</td><td>both sides see a reset</td><td>refused</td></tr>
- * <tr><td>{@link #silence}</td><td>wait, and arrive when it heals</td><td>waits too</td><td>are not answered</td></tr>
- * <tr><td>{@link #delay}</td><td>arrive later, in order</td><td>arrives later</td><td>are made later</td></tr>
+ *   <caption>Faults</caption>
+ *   <tr><th></th><th>Bytes in flight</th><th>Close by the peer</th><th>New connections</th></tr>
+ *   <tr><td>{@link #cut}</td><td>lost</td><td>both sides see a reset</td><td>refused</td></tr>
+ *   <tr><td>{@link #silence}</td><td>held until healed</td><td>held until healed</td><td>get no response</td></tr>
+ *   <tr><td>{@link #delay}</td><td>delayed, in order</td><td>delayed</td><td>delayed</td></tr>
  * </table>
  *
- * As on a real network, silence holds the writer up once some hundred kilobytes wait. May be used by any thread.
+ * <p>As on a real network, a silenced link blocks the sender once a few hundred kilobytes are buffered. This class is thread-safe.
  */
 public final class Link {
     private enum Health {
@@ -31,11 +31,11 @@ public final class Link {
 
     private final String name;
     private final EventLoop loop;
-    /** All below: for the loop only. */
+    /** This and the following fields are accessed only on the event loop. */
     private final Set<Passage> passages = new LinkedHashSet<>();
 
     private final Set<Flow> flows = new LinkedHashSet<>();
-    /** Connections to a target for which nobody has come yet. */
+    /** Connections to a target that are waiting for their client to connect to the relay. */
     private final Set<Channel> prepared = new LinkedHashSet<>();
 
     private Health health = Health.WHOLE;
@@ -46,7 +46,7 @@ public final class Link {
         this.loop = loop;
     }
 
-    /** Breaks all connections, and refuses new ones, until it heals. */
+    /** Resets all connections and refuses new ones until {@link #heal} is called. */
     public void cut() {
         onLoop(() -> {
             health = Health.CUT;
@@ -56,12 +56,16 @@ public final class Link {
         });
     }
 
-    /** Lets nothing through, and tells nobody, until it heals: the network between two sites is gone. */
+    /** Holds back all traffic, without closing connections, until {@link #heal} is called. This simulates a network partition. */
     public void silence() {
         onLoop(() -> health = Health.SILENT);
     }
 
-    /** From now on everything takes so much longer, in each direction; zero ends that. */
+    /**
+     * Delays all further traffic by {@code each} in each direction. Zero removes the delay.
+     *
+     * @throws IllegalArgumentException if {@code each} is negative
+     */
     public void delay(Duration each) {
         if (each.isNegative()) {
             throw new IllegalArgumentException("the delay must not be negative: " + each);
@@ -69,7 +73,7 @@ public final class Link {
         onLoop(() -> delayNanos = each.toNanos());
     }
 
-    /** Ends all faults; what waited arrives. */
+    /** Clears all faults, including the delay, and delivers the traffic that was held back. */
     public void heal() {
         onLoop(() -> {
             health = Health.WHOLE;
@@ -78,14 +82,14 @@ public final class Link {
         });
     }
 
-    /** Connections that are open on it now. */
+    /** Returns the number of open connections on this link. */
     public int connections() {
         int[] count = new int[1];
         onLoop(() -> count[0] = passages.size());
         return count[0];
     }
 
-    /** What it connects. */
+    /** Returns a description of the link's endpoints. */
     @Override
     public String toString() {
         return name;
@@ -95,7 +99,7 @@ public final class Link {
         loop.submit(change).syncUninterruptibly();
     }
 
-    // --- for the relays, on the loop ---------------------------------------------------------------------------------
+    // --- used by relays, on the event loop ---
 
     boolean isCut() {
         return health == Health.CUT;
@@ -105,7 +109,7 @@ public final class Link {
         return health == Health.SILENT;
     }
 
-    /** When something that sets out now is due, by {@link System#nanoTime}. */
+    /** Returns the {@link System#nanoTime} at which an item sent now arrives. */
     long dueNanos() {
         return System.nanoTime() + delayNanos;
     }
@@ -135,7 +139,7 @@ public final class Link {
     }
 
     /** Runs {@code task} at {@code dueNanos}. */
-    @SuppressWarnings("FutureReturnValueIgnored") // the network has ended if it never runs
+    @SuppressWarnings("FutureReturnValueIgnored") // the task is dropped only if the network is closed
     void schedule(long dueNanos, Runnable task) {
         loop.schedule(task, Math.max(0, dueNanos - System.nanoTime()), TimeUnit.NANOSECONDS);
     }

@@ -10,23 +10,23 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.concurrent.TimeUnit;
 
-/** The one thread and all sockets of a test's network. Methods may be called from any thread but that one. */
+/** Owns the event loop thread and all sockets of a test network. Methods may be called from any other thread. */
 public final class Network implements AutoCloseable {
     private final EventLoopGroup group = new MultiThreadIoEventLoopGroup(
             1, new DefaultThreadFactory("test-network", true), NioIoHandler.newFactory());
     private final EventLoop loop = group.next();
     private final ChannelGroup open = new DefaultChannelGroup(loop, true);
 
-    /** A link without faults. */
+    /** Creates a healthy link. {@code name} identifies it in messages. */
     public Link link(String name) {
         return new Link(name, loop);
     }
 
     /**
-     * Opens a port of the loopback address from which connections lead over {@code link} to {@code target}.
+     * Opens a loopback port that forwards connections over {@code link} to {@code target}.
      *
-     * @param port 0 for any
-     * @throws java.io.UncheckedIOException if the port is taken
+     * @param port the port to listen on; 0 for a free port
+     * @throws java.io.UncheckedIOException if the port is in use
      */
     public Relay relay(Link link, int port, Relay.Target target) {
         return new Relay(this, link, port, target);
@@ -40,14 +40,14 @@ public final class Network implements AutoCloseable {
         return group;
     }
 
-    /** Has {@code channel} closed with the network, at once if that is closed already. */
+    /** Registers {@code channel} to be closed with the network, or closes it now if the network is already closed. */
     void track(Channel channel) {
         open.add(channel);
     }
 
-    /** Closes everything. */
+    /** Closes all relays and connections, and stops the thread. */
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // the thread ends by itself soon after the last socket
+    @SuppressWarnings("FutureReturnValueIgnored") // the thread exits soon after the last socket closes
     public void close() {
         open.close().awaitUninterruptibly();
         group.shutdownGracefully(0, 100, TimeUnit.MILLISECONDS);

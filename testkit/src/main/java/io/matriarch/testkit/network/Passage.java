@@ -12,12 +12,12 @@ import io.netty.util.ReferenceCountUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection through a relay: two sockets, and a {@link Flow} in each direction. Each socket learns what happened at
- * the other, bytes, the end of output and resets alike, when the link lets it. For the network's thread only.
+ * A connection through a relay: two sockets and a {@link Flow} in each direction. Data, half-closes and resets are all forwarded to the
+ * other socket subject to the link's faults. Use only on the network thread.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the channel, which is noticed
+@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close triggers channelInactive
 final class Passage {
-    /** Beyond it a side is read no further: as if a socket's buffer were full. */
+    /** Reading pauses when this many bytes are in flight, which simulates a full socket buffer. */
     private static final long MAX_HELD_BYTES = 256 * 1024;
 
     private final Link link;
@@ -30,7 +30,7 @@ final class Passage {
         link.add(this);
     }
 
-    /** Of a connection that was accepted; the other side is still to be joined. */
+    /** Wraps an accepted connection. The target side is attached later with {@link #join}. */
     static Passage of(Link link, Channel accepted) {
         Passage passage = new Passage(link, accepted);
         accepted.pipeline().addLast(passage.near);
@@ -38,7 +38,7 @@ final class Passage {
         return passage;
     }
 
-    /** Has {@code dial} called when the link lets it; nothing that the first side sends overtakes that. */
+    /** Runs {@code dial} when the link allows it, and holds back the client's data until the target side is attached. */
     void dialling(Runnable dial) {
         near.flow.add(0, () -> {
             near.flow.block(true);
@@ -46,7 +46,7 @@ final class Passage {
         });
     }
 
-    /** The other side is there. */
+    /** Attaches the connection to the target. */
     void join(Channel dialled) {
         if (!near.channel.isOpen()) {
             reset(dialled);
@@ -63,7 +63,7 @@ final class Passage {
         near.regulate();
     }
 
-    /** Both sockets see a reset. */
+    /** Resets both sockets. */
     void reset() {
         near.reset();
         Side other = far;
@@ -87,7 +87,7 @@ final class Passage {
         link.remove(this);
     }
 
-    /** One of the two sockets, and the flow that begins there. */
+    /** One of the two sockets, and the flow of data read from it. */
     private final class Side extends ChannelInboundHandlerAdapter {
         private final Channel channel;
         private final Flow flow = new Flow(link);
@@ -116,7 +116,7 @@ final class Passage {
             regulate();
         }
 
-        /** Reads on only if the other side keeps up. */
+        /** Applies backpressure: reads only while the other side keeps up. */
         void regulate() {
             boolean isTaken = other == null || other.channel.isWritable();
             channel.config().setAutoRead(isTaken && flow.heldBytes() < MAX_HELD_BYTES);
@@ -142,13 +142,13 @@ final class Passage {
             }
         }
 
-        /** The system told of a reset. */
+        /** Handles a connection reset. */
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
             channel.close();
         }
 
-        /** Also after its output ended: otherwise the other side would write to nobody, and be read no further. */
+        /** Resets the other side, even after a half-close. Otherwise its peer would keep writing to a connection that is no longer read. */
         @Override
         public void channelInactive(ChannelHandlerContext context) {
             hasInputEnded = true;
@@ -173,13 +173,13 @@ final class Passage {
             }
         }
 
-        /** Closes so that the peer sees a reset, not an end. */
+        /** Closes the socket with a TCP reset instead of a FIN. */
         void reset() {
             Passage.reset(channel);
         }
     }
 
-    /** Closes {@code channel} so that its peer sees a reset, not an end. */
+    /** Closes {@code channel} with a TCP reset instead of a FIN. */
     static void reset(Channel channel) {
         if (channel.isOpen()) {
             channel.config().setOption(ChannelOption.SO_LINGER, 0);

@@ -22,23 +22,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A port of the loopback address from which connections lead over a link to another one. */
-@SuppressWarnings("FutureReturnValueIgnored") // a failed close ends the channel all the same
+/** A TCP proxy on a loopback port that forwards connections to a target port over a {@link Link}. */
+@SuppressWarnings("FutureReturnValueIgnored") // a failed close still closes the channel
 public final class Relay {
-    /** How long a connection to the target waits for the one who asked for it. */
+    /** The time that a prepared connection waits for its client before it is reset. */
     private static final int PREPARED_MILLIS = 2_000;
 
     private final Network network;
     private final Link link;
     private final Target target;
     private final Channel listening;
-    /** Connections to the target that {@link #prepare} made and nobody took yet; for the network's thread. */
+    /** Connections to the target that {@link #prepare} opened and no client has used yet. Use only on the network thread. */
     private final Queue<Channel> prepared = new ArrayDeque<>();
 
-    /** Where a relay leads. */
+    /** The destination of a relay. */
     @FunctionalInterface
     public interface Target {
-        /** The port on the loopback address; 0 if nobody is there now. Asked for each connection, on any thread. */
+        /** Returns the loopback port to connect to, or 0 if the target is down. Called for each connection, on any thread. */
         int port();
     }
 
@@ -68,21 +68,22 @@ public final class Relay {
         network.track(listening);
     }
 
-    /** The port that is open. */
+    /** Returns the port that the relay listens on. */
     public int port() {
         return ((InetSocketAddress) listening.localAddress()).getPort();
     }
 
-    /** Closes the port; connections stay. */
+    /** Stops listening. Existing connections stay open. */
     public void close() {
         listening.close().awaitUninterruptibly();
     }
 
     /**
-     * Connects to the target and answers where to connect to get there. So that whoever dials is refused when nobody
-     * listens at the target, gets no answer from a silent link, and sees a relay that accepts only if the target did.
+     * Connects to the target in advance, and completes with the relay address that the caller should connect to. The caller thus sees the
+     * same outcome as with a direct connection. The stage fails with a {@link ConnectException} if the target is down, the link is cut, or
+     * the link stays silenced until the timeout.
      *
-     * @param timeoutMillis after which a dial that is not answered has failed
+     * @param timeoutMillis the connect timeout in milliseconds
      */
     public CompletionStage<InetSocketAddress> prepare(int timeoutMillis) {
         CompletableFuture<InetSocketAddress> answer = new CompletableFuture<>();
@@ -134,7 +135,7 @@ public final class Relay {
                 .channel(NioSocketChannel.class)
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.ALLOW_HALF_CLOSURE, true)
-                // Nothing is read before somebody is there to take it.
+                // Do not read until a client is attached.
                 .option(ChannelOption.AUTO_READ, false)
                 .handler(new ChannelInboundHandlerAdapter())
                 .connect(InetAddress.getLoopbackAddress(), port)

@@ -1,8 +1,8 @@
 /**
- * The network of a test: connections between its servers, and of clients to them, run through relays on the loopback
- * address, and a {@link io.matriarch.testkit.network.Link} says what becomes of the bytes in between.
+ * A test network with fault injection. Connections between servers, and from clients to servers, pass through relays on the loopback
+ * address. A {@link io.matriarch.testkit.network.Link} controls whether their traffic is delivered, delayed or lost.
  *
- * <p>May use: server.link, for the dials of servers; Netty.
+ * <p>May use: server.link, to route connections between servers; Netty.
  */
 @NullMarked
 package io.matriarch.testkit.network;
