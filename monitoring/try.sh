@@ -1,6 +1,6 @@
 #!/bin/bash
-# Has a real Prometheus read an ensemble of three on 127.0.0.1: it must load the alerts, and every query of the dashboard must have an
-# answer. Then the leader is killed, and the alert for that must fire. About a minute.
+# Runs Prometheus against a three-server ensemble on 127.0.0.1. The alerts must load, and every dashboard query must return data.
+# Then the leader is killed, and the matching alerts must fire. Takes about a minute.
 #
 #   apt-get download prometheus && dpkg-deb -x prometheus_*.deb /tmp/prometheus     (Debian's package, not installed)
 #   monitoring/try.sh /tmp/prometheus/usr/bin
@@ -25,7 +25,7 @@ fail() {
     exit 1
 }
 ok() { echo "ok      $*"; }
-# within SECONDS COMMAND...: tries until it succeeds.
+# within SECONDS COMMAND...: retries the command until it succeeds.
 within() {
     local end=$((SECONDS + $1))
     shift
@@ -34,7 +34,7 @@ within() {
         sleep 1
     done
 }
-# Ports that nobody listens on now.
+# Find unused ports.
 port=$((20000 + RANDOM % 10000))
 free() {
     while (exec 3<> "/dev/tcp/127.0.0.1/$port") 2> /dev/null; do port=$((port + 1)); done
@@ -66,8 +66,8 @@ END
     disown
 done
 
-"$tools/promtool" check rules "$here/alerts.yml" > "$work/rules.log" || fail "the alerts are not right"
-# Shorter times than in production: what takes a minute there shall take a second here.
+"$tools/promtool" check rules "$here/alerts.yml" > "$work/rules.log" || fail "the alert rules are invalid"
+# Shorten the production intervals from minutes to seconds.
 sed -E 's/for: [0-9]+[ms]/for: 1s/' "$here/alerts.yml" > "$work/alerts.yml"
 cat > "$work/prometheus.yml" << END
 global: {scrape_interval: 1s, evaluation_interval: 1s}
@@ -82,15 +82,15 @@ url=http://127.0.0.1:${ports[0]}
 pids+=($!)
 disown
 
-# has QUERY: whether it has an answer.
+# has QUERY: succeeds if the query returns data.
 has() { [ -n "$("$tools/promtool" query instant "$url" "$1")" ]; }
-within 240 has 'count(znode_count) == 3' || fail "Prometheus does not read three servers that serve"
-has 'max(synced_followers) == 2' || within 90 has 'max(synced_followers) == 2' || fail "the leader has no two followers"
-ok "Prometheus reads three servers"
+within 240 has 'count(znode_count) == 3' || fail "Prometheus does not scrape three serving servers"
+has 'max(synced_followers) == 2' || within 90 has 'max(synced_followers) == 2' || fail "the leader does not have two followers"
+ok "Prometheus scrapes three servers"
 
 servers=127.0.0.1:${ports[10]},127.0.0.1:${ports[11]},127.0.0.1:${ports[12]}
 printf 'create /app some\nget /app\nset /app other\nls /app\n' | "$matriarch" shell --servers "$servers" > "$work/shell.log" 2>&1 || fail "no client can write"
-# Two scrapes more, so that there is a rate of everything.
+# Wait for two more scrapes, so that every rate is defined.
 within 90 has 'sum(rate(readlatency_count[1m])) > 0' || fail "reads are not counted"
 
 count=0
@@ -99,14 +99,14 @@ while IFS= read -r query; do
     query=${query//\$__rate_interval/1m}
     query=${query//\$job/zookeeper}
     query=${query//\$instance/.*}
-    within 60 has "$query" || fail "the dashboard's query has no answer: $query"
+    within 60 has "$query" || fail "the dashboard's query returns no data: $query"
     count=$((count + 1))
 done < <(sed -n 's/^ *"expr": "\(.*\)",$/\1/p' "$here/grafana.json")
 [ $count -gt 20 ] || fail "only $count queries were found in the dashboard"
-ok "all $count queries of the dashboard have an answer"
+ok "all $count queries of the dashboard return data"
 
 fires() { has "ALERTS{alertname=\"$1\",alertstate=\"firing\"}"; }
-if has 'ALERTS{alertstate="firing",severity="critical"}'; then fail "a critical alert fires though all is well"; fi
+if has 'ALERTS{alertstate="firing",severity="critical"}'; then fail "a critical alert fires on a healthy ensemble"; fi
 leader=$("$tools/promtool" query instant "$url" leader_uptime | sed -n 's/.*instance="127.0.0.1:\([0-9]*\)".*/\1/p')
 for i in 1 2 3; do
     if [ "${ports[$i]}" = "$leader" ]; then kill -9 "${pids[$((i - 1))]}"; fi

@@ -1,11 +1,11 @@
-# Matriarch in the place of the official ZooKeeper image: the same user, directories, ports and variables.
+# A drop-in replacement for the official ZooKeeper image, with the same user, directories, ports and variables.
 #   mvn package -DskipTests -Dmatriarch.quick -pl dist -am
 #   docker build -f dist/container/Dockerfile -t matriarch dist
 # BASE is any Java runtime 17 or later on Debian or Ubuntu.
 ARG BASE=eclipse-temurin:17-jre
 FROM ${BASE}
 
-# Ubuntu's newer images have a user 1000 already.
+# Recent Ubuntu images already have a user with uid 1000.
 RUN set -eu; \
     group=$(getent group 1000 | cut -d: -f1); \
     user=$(getent passwd 1000 | cut -d: -f1); \
@@ -14,7 +14,7 @@ RUN set -eu; \
     install -d -o zookeeper -g zookeeper /conf /data /datalog /logs
 
 ADD target/matriarch-*.tar.gz /opt/
-# The classes as this Java runtime has them, which halves the time of a start: after all that touches runtime or jar.
+# The class archive halves the startup time. Create it after every step that changes the Java runtime or the jar.
 RUN set -eu; \
     set -- /opt/matriarch-*; \
     [ $# = 1 ] || { echo "dist/target has more than one tarball: $*" >&2; exit 1; }; \

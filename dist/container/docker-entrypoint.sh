@@ -1,10 +1,10 @@
 #!/bin/bash
-# Writes zoo.cfg and myid from the variables of the official ZooKeeper image, unless they are there, and becomes the given command.
-# Beyond that image, ZOO_MY_ID=ordinal is the number at the end of the host's name plus 1: a StatefulSet calls its pods NAME-0, NAME-1, ...
-# Programs in /docker-entrypoint.d run before: *.envsh inside this shell, to set variables, and *.sh beside it.
+# Creates zoo.cfg and myid, if missing, from the variables of the official ZooKeeper image, then execs the given command. As an
+# extension, ZOO_MY_ID=ordinal uses the number at the end of the hostname plus 1, for StatefulSet pods (NAME-0, NAME-1, ...). Hooks
+# in /docker-entrypoint.d run first: *.envsh files are sourced, so they can set variables, and *.sh files are executed.
 set -eu
 
-# Directories that come from outside may belong to root.
+# Mounted directories may be owned by root.
 if [ "$(id -u)" = 0 ] && [ "${1:-}" = zkServer.sh ]; then
     chown -R zookeeper: "$ZOO_DATA_DIR" "$ZOO_DATA_LOG_DIR" "$ZOO_LOG_DIR"
     exec setpriv --reuid=zookeeper --regid=zookeeper --clear-groups "$0" "$@"
@@ -41,7 +41,7 @@ if [ ! -f "$config" ]; then
         echo "standaloneEnabled=$ZOO_STANDALONE_ENABLED"
         echo "admin.enableServer=$ZOO_ADMINSERVER_ENABLED"
         [ -z "${ZOO_4LW_COMMANDS_WHITELIST:-}" ] || echo "4lw.commands.whitelist=$ZOO_4LW_COMMANDS_WHITELIST"
-        # Both hold lines, with blanks between them.
+        # Both variables contain space-separated zoo.cfg lines.
         # shellcheck disable=SC2086
         printf '%s\n' ${ZOO_SERVERS:-'server.1=localhost:2888:3888;2181'} ${ZOO_CFG_EXTRA:-}
     } > "$config.new"

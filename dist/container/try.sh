@@ -1,16 +1,16 @@
 #!/bin/bash
-# Builds the image and uses it in the place of the official ZooKeeper image: one server as its documentation starts it, then three, each
-# with a network of its own, that lose their leader and change to another image one by one while somebody writes; then pods of
-# a StatefulSet that become three. About 10 minutes, as root.
+# Builds the image and tests it as a replacement for the official ZooKeeper image. First one server, started as that image
+# documents. Then three servers on separate networks, with a leader failure and a rolling upgrade under write load. Then a
+# StatefulSet that scales to three pods. Takes about 10 minutes and requires root.
 #
 #   apt-get install --no-install-recommends podman buildah runc mmdebstrap iproute2 openssl
 #   mvn package -DskipTests -Dmatriarch.quick -pl dist -am
 #   dist/container/try.sh [BASE.tar]
 #
-# BASE.tar is a root file system with a Java runtime; without it one is made of Debian's packages. Nothing asks a registry of images.
+# BASE.tar is a root file system with a Java runtime. By default it is built from Debian packages. No image registry is contacted.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd -P)
-[ "$(id -u)" = 0 ] || { echo "run this as root: it makes networks and containers" >&2; exit 2; }
+[ "$(id -u)" = 0 ] || { echo "run this as root: it creates networks and containers" >&2; exit 2; }
 compgen -G "$here/../target/matriarch-*.tar.gz" > /dev/null || { echo "no tarball in dist/target: build it first, as above" >&2; exit 2; }
 
 work=$(mktemp -d)
@@ -29,7 +29,7 @@ fail() {
     exit 1
 }
 ok() { echo "ok      $*"; }
-# within SECONDS COMMAND...: tries until it succeeds.
+# within SECONDS COMMAND...: retries the command until it succeeds.
 within() {
     local end=$((SECONDS + $1))
     shift
@@ -66,7 +66,7 @@ for i in 1 2 3; do
     ip -n "$net-$i" link set eth0 up
 done
 
-# run HOST NAME [OPTION...] IMAGE [COMMAND...]. podman's own limits are higher than a container inside a virtual machine may ask for.
+# run HOST NAME [OPTION...] IMAGE [COMMAND...]. podman's default ulimits exceed what a container in a virtual machine may request.
 run() {
     local host=$1 name=$2
     shift 2
@@ -76,15 +76,15 @@ run() {
 }
 
 # --- one server, as the official image's documentation starts it ---------------------------------------------------------
-# Both directories: without a mount the log would go with its container, here as there.
+# Mount both directories. As with the official image, an unmounted transaction log is deleted with its container.
 mkdir "$work/alone" "$work/alone.log"
 run 1 zoo1 -d -v "$work/alone:/data" -v "$work/alone.log:/datalog" localhost/matriarch:1 > /dev/null
 within 60 podman exec zoo1 serves || fail "one server without any setting does not serve"
 podman exec zoo1 zkCli.sh create /kept yes > /dev/null 2>&1 || fail "zkCli.sh in the container cannot write"
-podman exec zoo1 bin/zkServer.sh status 2>&1 | grep -q 'Mode: standalone' || fail "zkServer.sh status does not tell the mode"
+podman exec zoo1 bin/zkServer.sh status 2>&1 | grep -q 'Mode: standalone' || fail "zkServer.sh status does not report the mode"
 [ "$(stat -c %u "$work/alone/version-2")" = 1000 ] || fail "the server does not run as user 1000"
 podman stop --time 20 zoo1 > /dev/null
-[ "$(podman inspect --format '{{.State.ExitCode}}' zoo1)" = 143 ] || fail "did not end by SIGTERM"
+[ "$(podman inspect --format '{{.State.ExitCode}}' zoo1)" = 143 ] || fail "did not exit on SIGTERM"
 podman rm zoo1 > /dev/null
 install -d -o 1000 "$work/conf"
 run 1 zoo1 -d --user 1000 --read-only --cap-drop=ALL -v "$work/conf:/conf" -v "$work/alone:/data" -v "$work/alone.log:/datalog" \
@@ -92,7 +92,7 @@ run 1 zoo1 -d --user 1000 --read-only --cap-drop=ALL -v "$work/conf:/conf" -v "$
 within 60 podman exec zoo1 serves || fail "does not serve as user 1000 with a read-only root"
 podman exec zoo1 zkCli.sh get /kept 2>&1 | grep -q yes || fail "another image does not find the data"
 podman rm --force --time 10 zoo1 > /dev/null
-ok "one server: user 1000, scripts, orderly stop; the next image finds the data"
+ok "one server: user 1000, scripts, graceful stop; the next image finds the data"
 
 # --- TLS and logins, with files as the chart takes them from its secrets ---------------------------------------------------------
 mkdir "$work/tls"
@@ -118,7 +118,7 @@ within 60 podman exec zoo1 serves || fail "one server for TLS only does not serv
 who=$(podman exec zoo1 matriarch shell --servers zoo1:2281 --client-configuration /tls/client.properties whoami 2>&1) || fail "no client over TLS: $who"
 [[ $who == *'sasl: ann'* && $who == *'x509: CN=zoo1'* ]] || fail "a client with password and certificate is $who"
 podman rm --force --time 10 zoo1 > /dev/null
-ok "TLS without clear text, and a login by SASL"
+ok "TLS without a plaintext port, and SASL authentication"
 
 # --- three, by the official image's variables ---------------------------------------------------------------------------
 servers='server.1=zoo1:2888:3888;2181 server.2=zoo2:2888:3888;2181 server.3=zoo3:2888:3888;2181'
@@ -134,7 +134,7 @@ for i in 1 2 3; do start "$i" 1; done
 for i in 1 2 3; do within 60 serves "$i" || fail "server $i of three does not serve"; done
 ok "three servers, by ZOO_MY_ID and ZOO_SERVERS"
 
-# Somebody writes all the time, and begins a new session when a write fails; what was acknowledged is in the end compared with what is there.
+# A client writes continuously, and opens a new session when a write fails. At the end, every acknowledged write must exist.
 shell=(zkCli.sh -server 'zoo1:2181,zoo2:2181,zoo3:2181')
 run 0 clients -d --entrypoint sleep localhost/matriarch:1 infinity > /dev/null
 podman exec clients "${shell[@]}" create /w x > /dev/null 2>&1
@@ -143,7 +143,7 @@ podman exec clients bash -c 'while [ ! -e /tmp/enough ]; do
 done' writer "${shell[@]}" > "$work/written" 2> "$work/problems" &
 writer=$!
 written() { grep -c '^Created /w/x' "$work/written" || true; }
-# goes_on WHAT: 20 more writes succeed.
+# goes_on WHAT: waits until 20 more writes succeed.
 goes_on() {
     local before
     before=$(written)
@@ -179,7 +179,7 @@ ok "all three changed to another image, one by one: $(wc -l < "$work/told") writ
 for name in zoo1 zoo2 zoo3 clients; do podman rm --force --time 5 "$name" > /dev/null 2>&1; done
 
 # --- from one server to three, as pods of a StatefulSet ---------------------------------------------------------------------
-# configure ORDINAL COUNT: the chart's zoo.cfg, for so many servers.
+# configure ORDINAL COUNT: writes the chart's zoo.cfg for COUNT servers.
 configure() {
     local other
     mkdir -p "$work/pod$1/conf" "$work/pod$1/data"
@@ -196,7 +196,7 @@ pod() {
     run $((ordinal + 1)) "zk-$ordinal" --user 1000 --read-only -e ZOO_MY_ID=ordinal -v "$work/pod$ordinal/conf:/conf:ro" \
         -v "$work/pod$ordinal/data:/data" "$@"
 }
-# What the chart's init container does.
+# Runs the chart's init container.
 may_join() {
     pod "$1" -d localhost/matriarch:1 may-join 1 > /dev/null
     within 20 has_ended "$1"
@@ -212,7 +212,7 @@ add() {
     forget "$1"
     start_pod "$1"
 }
-# What the chart's probes get: probe ORDINAL PATH
+# probe ORDINAL PATH: prints the HTTP status that the chart's probe would receive.
 probe() {
     # shellcheck disable=SC2016
     podman exec "zk-$1" bash -c 'exec 3<> /dev/tcp/127.0.0.1/8080 && printf "GET $0 HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n" >&3 &&
@@ -220,18 +220,18 @@ probe() {
 }
 write() { podman exec zk-0 zkCli.sh create "/$1" x > /dev/null 2>&1; }
 
-add 0 1 || fail "the first pod may not begin"
+add 0 1 || fail "the first pod is not allowed to start"
 within 60 pod_serves 0 || fail "the first pod does not serve"
-write one || fail "the first pod takes no write"
+write one || fail "the first pod rejects writes"
 [ "$(probe 0 /livez) $(probe 0 /readyz)" = '200 200' ] || fail "the first pod is not alive and ready"
 
-# Two at once: the second must wait, so that the two cannot outvote the first while that restarts.
+# Add two pods at once. The second must wait, so that they cannot outvote the original pod while it restarts.
 add 1 3 || fail "the second pod may not join the first"
 if add 2 3; then fail "two empty servers may join at once"; fi
 podman logs zk-2 2>&1 | grep -q 'add one server at a time' || fail "a pod that waits does not say why"
 podman stop --time 10 zk-0 > /dev/null
 sleep 5
-! pod_serves 1 || fail "a server that joined goes on without the one that has the data"
+! pod_serves 1 || fail "a server that joined keeps serving without the one that has the data"
 [ "$(probe 1 /livez) $(probe 1 /readyz)" = '200 503' ] || fail "a server without a majority is not alive, or ready"
 podman start zk-0 > /dev/null
 for ordinal in 1 2; do forget $ordinal && rm -r "$work/pod$ordinal"; done
@@ -239,14 +239,14 @@ for ordinal in 1 2; do forget $ordinal && rm -r "$work/pod$ordinal"; done
 within 60 pod_serves 0 || fail "the first pod does not come back"
 for count in 2 3; do
     add $((count - 1)) $count || fail "pod $count may not join"
-    # The others restart with the new list, the last one first, each when the one before serves.
+    # Restart the other pods with the new server list, in descending order, each after the previous one is serving.
     within 60 pod_serves $((count - 1)) || fail "pod $count does not serve"
     for ((ordinal = count - 2; ordinal >= 0; ordinal--)); do
         configure $ordinal $count
         podman restart --time 20 "zk-$ordinal" > /dev/null
         within 60 pod_serves $ordinal || fail "zk-$ordinal does not serve with $count in its list"
     done
-    write "with-$count" || fail "$count pods take no write"
+    write "with-$count" || fail "$count pods reject writes"
 done
 found=$(podman exec zk-2 zkCli.sh -server zk-2:2181 ls / 2> /dev/null | tail -n 1)
 [ "$found" = '[one, with-2, with-3, zookeeper]' ] || fail "the third pod has $found"

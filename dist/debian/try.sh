@@ -1,12 +1,14 @@
 #!/bin/bash
-# Installs the package where Debian's zookeeperd has data, in a Debian that boots with its own systemd; then purges that one's rest,
-# upgrades, breaks the configuration, removes. Then a fresh one with nothing but a Java runtime. About 10 minutes, as root.
+# Boots a Debian system with systemd and installs the package over zookeeperd and its data. Then purges the old package, upgrades,
+# breaks the configuration, and removes the package. Repeats on a fresh system that has only a Java runtime. Takes about 10 minutes
+# and requires root.
 #
 #   apt-get install --no-install-recommends mmdebstrap systemd-container
 #   mvn package -DskipTests -Dmatriarch.quick -pl dist/debian -am
 #   dist/debian/try.sh [ROOT.tar]
 #
-# ROOT.tar is a Debian with systemd-sysv, dbus, zookeeperd and a Java runtime; without it one is made. What is started has no network.
+# ROOT.tar is a Debian root file system with systemd-sysv, dbus, zookeeperd and a Java runtime. By default it is built. The booted
+# system has no network.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd -P)
 [ "$(id -u)" = 0 ] || { echo "run this as root: it boots another system" >&2; exit 2; }
@@ -22,13 +24,14 @@ if [ -z "$base" ]; then
     mmdebstrap --quiet --variant=minbase --dpkgopt=force-unsafe-io --include=systemd-sysv,dbus,zookeeperd,openjdk-17-jre-headless bookworm "$base"
 fi
 
-# boot NAME < SCRIPT: unpacks a root, runs the script in the booted system, shows what it found and wants all of it to be ok.
+# boot NAME < SCRIPT: unpacks and boots a root file system, runs the script in it, prints the results and requires all checks to
+# pass.
 boot() {
     local root=$work/$1
     mkdir "$root"
     tar -xf "$base" -C "$root"
     cp "$deb" "$root/matriarch.deb"
-    # The same, as a later release.
+    # The same package with a higher version.
     dpkg-deb -R "$deb" "$work/later"
     sed -i 's/^Version: .*/Version: 999/' "$work/later/DEBIAN/control"
     dpkg-deb --root-owner-group -Znone -b "$work/later" "$root/later.deb" > /dev/null
@@ -46,7 +49,7 @@ boot() {
     fi
     rm -rf "$root"
 }
-# What both scripts begin with: check WHAT COMMAND.
+# The common prologue of both scripts. Defines: check WHAT COMMAND.
 common='#!/bin/bash
 exec 3> /look.out > /look.log 2>&1
 export DEBIAN_FRONTEND=noninteractive
@@ -60,7 +63,7 @@ set -x
 {
     echo "$common"
     cat << 'LOOK'
-# As an administrator has it: data where they outlive a restart, an option for the JVM.
+# A typical setup: a persistent data directory and a custom JVM option.
 sed -i 's#^dataDir=.*#dataDir=/var/lib/zookeeper#' /etc/zookeeper/conf/zoo.cfg
 echo 7 > /etc/zookeeper/conf/myid
 echo 'JAVA_OPTS="-Djute.maxbuffer=3000000"' >> /etc/default/zookeeper
@@ -94,7 +97,7 @@ check "is installed in a fresh system" 'dpkg -i /matriarch.deb'
 check "has a unit without fault" 'systemd-analyze verify matriarch.service'
 check "serves" 'ask create /x y'
 check "runs as a user of its own" '[ "$(stat -c %U /proc/$(systemctl show -P MainPID matriarch))" = matriarch ]'
-check "uses the archive of classes" 'grep -q /var/cache/matriarch/classes- /proc/$(systemctl show -P MainPID matriarch)/maps'
+check "uses the class archive" 'grep -q /var/cache/matriarch/classes- /proc/$(systemctl show -P MainPID matriarch)/maps'
 check "keeps its data over a restart" 'systemctl restart matriarch && [ "$(ask get /x)" = y ]'
 check "comes back after a kill" 'systemctl kill -s KILL matriarch; sleep 3; [ "$(ask get /x)" = y ]'
 cd /etc/zookeeper/conf

@@ -1,7 +1,7 @@
 #!/bin/bash
-# Renders the chart and compares it with the committed plain file, then gives both to a Kubernetes API server with its controller of
-# StatefulSets, and changes the number of servers. There are no nodes: whether a pod is ready is said by this script. About a minute.
-# How servers join each other without losing data is tried by dist/container/try.sh.
+# Renders the chart and compares it with the committed manifest. Then applies both to a Kubernetes API server with the StatefulSet
+# controller, and changes the number of servers. There are no nodes, so this script sets pod readiness. Takes about a minute.
+# dist/container/try.sh tests that servers join without data loss.
 #
 #   micromamba create -p DIR -c conda-forge kubernetes-helm kubernetes-server kubernetes-client etcd
 #   PATH=DIR/bin:$PATH dist/kubernetes/try.sh
@@ -18,11 +18,11 @@ ok() { echo "ok      $*"; }
 
 # --- the chart ---------------------------------------------------------------------------------------------------------
 helm lint --quiet matriarch || fail "helm lint"
-./render.sh | diff matriarch.yaml - || fail "matriarch.yaml is not what the chart gives: ./render.sh > matriarch.yaml"
-! helm template zk matriarch --set replicas=1 > /dev/null 2>&1 || fail "takes more founders than servers"
-ok "the plain file is what the chart gives"
+./render.sh | diff matriarch.yaml - || fail "matriarch.yaml differs from the rendered chart: ./render.sh > matriarch.yaml"
+! helm template zk matriarch --set replicas=1 > /dev/null 2>&1 || fail "accepts more founders than servers"
+ok "the manifest matches the rendered chart"
 helm template zk matriarch --set tls.secret=zk-tls,tls.only=true,login.secret=zk-login > "$work/secured.yaml" || fail "the chart with TLS and logins"
-! helm template zk matriarch --set tls.only=true > /dev/null 2>&1 || fail "takes TLS only without a certificate"
+! helm template zk matriarch --set tls.only=true > /dev/null 2>&1 || fail "accepts TLS only without a certificate"
 
 # --- an API server on free ports of this machine -------------------------------------------------------------------------
 free() { python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1])'; }
@@ -49,10 +49,10 @@ kubectl get namespace default > /dev/null || { tail -n 5 "$work/api.log"; fail "
 kube-controller-manager --kubeconfig="$KUBECONFIG" --leader-elect=false --secure-port=0 --controllers=statefulset-controller \
     > "$work/controllers.log" 2>&1 &
 
-# --- the plain file ------------------------------------------------------------------------------------------------------
-kubectl apply --dry-run=server --validate=strict -f matriarch.yaml || fail "the API server refuses the plain file"
-kubectl apply --dry-run=server --validate=strict -f "$work/secured.yaml" > /dev/null || fail "the API server refuses the chart with TLS and logins"
-ok "the API server takes the plain file, and the chart with TLS and logins"
+# --- the manifest ------------------------------------------------------------------------------------------------------
+kubectl apply --dry-run=server --validate=strict -f matriarch.yaml || fail "the API server rejects the manifest"
+kubectl apply --dry-run=server --validate=strict -f "$work/secured.yaml" > /dev/null || fail "the API server rejects the chart with TLS and logins"
+ok "the API server accepts the manifest, and the chart with TLS and logins"
 
 # --- from one server to three ------------------------------------------------------------------------------------------------
 # pods: NAME READY REVISION of each.
@@ -60,7 +60,7 @@ pods() { kubectl get pods --no-headers -o custom-columns='N:.metadata.name,R:.st
 ready() {
     kubectl patch pod "$1" --subresource=status --type=merge -p '{"status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}}' > /dev/null
 }
-# within SECONDS COMMAND...: tries until it succeeds.
+# within SECONDS COMMAND...: retries the command until it succeeds.
 within() {
     local end=$((SECONDS + $1))
     shift
@@ -70,7 +70,7 @@ within() {
     done
 }
 exists() { kubectl get pod "$1" > /dev/null 2>&1; }
-# Lets every pod get ready; true when the controller has brought all $1 to the last revision.
+# Marks every pod as ready. Succeeds when the controller has updated all $1 pods to the latest revision.
 is_settled() {
     local pod count current update
     for pod in $(pods | awk '$2 != "True" { print $1 }'); do ready "$pod" || true; done
@@ -81,14 +81,14 @@ settle() { within 120 is_settled "$1"; }
 refused() { ! helm upgrade zk matriarch --reuse-values --set "replicas=$1" > "$work/refusal" 2>&1 && grep -q "$2" "$work/refusal"; }
 
 helm install zk matriarch --set replicas=1,founders=1 > /dev/null || fail "helm install"
-within 60 exists zk-0 || fail "no pod comes about"
-refused 2 "ready and up to date" || fail "takes a second server before the first is ready: $(cat "$work/refusal")"
+within 60 exists zk-0 || fail "no pod is created"
+refused 2 "ready and up to date" || fail "accepts a second server before the first is ready: $(cat "$work/refusal")"
 settle 1 || fail "one server"
-refused 3 "one server at a time" || fail "takes two servers at once: $(cat "$work/refusal")"
+refused 3 "one server at a time" || fail "accepts two servers at once: $(cat "$work/refusal")"
 ok "two servers at once are refused, and one while another is not ready"
 for count in 2 3; do
     helm upgrade zk matriarch --reuse-values --set "replicas=$count" > /dev/null || fail "helm upgrade to $count"
     settle "$count" || fail "$count servers"
 done
-refused 1 "one server at a time" || fail "takes two servers away at once"
+refused 1 "one server at a time" || fail "accepts removing two servers at once"
 ok "from one server to three, one at a time: $(kubectl get configmap zk -o 'jsonpath={.data.zoo\.cfg}' | grep -c ^server) in the list"

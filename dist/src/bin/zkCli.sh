@@ -1,5 +1,5 @@
 #!/bin/sh
-# A shell on the tree, with zkCli's options and commands.
+# Starts an interactive shell with zkCli's options and commands.
 ZOOBINDIR=$(dirname -- "$(readlink -f -- "$0")")
 . "$ZOOBINDIR/zkEnv.sh"
 JVMFLAGS="$CLIENT_JVMFLAGS ${JVMFLAGS:-}" MATRIARCH_MAIN=org.apache.zookeeper.ZooKeeperMain exec "$ZOOBINDIR/matriarch" shell "$@"

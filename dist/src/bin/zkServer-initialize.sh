@@ -1,5 +1,5 @@
 #!/bin/sh
-# Makes the directories of a new server, its myid, and the mark "initialize" by which it may begin with an empty database.
+# Creates a new server's directories, its myid file, and the "initialize" marker that allows it to start with an empty database.
 ZOOBINDIR=$(dirname -- "$(readlink -f -- "$0")")
 . "$ZOOBINDIR/zkEnv.sh"
 

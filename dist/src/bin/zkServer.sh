@@ -1,5 +1,5 @@
 #!/bin/sh
-# Starts, stops and asks a server, by the name, arguments, variables and answers of ZooKeeper's script.
+# Starts, stops and queries a server. Arguments, variables and output are compatible with ZooKeeper's zkServer.sh.
 ZOOBINDIR=$(dirname -- "$(readlink -f -- "$0")")
 . "$ZOOBINDIR/zkEnv.sh"
 
@@ -13,7 +13,7 @@ case ${1:-} in
     *) usage ;;
 esac
 
-# --- what is configured ------------------------------------------------------------------------------------------------
+# --- configuration -----------------------------------------------------------------------------------------------------
 case ${2:-} in
     '') ;;
     */*) ZOOCFG=$2 ;;
@@ -33,7 +33,7 @@ output=$ZOO_LOG_DIR/$name.out
 ZOO_LOG_FILE=${ZOO_LOG_FILE:-$name.log}
 export ZOO_LOG_DIR ZOO_LOG_FILE
 
-# Sets port, host and ssl to where the configuration has clients connect.
+# Sets port, host and ssl to the configured client endpoint.
 find_client_port() {
     ssl=false
     host=$(zoo_value clientPortAddress)
@@ -64,19 +64,19 @@ find_client_port() {
     case $host in '' | 0.0.0.0 | ::) host=localhost ;; esac
 }
 
-# Whether a process is a server. After a reboot another program may have the id that the file holds.
+# Checks that a pid belongs to a server. After a reboot, another program may have the pid from the pid file.
 is_server() {
     kill -0 "$1" 2> /dev/null && { [ ! -r "/proc/$1/cmdline" ] || grep -q 'QuorumPeerMain\|matriarch' "/proc/$1/cmdline"; }
 }
 is_running() { [ -s "$pid_file" ] && is_server "$(cat "$pid_file")"; }
 
 # --- the JVM -----------------------------------------------------------------------------------------------------------
-# set_flags CONSOLE|ROLLINGFILE: where the log goes if conf has no logback.xml.
+# set_flags CONSOLE|ROLLINGFILE: the argument is the log destination if conf has no logback.xml.
 set_flags() {
     set -- "-Dzookeeper.root.logger=${ZOO_LOG4J_PROP:-INFO,$1}"
     case ${JMXDISABLE:-false} in
         false)
-            # Tools on this machine can attach without any option.
+            # Local JMX tools can attach without any option.
             echo "ZooKeeper JMX enabled by default" >&2
             if [ -n "${JMXPORT:-}" ]; then
                 echo "ZooKeeper remote JMX Port set to $JMXPORT" >&2
@@ -102,8 +102,8 @@ set_flags() {
     export JVMFLAGS MATRIARCH_MAIN
 }
 
-# Until the server takes connections or has ended, so that what is said of it is true on a slow machine too. It makes this file
-# then. Reading a very large database takes longer than this waits.
+# Waits until the server exits or accepts connections, which it signals by creating this file. This makes the reported result
+# correct on slow machines too. Loading a very large database can exceed the 60 s limit.
 started=$pid_file.started
 await_start() {
     tries=0
@@ -127,7 +127,7 @@ start() {
     mkdir -p "$ZOO_LOG_DIR" "$(dirname -- "$pid_file")" || exit 1
     rm -f "$started"
     MATRIARCH_STARTED=$started nohup "$ZOOBINDIR/matriarch" server "$ZOOCFG" > "$output" 2>&1 < /dev/null &
-    # Its command line says nothing yet: it is empty for a moment whenever a process becomes another program.
+    # Do not use is_server yet: /proc/PID/cmdline is briefly empty during each exec.
     server=$!
     if ! echo "$server" > "$pid_file"; then
         kill "$server"
@@ -153,7 +153,8 @@ stop() {
     fi
     pid=$(cat "$pid_file")
     is_running && kill "$pid"
-    # Until it is gone, so that whoever starts it next finds its files free. A leader hands over first, which takes 2 s at most.
+    # Wait for the exit, so that the next start finds the files unlocked. A leader first transfers leadership, which takes at most 2
+    # s.
     tries=0
     while is_running; do
         tries=$((tries + 1))

@@ -1,15 +1,16 @@
 #!/bin/bash
-# Lets other people's scripts, as they are, start, ask and stop servers from the tarball:
+# Uses unmodified third-party scripts to start, query and stop servers from the tarball:
 #   dist/src/trial/wrappers.sh FOLDER [apache|debian|kazoo|image|kafka]...
-# What is tried is what FOLDER has, or what is named of it:
+# Tests the named wrappers, or by default all that FOLDER contains:
 #   FOLDER/apache   bin and conf of an Apache ZooKeeper
 #   FOLDER/debian   Debian's packages zookeeper, zookeeperd, python3-kazoo and python3-six, unpacked there by dpkg-deb -x
 #   FOLDER/image    docker-entrypoint.sh of the official ZooKeeper image
 #   FOLDER/kafka    bin and config of an Apache Kafka before 4.0
-# Needs root on Linux. All runs with processes, network, /etc, /usr/share, /var and /tmp of its own, and leaves nothing behind.
+# Requires root on Linux. Runs with private process and network namespaces and private /etc, /usr/share, /var and /tmp, and leaves
+# no files behind.
 set -uo pipefail
 
-# What each needs in FOLDER.
+# The path that each test requires in FOLDER.
 declare -A needs=(
     [apache]=apache/bin/zkServer.sh
     [debian]=debian/etc/init.d/zookeeper
@@ -26,7 +27,7 @@ if [ "${1:-}" != --inside ]; then
     result=2
     for name in "$@"; do
         if [ ! -f "$folder/${needs[$name]:-$name}" ]; then
-            echo "$name: not tried, there is no $folder/${needs[$name]:-$name}"
+            echo "$name: skipped, there is no $folder/${needs[$name]:-$name}"
             continue
         fi
         echo "$name"
@@ -39,10 +40,10 @@ fi
 name=$2
 folder=$3
 tarball=$4
-# Some of these scripts end every process of a name: here there must be none but theirs.
-[ $$ = 1 ] || { echo "not in a process namespace of its own" >&2; exit 2; }
+# Some of these scripts kill processes by name, so no other processes may be visible.
+[ $$ = 1 ] || { echo "not in a private process namespace" >&2; exit 2; }
 
-# --- a machine of its own ----------------------------------------------------------------------------------------------
+# --- isolation ---------------------------------------------------------------------------------------------------------
 export LC_ALL=C HOSTNAME=trial USER=root
 unset CLASSPATH JVMFLAGS SERVER_JVMFLAGS CLIENT_JVMFLAGS ZOOCFGDIR ZOO_LOG_DIR
 ip link set lo up || exit 2
@@ -52,7 +53,7 @@ tar xzf "$tarball" -C /mnt/matriarch --strip-components=1
 cp -a "$folder/." /mnt/others
 cd /mnt/others || exit 2
 jar=/mnt/matriarch/lib/matriarch.jar
-# cover DIRECTORY: what is written there stays here; what Debian's packages have there is there.
+# cover DIRECTORY: makes writes to the directory private, and adds the files of Debian's packages.
 cover() {
     mkdir -p "/mnt/cover$1/upper" "/mnt/cover$1/work" "debian$1"
     mount -t overlay overlay -o "lowerdir=/mnt/others/debian$1:$1,upperdir=/mnt/cover$1/upper,workdir=/mnt/cover$1/work" "$1" || exit 2
@@ -63,7 +64,7 @@ mount -t tmpfs tmpfs /run
 grep -q ^zookeeper: /etc/passwd || useradd --system --user-group --no-create-home --home-dir /var/lib/zookeeper zookeeper
 
 failures=0
-within() { # within SECONDS COMMAND...: until it succeeds
+within() { # within SECONDS COMMAND...: retries until it succeeds
     local end=$((SECONDS + $1))
     shift
     until "$@"; do
@@ -71,13 +72,13 @@ within() { # within SECONDS COMMAND...: until it succeeds
         sleep 0.5
     done
 }
-is_mode() { # is_mode PORT MODE: what the server answers to srvr
+is_mode() { # is_mode PORT MODE: checks the mode in the srvr response
     { exec 3<> "/dev/tcp/127.0.0.1/$1"; } 2> /dev/null || return 1
     printf srvr >&3
     timeout 5 grep -q "Mode: $2" <&3
 }
 nobody_runs() { ! pgrep -f QuorumPeerMain > /dev/null; }
-# step WHAT COMMAND...: one line, and what it said if it failed
+# step WHAT COMMAND...: prints one result line, and the command's output if it failed
 step() {
     local what=$1
     shift
@@ -100,7 +101,7 @@ three() {
 }
 members() { printf "server.%s=127.0.0.1:288%s:388%s;127.0.0.1:218%s\n" 1 1 1 1 2 2 2 2 3 3 3 3; }
 
-# --- Apache's own scripts ----------------------------------------------------------------------------------------------
+# --- ZooKeeper's scripts -----------------------------------------------------------------------------------------------
 apache() {
     mkdir -p apache/lib
     ln -s $jar apache/lib/

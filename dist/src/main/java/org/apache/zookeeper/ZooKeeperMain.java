@@ -3,7 +3,7 @@ package org.apache.zookeeper;
 import io.matriarch.cli.Start;
 import java.util.stream.Stream;
 
-/** Compat: what zkCli.sh starts. The shell is ours, with zkCli's options and commands. */
+/** Compat: the main class of zkCli.sh. Starts Matriarch's shell, which has zkCli's options and commands. */
 public final class ZooKeeperMain {
     private ZooKeeperMain() {}
 

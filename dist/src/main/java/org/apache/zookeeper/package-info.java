@@ -1,6 +1,6 @@
 /**
- * Compat: classes that ZooKeeper's scripts and wrappers start, by their names. They are in the tarball's jar only, ahead of Apache's, and
- * never in an artifact. Source: SURFACE-10. May use: all modules.
+ * Compat: main classes that ZooKeeper's scripts and wrappers start by name. They replace ZooKeeper's classes in the tarball's jar, and are
+ * never published as a Maven artifact. Source: SURFACE-10. May use: all modules.
  */
 @NullMarked
 package org.apache.zookeeper;

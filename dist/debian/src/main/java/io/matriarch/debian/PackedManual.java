@@ -8,25 +8,25 @@ import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * Packs manual pages and changelogs as Debian's policy wants them: like {@code gzip -9n}, in the file's name with {@code .gz}. Runs
- * while the package is built, which needs no program but Java.
+ * Compresses manual pages and changelogs to {@code NAME.gz} like {@code gzip -9n}, as Debian policy requires. Written in Java,
+ * so that building the package needs no other program.
  */
 public final class PackedManual {
-    /** Where a gzip file says how hard its writer tried (RFC 1952: XFL). */
+    /** The offset of the compression level in a gzip header (RFC 1952: XFL). */
     private static final int EFFORT_OFFSET = 8;
 
     private static final byte HIGHEST_EFFORT = 2;
 
     private PackedManual() {}
 
-    /** Packs each file. */
+    /** Compresses each file. */
     public static void main(String... files) throws IOException {
         for (String file : files) {
             Path packed = Path.of(file + ".gz");
             try (OutputStream out = new HighestGzip(Files.newOutputStream(packed))) {
                 Files.copy(Path.of(file), out);
             }
-            // Java's stream never says so.
+            // GZIPOutputStream never sets this flag.
             byte[] bytes = Files.readAllBytes(packed);
             bytes[EFFORT_OFFSET] = HIGHEST_EFFORT;
             Files.write(packed, bytes);

@@ -1,2 +1,2 @@
-/** What the build of the package for Debian runs. */
+/** Build tools for the Debian package. */
 package io.matriarch.debian;

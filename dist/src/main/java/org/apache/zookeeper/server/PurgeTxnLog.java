@@ -8,8 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Compat: what zkCleanup.sh and cron jobs start, with ZooKeeper's arguments, lines and exit codes. A server may go on using the
- * directories meanwhile: only what no start needs any more is removed.
+ * Compat: the main class of zkCleanup.sh and cron jobs, with ZooKeeper's arguments, output and exit codes. It is safe to run while a
+ * server uses the directories, because it deletes only files that recovery no longer needs.
  */
 public final class PurgeTxnLog {
     private static final int EXIT_WRONG = 1;

@@ -2,7 +2,7 @@ package org.apache.zookeeper.version;
 
 import io.matriarch.server.client.ServerVersion;
 
-/** Compat: what {@code zkServer.sh version} starts; tools look for "Apache ZooKeeper, version" and three numbers. */
+/** Compat: the main class of {@code zkServer.sh version}. Tools look for "Apache ZooKeeper, version" and three numbers. */
 public final class VersionInfoMain {
     private VersionInfoMain() {}
 

@@ -2,7 +2,7 @@ package org.apache.zookeeper.server.quorum;
 
 import io.matriarch.server.ServerProcess;
 
-/** Compat: what ZooKeeper's wrappers start, and by whose name they look for the process. */
+/** Compat: the main class that ZooKeeper's wrapper scripts start. They also find the process by this name. */
 public final class QuorumPeerMain {
     private QuorumPeerMain() {}
 
