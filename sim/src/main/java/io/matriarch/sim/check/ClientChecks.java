@@ -137,7 +137,7 @@ public final class ClientChecks {
         return acknowledgedWrites;
     }
 
-    /** How many requests were sent. */
+    /** Returns the number of requests sent. */
     public int operations() {
         return sent;
     }

@@ -51,7 +51,7 @@ public final class ClientHistory {
         arrived(client, new Arrival.Told(zxid, event));
     }
 
-    /** How many calls succeeded so far. */
+    /** Returns the number of successful calls so far. */
     public synchronized long acknowledged() {
         return acknowledged;
     }
