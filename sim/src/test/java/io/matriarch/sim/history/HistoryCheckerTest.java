@@ -111,7 +111,7 @@ class HistoryCheckerTest {
     void dataThatNobodyWrote() {
         created(FIRST, "a", 10);
         read(SECOND, "b", 10, 0, 10, false);
-        assertFound(HistoryRule.TRUE_READ, "which nobody wrote there");
+        assertFound(HistoryRule.TRUE_READ, "no client wrote");
     }
 
     @Test
@@ -119,7 +119,7 @@ class HistoryCheckerTest {
         created(FIRST, "a", 10);
         refuse(sent(FIRST, setData("b", 7)), 11, ErrorCode.BAD_VERSION);
         read(SECOND, "b", 11, 1, 11, false);
-        assertFound(HistoryRule.TRUE_READ, "which nobody wrote there");
+        assertFound(HistoryRule.TRUE_READ, "no client wrote");
     }
 
     @Test
@@ -173,7 +173,7 @@ class HistoryCheckerTest {
         Call call = sent(FIRST, new Request.Exists(KEY, false));
         Reply reply = new Reply(call.xid() + 1, 10, ErrorCode.OK, new Response.StatOnly(stat(10, 10, 0)));
         history.replied(call, reply, ++now);
-        assertFound(HistoryRule.SESSION_ORDER, "is answered by");
+        assertFound(HistoryRule.SESSION_ORDER, "gets the reply");
     }
 
     // --- watches -----------------------------------------------------------------------------------------------------
@@ -185,7 +185,7 @@ class HistoryCheckerTest {
         set(FIRST, "b", 1, 11);
         read(SECOND, "b", 11, 1, 11, false);
         history.told(SECOND, 11, event(WatchEvent.NODE_DATA_CHANGED));
-        assertFound(HistoryRule.WATCH_BEFORE_REPLY, "without being told of");
+        assertFound(HistoryRule.WATCH_BEFORE_REPLY, "before the event");
     }
 
     @Test
@@ -234,7 +234,7 @@ class HistoryCheckerTest {
         read(SECOND, "a", 10, 0, 10, true);
         set(FIRST, "b", 1, 11);
         history.told(SECOND, 11, event(WatchEvent.NODE_DELETED));
-        assertFound(HistoryRule.TRUE_WATCH_EVENT, "another change");
+        assertFound(HistoryRule.TRUE_WATCH_EVENT, "another type");
     }
 
     @Test
