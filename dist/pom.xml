@@ -8,11 +8,11 @@
   </parent>
   <artifactId>matriarch-dist</artifactId>
   <name>Matriarch :: dist</name>
-  <description>What is installed: the tarball, with the class names and scripts that call a ZooKeeper server</description>
+  <description>The installation tarball, with ZooKeeper-compatible scripts and main classes</description>
 
   <properties>
     <!--
-      Never an artifact: the classes that carry Apache's names would hide Apache's own from whoever has both on a class path, such as
+      Never published as an artifact: the classes with ZooKeeper's names would shadow the originals on a shared class path. That breaks
       Curator's test server, which extends QuorumPeerMain.
     -->
     <maven.install.skip>true</maven.install.skip>
@@ -22,11 +22,11 @@
 
   <dependencies>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-cli</artifactId></dependency>
-    <!-- For ZooKeeper's tools for snapshots and logs, which its client's jar brings. -->
+    <!-- Needed by ZooKeeper's snapshot and log tools, which are in the ZooKeeper jar. -->
     <dependency><groupId>commons-cli</groupId><artifactId>commons-cli</artifactId><version>1.9.0</version><scope>runtime</scope></dependency>
     <dependency><groupId>io.dropwizard.metrics</groupId><artifactId>metrics-core</artifactId><version>4.1.12.1</version><scope>runtime</scope></dependency>
     <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.10.5</version><scope>runtime</scope></dependency>
-    <!-- Only for the build, which runs it on the one jar. -->
+    <!-- Used only during the build, to process the merged jar. -->
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-lambdas</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
@@ -49,7 +49,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- One jar keeps one LICENSE of thirty: here are the others. -->
+            <!-- A merged jar keeps only one LICENSE file, so extract those of all libraries. -->
             <id>licences</id>
             <phase>prepare-package</phase>
             <goals><goal>unpack-dependencies</goal></goals>
@@ -69,7 +69,7 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
-            <!-- A library whose version has changed would stay beside its successor. -->
+            <!-- Otherwise the old version of an upgraded library would remain next to the new one. -->
             <id>anew</id>
             <phase>process-classes</phase>
             <goals><goal>run</goal></goals>
@@ -95,7 +95,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- For SameBytesIT: once more, from the same classes in newer files. -->
+            <!-- For SameBytesIT: build again, from the same classes with newer timestamps. -->
             <id>once-more</id>
             <phase>pre-integration-test</phase>
             <goals><goal>run</goal></goals>

@@ -9,8 +9,8 @@
   </parent>
   <artifactId>matriarch-debian</artifactId>
   <name>Matriarch :: debian</name>
-  <description>The tarball as a package for Debian and Ubuntu, in the place of Debian's own zookeeper and zookeeperd</description>
-  <!-- The package would name it as its home page, which must be a web page. -->
+  <description>The Debian and Ubuntu package, which replaces Debian's zookeeper and zookeeperd packages</description>
+  <!-- The URL would become the package's Homepage field, which must be a web page. -->
   <url/>
 
   <properties>
@@ -21,7 +21,7 @@
   </properties>
 
   <dependencies>
-    <!-- Only so that it is built before. -->
+    <!-- Declared only for the build order. -->
     <dependency>
       <groupId>io.matriarch</groupId><artifactId>matriarch-dist</artifactId><version>${project.version}</version><scope>provided</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
@@ -55,7 +55,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- In Java alone, so whatever builds the tarball builds this too. -->
+        <!-- Pure Java, so any machine that builds the tarball can build the package. -->
         <groupId>org.vafer</groupId>
         <artifactId>jdeb</artifactId>
         <version>1.14</version>
@@ -89,7 +89,7 @@
                   <type>file</type><src>files/matriarch</src><dst>/usr/bin/matriarch</dst>
                   <mapper><type>perm</type><filemode>755</filemode></mapper>
                 </data>
-                <!-- Where others look for what Debian's packages have. -->
+                <!-- The paths at which other software expects the files of Debian's zookeeper packages. -->
                 <data><type>link</type><symlink>true</symlink><linkName>/lib/systemd/system/zookeeper.service</linkName><linkTarget>matriarch.service</linkTarget></data>
                 <data><type>link</type><symlink>true</symlink><linkName>/usr/share/zookeeper/bin</linkName><linkTarget>../matriarch/bin</linkTarget></data>
                 <data><type>link</type><symlink>true</symlink><linkName>/usr/share/matriarch/conf</linkName><linkTarget>/etc/zookeeper/conf</linkTarget></data>

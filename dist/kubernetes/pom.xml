@@ -9,7 +9,7 @@
   </parent>
   <artifactId>matriarch-kubernetes</artifactId>
   <name>Matriarch :: kubernetes</name>
-  <description>Tests of what is given to Kubernetes; apart from dist, whose libraries are installed, because these bring many</description>
+  <description>Tests of the Kubernetes manifests; separate from dist to keep their dependencies out of the tarball</description>
 
   <properties>
     <maven.install.skip>true</maven.install.skip>

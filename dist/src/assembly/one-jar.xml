@@ -1,8 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!--
-  One jar, and not compressed: a server starts in three quarters of the time that forty jars take. This module's classes come first and win
-  over Apache's of the same name, which the client's jar brings. The last jar has its entries in the order of their names and all of one
-  time, which is written without its time zone: it is the same to the byte on every build.
+  A single uncompressed jar, with which a server starts a quarter faster than with forty jars. This module's classes come first and
+  override those of the same name in the ZooKeeper jar. The final jar has sorted entries with one fixed timestamp that does not
+  depend on the time zone, so the build is reproducible.
 -->
 <project default="one-jar">
   <target name="one-jar">
@@ -20,7 +20,7 @@
         <attribute name="Multi-Release" value="true"/>
       </manifest>
       <zipfileset src="${build}/with-lambdas.jar">
-        <!-- What several libraries have by one name: licences are beside the jar, and a module descriptor would speak for all. -->
+        <!-- Files that several libraries contain. Licenses are shipped next to the jar, and a module descriptor would apply to the whole jar. -->
         <exclude name="**/module-info.class"/>
         <exclude name="META-INF/MANIFEST.MF"/>
         <exclude name="META-INF/INDEX.LIST"/>
@@ -29,7 +29,7 @@
         <exclude name="META-INF/NOTICE*"/>
         <exclude name="META-INF/license/**"/>
         <exclude name="META-INF/maven/**"/>
-        <!-- ZooKeeper's tools for snapshots do without: org-xerial-snappy.properties. -->
+        <!-- ZooKeeper's snapshot tools do not need these; see org-xerial-snappy.properties. -->
         <exclude name="org/xerial/snappy/native/**"/>
       </zipfileset>
     </jar>

@@ -1,9 +1,9 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- matriarch-VERSION.tar.gz: needs a Java runtime 17 or later, nothing else. -->
+<!-- matriarch-VERSION.tar.gz: requires only a Java runtime 17 or later. -->
 <assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 http://maven.apache.org/xsd/assembly-2.2.0.xsd">
   <id>tarball</id>
   <formats><format>tar.gz</format></formats>
-  <!-- One folder at the top: Ansible roles and container files unpack with strip-components=1. -->
+  <!-- A single top-level directory, because Ansible roles and Dockerfiles unpack with strip-components=1. -->
   <baseDirectory>matriarch-${project.version}</baseDirectory>
   <fileSets>
     <fileSet><directory>src/bin</directory><outputDirectory>bin</outputDirectory><fileMode>0755</fileMode><directoryMode>0755</directoryMode></fileSet>
@@ -17,7 +17,7 @@
     <fileSet><directory>src/licenses</directory><outputDirectory>licenses</outputDirectory><fileMode>0644</fileMode><directoryMode>0755</directoryMode></fileSet>
     <fileSet>
       <directory>target/licenses</directory><outputDirectory>licenses</outputDirectory><fileMode>0644</fileMode><directoryMode>0755</directoryMode>
-      <!-- Not the empty folders of libraries whose jars have none. -->
+      <!-- Omit the empty directories of libraries that have no license files. -->
       <includes><include>**/LICENSE*</include><include>**/NOTICE*</include></includes>
     </fileSet>
   </fileSets>
