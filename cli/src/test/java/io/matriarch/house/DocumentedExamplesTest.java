@@ -70,7 +70,7 @@ class DocumentedExamplesTest {
     @Test
     void everyExample_compiles() throws IOException {
         List<String> examples = new ArrayList<>();
-        for (String page : List.of("../docs/candidate.md", "../docs/installation.md", "../README.md")) {
+        for (String page : List.of("../docs/last-will.md", "../docs/installation.md", "../README.md")) {
             String text = Snippets.withoutQuotes(Files.readString(Path.of(page)));
             all(INDENTED, FENCED.matcher(text).replaceAll("")).stream()
                     .filter(DocumentedExamplesTest::isJava)
@@ -109,7 +109,7 @@ class DocumentedExamplesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"docs/spring-boot.md"})
+    @ValueSource(strings = {"docs/spring-boot.md", "docs/candidate.md", "docs/recipes.md"})
     void everyJavaBlock_hasAMarker(String page) throws IOException {
         assertThat(all(
                         FENCED,

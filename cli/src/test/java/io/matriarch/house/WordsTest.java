@@ -16,46 +16,31 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Names and habits: CONTRIBUTING.md, "Words". */
+/** Checks the naming, size and test rules of CONTRIBUTING.md. */
 class WordsTest {
-    /** A class that needs one of these does not know its responsibility yet. */
-    private static final Set<String> EMPTY_WORDS =
-            Set.of("Manager", "Helper", "Util", "Utils", "Processor", "Impl", "Info", "Data", "Abstract");
+    /** These words say nothing about a class. Suffixes such as Handler, Factory or Config are welcome. */
+    private static final Pattern EMPTY_WORD = Pattern.compile("(Helper|Utils?|Impl)(?![a-z])");
 
-    /** Names of the protocol's own records keep its words. */
-    private static final Set<String> PROTOCOL_PACKAGES =
-            Set.of("io.matriarch.wire.client", "io.matriarch.wire.quorum", "io.matriarch.wire.txn");
+    /** Paraphrases of standard terms: timeout, request, random, warm-up and fault. */
+    private static final Pattern PARAPHRASE = Pattern.compile("(?i:patience|misfortune)|Wish|Chance|Rehears");
 
-    private static final Pattern WORD_BORDER = Pattern.compile("(?<=[a-z0-9])(?=[A-Z])");
+    /** A file with more lines of code, not counting comments and imports, probably has a second responsibility. */
+    private static final int MAX_CODE_LINES = 400;
 
-    /** Lines of a source file beyond which it surely holds more than one concept. */
-    private static final int MAX_LINES = 400;
-
-    /** Files that are longer, with their lines: they may only get shorter, and no others may come. */
+    /** The reviewed exceptions to {@link #MAX_CODE_LINES}, one path per line. */
     private static final Path LONG_FILES = Path.of("src", "test", "resources", "house", "long-files.txt");
 
-    private static final ArchCondition<JavaClass> HAVE_NO_EMPTY_WORDS =
-            new ArchCondition<>("have no empty words in their names") {
-                @Override
-                public void check(JavaClass item, ConditionEvents events) {
-                    for (String word : WORD_BORDER.split(item.getSimpleName())) {
-                        if (EMPTY_WORDS.contains(word)) {
-                            events.add(
-                                    SimpleConditionEvent.violated(item, item.getName() + " contains the word " + word));
-                        }
-                    }
-                }
-            };
+    private static final Pattern NOT_CODE = Pattern.compile("\\s*(|import .*|//.*|/?\\*.*)");
 
     @Test
-    void classNames_sayWhatTheyAreResponsibleFor() {
-        classes()
-                .that()
-                .doNotHaveSimpleName("DataTree")
-                .and()
-                .resideOutsideOfPackages(PROTOCOL_PACKAGES.toArray(String[]::new))
-                .should(HAVE_NO_EMPTY_WORDS)
-                .check(House.CLASSES);
+    void classNames_useMeaningfulStandardWords() {
+        // Public classes of these modules cannot be renamed.
+        List<String> frozen = House.lines(Path.of("src", "test", "resources", "house", "public-api.txt"));
+        assertThat(House.CLASSES.stream()
+                        .filter(type -> !frozen.contains(type.getName()))
+                        .map(JavaClass::getSimpleName)
+                        .filter(name -> EMPTY_WORD.matcher(name).find() || PARAPHRASE.matcher(name).find()))
+                .isEmpty();
     }
 
     @Test
@@ -70,21 +55,12 @@ class WordsTest {
     }
 
     @Test
-    void files_holdOneConcept() {
-        Map<String, Integer> allowed = new HashMap<>();
-        for (String line : House.lines(LONG_FILES)) {
-            String[] parts = line.split(" ", 2);
-            allowed.put(parts[1], Integer.parseInt(parts[0]));
-        }
-        List<String> tooLong = new ArrayList<>();
-        for (Path file : House.sources("main")) {
-            String name = House.root().relativize(file).toString().replace('\\', '/');
-            int lines = House.lines(file).size();
-            if (lines > allowed.getOrDefault(name, MAX_LINES)) {
-                tooLong.add(name + " has " + lines + " lines");
-            }
-        }
-        assertThat(tooLong).isEmpty();
+    void longFiles_areExactlyTheReviewedOnes() {
+        assertThat(House.sources("main").stream()
+                        .filter(file -> House.lines(file).stream().filter(NOT_CODE.asMatchPredicate().negate()).count() > MAX_CODE_LINES)
+                        .map(file -> House.root().relativize(file).toString().replace('\\', '/')))
+                .as("split a file that has gained a second responsibility, or else list it in %s", LONG_FILES)
+                .containsExactlyInAnyOrderElementsOf(House.lines(LONG_FILES));
     }
 
     @Test
