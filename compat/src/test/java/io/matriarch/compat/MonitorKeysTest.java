@@ -93,7 +93,7 @@ class MonitorKeysTest {
     static Set<String> documented() throws IOException {
         String page = Files.readString(Path.of("../docs/compatibility.md"));
         Set<String> names = new TreeSet<>();
-        for (String row : page.substring(page.indexOf("## Figures that are missing"))
+        for (String row : page.substring(page.indexOf("## Unsupported metrics"))
                 .lines()
                 .filter(line -> line.startsWith("| `"))
                 .toList()) {

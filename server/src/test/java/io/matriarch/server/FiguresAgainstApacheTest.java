@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(120)
 class FiguresAgainstApacheTest {
-    private static final String HEADING = "## Figures that are missing";
+    private static final String HEADING = "## Unsupported metrics";
     private static final Pattern TYPE = Pattern.compile("# TYPE (\\S+) (\\S+)");
     private static final Pattern LABEL = Pattern.compile("(\\w+)=\"([^\"]*)\"");
     private static final Pattern NAME = Pattern.compile("`([^`]+)`");

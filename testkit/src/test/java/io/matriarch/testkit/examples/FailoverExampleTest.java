@@ -21,7 +21,7 @@ class FailoverExampleTest {
             try (OurService service = new OurService(ensemble.connectString())) {
                 ensemble.leader().kill();
                 assertThat(service.counts()).isEqualTo(1);
-            } // the server that was killed runs again before the next test
+            } // the killed server is restarted before the next test
         }
     }
     // page end
@@ -63,16 +63,16 @@ class FailoverExampleTest {
             TestServer two = ensemble.server(2);
 
             one.kill(); // kill -9: sockets close, nothing more is written
-            one.start(); // again, on its ports and files
-            one.stop(); // in order
+            one.start(); // restarts with the same ports and files
+            one.stop(); // clean shutdown
             one.start();
-            one.pause(); // SIGSTOP: connections stay open, nothing is answered
+            one.pause(); // SIGSTOP: connections stay open, but get no replies
             one.resume();
 
             ensemble.partition(one); // from the other servers; clients still reach it
             ensemble.isolate(two); // and from its clients
             ensemble.link(one, two).delay(Duration.ofMillis(20)); // each way
-            one.clientLink().silence(); // clients hear nothing and are told nothing
+            one.clientLink().silence(); // traffic stops, but connections stay open
             two.clientLink().cut(); // clients see a reset, then refusals
             ensemble.heal(); // all links
             ensemble.restore(); // links, paused servers and dead ones
