@@ -85,10 +85,7 @@ public final class BenchCommand implements Callable<Integer> {
             description = "Leader kills per round in the failover workloads (default 3).")
     int kills = 3;
 
-    @Option(
-            names = "--hand-overs",
-            paramLabel = "N",
-            description = "Leadership transfers per round (default 6).")
+    @Option(names = "--hand-overs", paramLabel = "N", description = "Leadership transfers per round (default 6).")
     int handOvers = 6;
 
     @Option(names = "--servers", paramLabel = "N", description = "Servers per ensemble, 1 to 9 (default 3).")
@@ -121,10 +118,9 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--report",
             paramLabel = "DIR",
-            description =
-                    "Run the benchmarks of docs/performance.md and write DIR/index.html with charts."
-                            + " Results already in DIR are reused. Can be combined with --quick, --only, --flavour"
-                            + " and --data-dir.")
+            description = "Run the benchmarks of docs/performance.md and write DIR/index.html with charts."
+                    + " Results already in DIR are reused. Can be combined with --quick, --only, --flavour"
+                    + " and --data-dir.")
     @Nullable
     Path report;
 

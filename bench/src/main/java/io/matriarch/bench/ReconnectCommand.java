@@ -45,7 +45,11 @@ public final class ReconnectCommand implements Callable<Integer> {
             description = "Client counts to measure, separated by commas (default 500,5000).")
     private List<Integer> crowds;
 
-    @Option(names = "--rounds", paramLabel = "N", defaultValue = "3", description = "Restarts per client count (default 3).")
+    @Option(
+            names = "--rounds",
+            paramLabel = "N",
+            defaultValue = "3",
+            description = "Restarts per client count (default 3).")
     private int rounds;
 
     @Option(names = "--servers", paramLabel = "N", defaultValue = "3", description = "Ensemble size (default 3).")
@@ -61,7 +65,8 @@ public final class ReconnectCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         if (rounds < 1 || servers < 1 || servers > 9 || crowds.stream().anyMatch(size -> size < 1 || size > 15_000)) {
             throw new ParameterException(
-                    spec.commandLine(), "--rounds must be at least 1, --servers from 1 to 9, and each --clients"
+                    spec.commandLine(),
+                    "--rounds must be at least 1, --servers from 1 to 9, and each --clients"
                             + " value from 1 to 15000");
         }
         PrintWriter out = spec.commandLine().getOut();

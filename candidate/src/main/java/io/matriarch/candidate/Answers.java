@@ -49,11 +49,9 @@ final class Answers {
         }
         return switch (code) {
             case NOAUTH -> "no permission (NOAUTH)";
-            case INVALIDACL ->
-                "invalid ACL (INVALIDACL); CREATOR_ALL_ACL requires an authenticated client";
+            case INVALIDACL -> "invalid ACL (INVALIDACL); CREATOR_ALL_ACL requires an authenticated client";
             case AUTHFAILED -> "the servers rejected the client's credentials (AUTHFAILED)";
-            case SESSIONCLOSEDREQUIRESASLAUTH ->
-                "the servers require authentication (SESSIONCLOSEDREQUIRESASLAUTH)";
+            case SESSIONCLOSEDREQUIRESASLAUTH -> "the servers require authentication (SESSIONCLOSEDREQUIRESASLAUTH)";
             case NOCHILDRENFOREPHEMERALS ->
                 "the parent znode is ephemeral and cannot have children (NOCHILDRENFOREPHEMERALS)";
             case CONNECTIONLOSS, OPERATIONTIMEOUT -> "no reply (" + code + ")";

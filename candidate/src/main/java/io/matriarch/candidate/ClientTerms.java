@@ -61,8 +61,7 @@ final class ClientTerms {
     /** Returns a copy of the ACL. Throws IllegalArgumentException if it is empty. */
     static List<ACL> checked(List<ACL> acl) {
         if (acl.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "the ACL is empty: add at least one entry");
+            throw new IllegalArgumentException("the ACL is empty: add at least one entry");
         }
         return List.copyOf(acl);
     }
@@ -91,12 +90,12 @@ final class ClientTerms {
      */
     Servers servers() {
         if (factory != null && (hosts != null || settings != null)) {
-            throw new IllegalArgumentException(
-                    "a ClientFactory cannot be combined with hosts or clientConfig");
+            throw new IllegalArgumentException("a ClientFactory cannot be combined with hosts or clientConfig");
         }
         Servers servers = Servers.parse(connectString, settingsInForce());
         if (servers.isEmpty() && hosts == null && factory == null) {
-            throw new IllegalArgumentException("'" + connectString + "' contains no server; expected host:port,host:port");
+            throw new IllegalArgumentException(
+                    "'" + connectString + "' contains no server; expected host:port,host:port");
         }
         return servers;
     }

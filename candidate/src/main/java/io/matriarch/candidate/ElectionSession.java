@@ -173,7 +173,8 @@ public final class ElectionSession implements AutoCloseable {
     /** Returns the path. Throws IllegalArgumentException if it is invalid or the root. */
     static String checked(String path) {
         if (Limits.path(path).equals("/")) {
-            throw new IllegalArgumentException("the path cannot be /: use a path of its own, such as /services/billing");
+            throw new IllegalArgumentException(
+                    "the path cannot be /: use a path of its own, such as /services/billing");
         }
         return path;
     }

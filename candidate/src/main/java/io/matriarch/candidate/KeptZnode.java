@@ -112,7 +112,8 @@ public final class KeptZnode implements AutoCloseable, SessionKeeper.Follower {
             session.tellTrouble(path + " belongs to "
                     + (stat.getEphemeralOwner() == 0
                             ? "no session: delete this persistent znode"
-                            : "session 0x" + Long.toHexString(stat.getEphemeralOwner()) + "; waiting for it to be deleted"));
+                            : "session 0x" + Long.toHexString(stat.getEphemeralOwner())
+                                    + "; waiting for it to be deleted"));
         } else if (written != next) {
             written = null;
             written = pinned.multi(List.of(Op.setData(path, next, stat.getVersion())))

@@ -41,7 +41,8 @@ final class Servers {
             return new Servers(List.copyOf(parsed.getServerAddresses()), chroot == null ? "" : chroot, settings);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "'" + connectString + "' is not a valid connect string; expected host:port,host:port, or host:port,host:port/path: "
+                    "'" + connectString
+                            + "' is not a valid connect string; expected host:port,host:port, or host:port,host:port/path: "
                             + e.getMessage(),
                     e);
         }
@@ -86,7 +87,9 @@ final class Servers {
             if (TlsSocket.isWanted(settings)) {
                 String why = TlsSocket.whyNot(socket, named.getHostString(), settings);
                 return address
-                        + (why == null ? " accepts TLS but opens no session (does its ensemble have a leader?)" : ": " + why);
+                        + (why == null
+                                ? " accepts TLS but opens no session (does its ensemble have a leader?)"
+                                : ": " + why);
             }
             return address
                     + " accepts connections but opens no session (does its ensemble have a leader? is TLS on one side only?)";

@@ -284,8 +284,7 @@ final class SessionKeeper {
 
         private void authenticationFailed() {
             if (client().getState().isAlive()) {
-                tellTrouble(
-                        "the JAAS login failed, and the client continues without SASL; see the client's log");
+                tellTrouble("the JAAS login failed, and the client continues without SASL; see the client's log");
                 return;
             }
             tell(follower -> follower.denied("the servers rejected the client's credentials"));

@@ -172,9 +172,8 @@ public final class Shares implements AutoCloseable {
             for (String part : Objects.requireNonNull(names, "parts")) {
                 if (Objects.requireNonNull(part, "part").isEmpty()
                         || part.chars().anyMatch(c -> c < ' ' || c == '/')) {
-                    throw new IllegalArgumentException(
-                            "'" + part
-                                    + "' cannot be the name of a part: expected a znode name, without / or control characters");
+                    throw new IllegalArgumentException("'" + part
+                            + "' cannot be the name of a part: expected a znode name, without / or control characters");
                 }
                 Limits.path(path + "/parts/" + part);
                 planBytes += parts.add(part) ? Limits.bytes(part) + PLAN_LINE_BYTES : 0;

@@ -30,9 +30,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
         name = "matriarch",
         mixinStandardHelpOptions = true,
         versionProvider = Version.class,
-        description =
-                "A ZooKeeper-compatible coordination server. The servers elect a leader and replicate a tree of"
-                        + " znodes. Clients use that tree to elect leaders of their own.",
+        description = "A ZooKeeper-compatible coordination server. The servers elect a leader and replicate a tree of"
+                + " znodes. Clients use that tree to elect leaders of their own.",
         commandListHeading = "%nCommands:%n",
         optionListHeading = "%nOptions:%n",
         footerHeading = "%nExamples:%n",
@@ -144,8 +143,9 @@ public final class Main implements Callable<Integer> {
     }
 
     /** A placeholder for the command list, like {@link BenchDoor}. */
-    @Command(name = "build", description = "Rebuild if the sources have changed. A server restart never triggers a"
-            + " build.")
+    @Command(
+            name = "build",
+            description = "Rebuild if the sources have changed. A server restart never triggers a" + " build.")
     static final class BuildDoor implements Callable<Integer> {
         @Spec
         private CommandSpec spec;

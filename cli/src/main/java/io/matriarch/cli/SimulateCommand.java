@@ -72,8 +72,8 @@ final class SimulateCommand implements Callable<Integer> {
             names = "--duration",
             paramLabel = "MILLIS",
             defaultValue = "" + SimulationOptions.DEFAULT_DURATION_MILLIS,
-            description = "Virtual time during which each run injects faults. Default: " + SimulationOptions.DEFAULT_DURATION_MILLIS
-                    + ". A recovery period follows.")
+            description = "Virtual time during which each run injects faults. Default: "
+                    + SimulationOptions.DEFAULT_DURATION_MILLIS + ". A recovery period follows.")
     private long durationMillis;
 
     @Option(names = "--trace", description = "Print every step. Intended for a single seed.")

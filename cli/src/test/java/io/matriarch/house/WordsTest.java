@@ -1,18 +1,10 @@
 package io.matriarch.house;
 
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.lang.ArchCondition;
-import com.tngtech.archunit.lang.ConditionEvents;
-import com.tngtech.archunit.lang.SimpleConditionEvent;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -39,7 +31,8 @@ class WordsTest {
         assertThat(House.CLASSES.stream()
                         .filter(type -> !frozen.contains(type.getName()))
                         .map(JavaClass::getSimpleName)
-                        .filter(name -> EMPTY_WORD.matcher(name).find() || PARAPHRASE.matcher(name).find()))
+                        .filter(name -> EMPTY_WORD.matcher(name).find()
+                                || PARAPHRASE.matcher(name).find()))
                 .isEmpty();
     }
 
@@ -57,7 +50,10 @@ class WordsTest {
     @Test
     void longFiles_areExactlyTheReviewedOnes() {
         assertThat(House.sources("main").stream()
-                        .filter(file -> House.lines(file).stream().filter(NOT_CODE.asMatchPredicate().negate()).count() > MAX_CODE_LINES)
+                        .filter(file -> House.lines(file).stream()
+                                        .filter(NOT_CODE.asMatchPredicate().negate())
+                                        .count()
+                                > MAX_CODE_LINES)
                         .map(file -> House.root().relativize(file).toString().replace('\\', '/')))
                 .as("split a file that has gained a second responsibility, or else list it in %s", LONG_FILES)
                 .containsExactlyInAnyOrderElementsOf(House.lines(LONG_FILES));

@@ -70,7 +70,9 @@ class ClientTlsTest {
         outcomes.addAll(refused(secure, alone.connectString()));
         if (flavour == Flavour.MATRIARCH) {
             assertThat(Files.readString(alone.server(1).log()))
-                    .contains("its certificate CN=late is expired or not yet valid", "not signed by a CA in the trust store")
+                    .contains(
+                            "its certificate CN=late is expired or not yet valid",
+                            "not signed by a CA in the trust store")
                     .contains("it uses plaintext; set zookeeper.client.secure=true")
                     .contains("it rejected the handshake (Received fatal alert: certificate_unknown)");
         }

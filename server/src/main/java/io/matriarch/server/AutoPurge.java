@@ -80,10 +80,7 @@ final class AutoPurge {
                 host.onStorage(() -> perform(plan));
             }
         } catch (IOException | StorageException e) {
-            LOG.warn(
-                    "server {}: cannot purge old snapshots and logs, will retry later: {}",
-                    self,
-                    e.toString());
+            LOG.warn("server {}: cannot purge old snapshots and logs, will retry later: {}", self, e.toString());
         }
     }
 

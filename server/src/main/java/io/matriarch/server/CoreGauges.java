@@ -59,10 +59,7 @@ final class CoreGauges {
     }
 
     private void traffic(ServerFigures.Traffic traffic) {
-        add(
-                "avg_latency",
-                "average request latency, in ms",
-                Math.round(traffic.averageLatency() * 1e4) / 1e4);
+        add("avg_latency", "average request latency, in ms", Math.round(traffic.averageLatency() * 1e4) / 1e4);
         add("max_latency", "maximum request latency, in ms", traffic.maxLatency());
         add("min_latency", "minimum request latency, in ms", traffic.minLatency());
         add("packets_received", "requests received from clients", traffic.received());
@@ -79,10 +76,7 @@ final class CoreGauges {
                 "matriarch_paused_connections",
                 "times that reads from a client were paused by globalOutstandingLimit",
                 figures.pauses());
-        count(
-                "request_throttle_wait_count",
-                "writes delayed by request_throttle_max_requests",
-                figures.waits());
+        count("request_throttle_wait_count", "writes delayed by request_throttle_max_requests", figures.waits());
         count("throttled_ops", "requests rejected because of throttled_op_wait_time", figures.refused());
         count("stale_requests_dropped", "stale requests dropped before processing", figures.stale());
         count("large_requests_rejected", "connections closed because of largeRequestMaxBytes", figures.largeRefused());
@@ -92,7 +86,9 @@ final class CoreGauges {
         add("znode_count", "number of znodes plus one, as ZooKeeper counts them", figures.nodeCount());
         add("watch_count", "watches registered on this server", figures.watchCount());
         add("ephemerals_count", "ephemeral znodes", figures.ephemeralCount());
-        add("approximate_data_size", "total size of all znode paths and data, in bytes",
+        add(
+                "approximate_data_size",
+                "total size of all znode paths and data, in bytes",
                 figures.approximateDataBytes());
         add("global_sessions", "sessions replicated to all servers", figures.sessionCount());
         add("local_sessions", "local sessions on this server", figures.localSessionCount());

@@ -37,17 +37,12 @@ final class DiskMeter {
      */
     DiskMeter(Metrics metrics, BooleanSupplier leads) {
         this.leads = leads;
-        expiries = metrics.counter(
-                "stale_sessions_expired", "sessions that this server expired");
+        expiries = metrics.counter("stale_sessions_expired", "sessions that this server expired");
         forces = metrics.latency("fsynctime", Detail.TAIL, "fsync latency of the transaction log, in ms");
         queueing = metrics.latency(
-                "sync_processor_queue_time_ms",
-                Detail.TAIL,
-                "time that the oldest write of a batch was queued, in ms");
+                "sync_processor_queue_time_ms", Detail.TAIL, "time that the oldest write of a batch was queued, in ms");
         batchForces = metrics.latency(
-                "sync_processor_queue_flush_time_ms",
-                Detail.TAIL,
-                "fsync latency of a batch of writes, in ms");
+                "sync_processor_queue_flush_time_ms", Detail.TAIL, "fsync latency of a batch of writes, in ms");
         queueingAndForce = metrics.latency(
                 "sync_processor_queue_and_flush_time_ms",
                 Detail.TAIL,

@@ -53,34 +53,27 @@ final class ElectionMeter implements TraceListener {
         this.clock = clock;
         this.unavailableNanos = clock.getAsLong();
         rounds = metrics.counter("looking_count", "elections that this server started");
-        needless =
-                metrics.counter("matriarch_needless_elections", "elections that re-elected the previous leader");
+        needless = metrics.counter("matriarch_needless_elections", "elections that re-elected the previous leader");
         byDiff = metrics.counter("diff_count", "learners that this leader synchronized with DIFF or TRUNC");
         bySnapshot = metrics.counter("snap_count", "learners that this leader synchronized with a snapshot");
         election = metrics.latency("election_time", Detail.MEDIAN, "time to elect a leader, in ms");
-        unavailable =
-                metrics.latency("unavailable_time", Detail.MEDIAN, "downtime during an election, in ms");
+        unavailable = metrics.latency("unavailable_time", Detail.MEDIAN, "downtime during an election, in ms");
         leaderUnavailable = metrics.latency(
-                "leader_unavailable_time",
-                Detail.MEDIAN,
-                "downtime during an election that this server won, in ms");
+                "leader_unavailable_time", Detail.MEDIAN, "downtime during an election that this server won, in ms");
         followerSync = metrics.latency(
-                "follower_sync_time",
-                Detail.MEDIAN,
-                "time for this follower to synchronize with the leader, in ms");
+                "follower_sync_time", Detail.MEDIAN, "time for this follower to synchronize with the leader, in ms");
         observerSync = metrics.latency(
-                "observer_sync_time",
-                Detail.MEDIAN,
-                "time for this observer to synchronize with the leader, in ms");
+                "observer_sync_time", Detail.MEDIAN, "time for this observer to synchronize with the leader, in ms");
         phases = metrics.latencies(
                 "matriarch_election_phase_ms",
                 Detail.MEDIAN,
                 "time from the last message of the old leader until clients are served again, by phase, in ms");
-        metrics.gauge("leader_uptime", "time since this server became the leader, in ms",
-                () -> millisSince(leadingNanos));
         metrics.gauge(
-                "uptime", "time since this server started serving in its current role, in ms",
-                        () -> millisSince(servingNanos));
+                "leader_uptime", "time since this server became the leader, in ms", () -> millisSince(leadingNanos));
+        metrics.gauge(
+                "uptime",
+                "time since this server started serving in its current role, in ms",
+                () -> millisSince(servingNanos));
     }
 
     private @Nullable Long millisSince(long nanos) {

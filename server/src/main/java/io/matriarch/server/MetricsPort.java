@@ -21,8 +21,8 @@ final class MetricsPort implements HttpHandler {
     public CompletableFuture<HttpAnswer> answer(HttpRequest request) {
         MeasuredServer measured = server;
         if (!request.path().equals("/metrics")) {
-            return CompletableFuture.completedFuture(HttpAnswer.text(404,
-                    "not found; this port serves only /metrics\n"));
+            return CompletableFuture.completedFuture(
+                    HttpAnswer.text(404, "not found; this port serves only /metrics\n"));
         }
         return measured == null
                 ? CompletableFuture.completedFuture(HttpAnswer.text(503, "this server is starting\n"))

@@ -106,9 +106,8 @@ final class OperatorPorts {
 
     /** Logs a bind failure. It is only INFO if several members share a host and the default port, which only one of them can bind. */
     private void tellOfMissing(AdminSettings settings, String why) {
-        String text =
-                why + "; clients are not affected. Set a different admin.serverPort for each server on this"
-                        + " host, or set admin.enableServer=false";
+        String text = why + "; clients are not affected. Set a different admin.serverPort for each server on this"
+                + " host, or set admin.enableServer=false";
         if (!settings.isChosen() && sharesMachine()) {
             LOG.info("server {} {}", config.self(), text);
         } else {

@@ -69,8 +69,11 @@ final class OracleFile {
         } catch (IOException e) {
             String trouble = e.toString();
             if (!trouble.equals(lastTrouble)) {
-                LOG.warn("server {}: the oracle file {} cannot be read, so this server may not continue alone: {}",
-                        self, file, trouble);
+                LOG.warn(
+                        "server {}: the oracle file {} cannot be read, so this server may not continue alone: {}",
+                        self,
+                        file,
+                        trouble);
             }
             lastTrouble = trouble;
             return false;

@@ -26,7 +26,9 @@ final class PauseMeter {
     /** Measures pauses until {@code loop} shuts down. */
     static void measure(Metrics metrics, EventLoop loop) {
         new PauseMeter(
-                        metrics.latency("jvm_pause_time_ms", Detail.TAIL,
+                        metrics.latency(
+                                "jvm_pause_time_ms",
+                                Detail.TAIL,
                                 "duration of process pauses, such as garbage collection, in ms"),
                         loop)
                 .sleep();

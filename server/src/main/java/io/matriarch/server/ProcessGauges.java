@@ -11,13 +11,9 @@ final class ProcessGauges {
         OpenFiles files = OpenFiles.ofThisProcess();
         if (files != null) {
             metrics.gauge(
-                    "open_file_descriptor_count",
-                    "open file descriptors, including sockets",
-                    files.open()::getAsLong);
+                    "open_file_descriptor_count", "open file descriptors, including sockets", files.open()::getAsLong);
             metrics.gauge(
-                    "max_file_descriptor_count",
-                    "limit on open file descriptors (ulimit -n)",
-                    files.most()::getAsLong);
+                    "max_file_descriptor_count", "limit on open file descriptors (ulimit -n)", files.most()::getAsLong);
         }
     }
 }

@@ -72,20 +72,22 @@ final class ReplicationMeter implements TraceListener {
         proposalsReceived = metrics.tally("learner_proposal_received_count", "proposals received from the leader");
         commitsReceived = metrics.tally("learner_commit_received_count", "commits received from the leader");
         revalidations = metrics.counter("revalidate_count", "session revalidation requests received by this leader");
-        quorumAcks =
-                metrics.latency("quorum_ack_latency", Detail.TAIL,
-                        "time until a quorum acknowledged a proposal, in ms");
+        quorumAcks = metrics.latency(
+                "quorum_ack_latency", Detail.TAIL, "time until a quorum acknowledged a proposal, in ms");
         acks = metrics.latencies(
                 "ack_latency", Detail.TAIL, "time until a server acknowledged a proposal, by server id, in ms");
         proposing = metrics.latency(
-                "proposal_latency", Detail.TAIL,
-                        "time from a write at the leader until this server received the proposal, in ms");
+                "proposal_latency",
+                Detail.TAIL,
+                "time from a write at the leader until this server received the proposal, in ms");
         committing = metrics.latency(
-                "commit_propagation_latency", Detail.TAIL,
-                        "time from a write at the leader until this server received the commit, in ms");
+                "commit_propagation_latency",
+                Detail.TAIL,
+                "time from a write at the leader until this server received the commit, in ms");
         propagating = metrics.latency(
-                "propagation_latency", Detail.TAIL,
-                        "time from a write at the leader until it is readable on this server, in ms");
+                "propagation_latency",
+                Detail.TAIL,
+                "time from a write at the leader until it is readable on this server, in ms");
     }
 
     @Override

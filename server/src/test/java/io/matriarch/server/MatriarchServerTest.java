@@ -52,8 +52,7 @@ class MatriarchServerTest {
             ServerStartException refused =
                     catchThrowableOfType(ServerStartException.class, () -> MatriarchServer.start(config().build()));
 
-            assertThat(refused)
-                    .hasMessageContainingAll("another server uses " + dir, "matriarch.lock");
+            assertThat(refused).hasMessageContainingAll("another server uses " + dir, "matriarch.lock");
             assertThat(refused.exitCode()).isEqualTo(3);
         }
         MatriarchServer.start(config().build()).close();

@@ -131,13 +131,12 @@ class WaitingServerTest {
         List<MemberConfig> members = List.of(ports.voter(1), ports.voter(2), ports.voter(3));
         Told first = start(1, members);
         assertThat(first.report())
-                .isEqualTo(
-                        "no leader: 2 of 3 voters are needed, and only server 1 is available. This is normal while"
-                                + " the other servers start. About server 2: "
-                                + address(members.get(1))
-                                + " refuses connections; start it, or correct its server line. About server 3: "
-                                + address(members.get(2))
-                                + " refuses connections; start it, or correct its server line");
+                .isEqualTo("no leader: 2 of 3 voters are needed, and only server 1 is available. This is normal while"
+                        + " the other servers start. About server 2: "
+                        + address(members.get(1))
+                        + " refuses connections; start it, or correct its server line. About server 3: "
+                        + address(members.get(2))
+                        + " refuses connections; start it, or correct its server line");
 
         Told second = start(2, members);
         assertThat(second.server().awaitServing(Duration.ofSeconds(60))).isTrue();
@@ -151,9 +150,8 @@ class WaitingServerTest {
         Told one = start(1, members);
         start(2, members);
         assertThat(one.reportWith("1, 2"))
-                .startsWith(
-                        "no leader: 3 of 4 voters are needed, and servers 1, 2 are available. This is normal while"
-                                + " the other servers start. About server 3: ")
+                .startsWith("no leader: 3 of 4 voters are needed, and servers 1, 2 are available. This is normal while"
+                        + " the other servers start. About server 3: ")
                 .contains(". About server 4: ")
                 .doesNotContain("server 2: ");
     }
@@ -187,8 +185,8 @@ class WaitingServerTest {
                 at(1, ports.next(), silent.getLocalPort()), at(2, ports.next(), curt.getLocalPort()), ports.voter(3));
         assertThat(start(3, members).reportWith("closes them"))
                 .contains("server 1: " + address(members.get(0)) + " accepts connections but sends nothing; ")
-                .contains("server 2: " + address(members.get(1))
-                        + " accepts connections and closes them immediately; ");
+                .contains(
+                        "server 2: " + address(members.get(1)) + " accepts connections and closes them immediately; ");
     }
 
     private static void hangUpOnEverybody(ServerSocket socket) {
@@ -208,8 +206,8 @@ class WaitingServerTest {
         String name = "b".repeat(64) + ".example";
         assertThat(start(1, List.of(ports.voter(1), MemberConfig.participant(2, name, ports.next(), ports.next())))
                         .report())
-                .endsWith(". About server 2: host " + name
-                        + " is not known; correct its server line or the DNS record");
+                .endsWith(
+                        ". About server 2: host " + name + " is not known; correct its server line or the DNS record");
     }
 
     // --- server lists and ids ----------------------------------------------------------------------------------------
@@ -243,8 +241,8 @@ class WaitingServerTest {
         start(2, List.of(one, two, ports.voter(3), ports.voter(4)));
         assertThat(start(1, List.of(one, turned(two), ports.voter(3), ports.voter(4)))
                         .reportWith("server 2: it reports"))
-                .contains("server 2: it reports election port " + two.electionPort() + ", but this server's list has " + two.quorumPort()
-                        + ": the quorum and election ports are swapped" + SAME_LINES);
+                .contains("server 2: it reports election port " + two.electionPort() + ", but this server's list has "
+                        + two.quorumPort() + ": the quorum and election ports are swapped" + SAME_LINES);
     }
 
     @Test
@@ -254,7 +252,7 @@ class WaitingServerTest {
         assertThat(start(1, members).reportWith("swapped"))
                 .contains("server 2: " + address(members.get(1))
                         + " refuses connections, but its quorum port accepts them; the two ports are swapped in one"
-                                + " of the configuration files");
+                        + " of the configuration files");
     }
 
     @Test
@@ -267,16 +265,15 @@ class WaitingServerTest {
                         .reportWith("identifies itself"))
                 .contains("server 2: " + address(two)
                         + " accepts connections but sends nothing, and the server at that address identifies itself"
-                                + " as server 3; correct the server lines");
+                        + " as server 3; correct the server lines");
     }
 
     @Test
     void theOwnIdTwiceIsNoticedOnBothSides() throws Exception {
         MemberConfig one = ports.voter(1);
         MemberConfig other = ports.voter(1);
-        String twice =
-                "server 2: the server at 127.0.0.1 has the same id as this server, 1; give each server a unique"
-                        + " id in dataDir/myid";
+        String twice = "server 2: the server at 127.0.0.1 has the same id as this server, 1; give each server a unique"
+                + " id in dataDir/myid";
         Told left = start(1, List.of(one, at(2, other.quorumPort(), other.electionPort())));
         Told right = start(1, List.of(other, at(2, one.quorumPort(), one.electionPort())));
         assertThat(left.reportWith("same id")).endsWith(twice);
@@ -297,9 +294,8 @@ class WaitingServerTest {
                 .contains("server 2: no TLS with ")
                 .contains("it uses plaintext; ");
         assertThat(clear.reportWith("TLS"))
-                .endsWith(
-                        "server 1: the server at 127.0.0.1 uses TLS, but this server uses plaintext; set"
-                                + " sslQuorum to the same value on both");
+                .endsWith("server 1: the server at 127.0.0.1 uses TLS, but this server uses plaintext; set"
+                        + " sslQuorum to the same value on both");
     }
 
     @Test
@@ -332,11 +328,10 @@ class WaitingServerTest {
         assertThat(start(3, members).server().awaitServing(Duration.ofSeconds(60)))
                 .isTrue();
         assertThat(start(1, members, config -> {}, route, new RealFileSystem()).reportWith("it is the leader"))
-                .matches(
-                        "no leader: server [23] is the leader, but this server cannot join it\\. .*About server"
-                                + " [23]: it is the leader, but this server cannot follow it: on its quorum port,"
-                                + " 127\\.0\\.0\\.1:\\d+ refuses connections; free that port on that server, and"
-                                + " open it in the firewall.*");
+                .matches("no leader: server [23] is the leader, but this server cannot join it\\. .*About server"
+                        + " [23]: it is the leader, but this server cannot follow it: on its quorum port,"
+                        + " 127\\.0\\.0\\.1:\\d+ refuses connections; free that port on that server, and"
+                        + " open it in the firewall.*");
     }
 
     @Test
@@ -344,9 +339,8 @@ class WaitingServerTest {
         MemberConfig observer = ports.observer(3);
         List<MemberConfig> members = List.of(ports.voter(1), ports.voter(2), observer);
         assertThat(start(3, members).report())
-                .startsWith(
-                        "no leader: this server is an observer, and no voter responds. This is normal while the"
-                                + " other servers start. About server 1: ")
+                .startsWith("no leader: this server is an observer, and no voter responds. This is normal while the"
+                        + " other servers start. About server 1: ")
                 .contains(". About server 2: ");
     }
 
@@ -357,9 +351,8 @@ class WaitingServerTest {
                 config -> config.storage(StorageConfig.DEFAULT.withCreatesDatabase(false));
         start(2, members, careful);
         assertThat(start(1, members, careful).reportWith("server 2: it has"))
-                .startsWith(
-                        "no leader: 2 of 2 voters are needed, and no reachable voter has a database. About this"
-                                + " server: it has no database and cannot vote (db.autocreate=false); ")
+                .startsWith("no leader: 2 of 2 voters are needed, and no reachable voter has a database. About this"
+                        + " server: it has no database and cannot vote (db.autocreate=false); ")
                 .contains(". About server 2: it has no database and cannot vote (db.autocreate=false); ");
     }
 

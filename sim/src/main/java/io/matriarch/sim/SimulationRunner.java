@@ -86,8 +86,8 @@ public final class SimulationRunner {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException e) {
-            throw new IllegalStateException("the simulator failed outside a simulation run: "
-                    + e.getCause(), e.getCause());
+            throw new IllegalStateException(
+                    "the simulator failed outside a simulation run: " + e.getCause(), e.getCause());
         } finally {
             threads.shutdownNow();
         }

@@ -96,7 +96,8 @@ class SimulationTest {
                 SimulationProgress.NONE);
         assertThat(report.failures()).isEmpty();
         assertThat(report.reached().of(Tally.CONFIGURATIONS, "Matriarch")).isPositive();
-        assertThat(report.reached().of(Tally.CONFIGURATIONS, "Matriarch hands over")).isPositive();
+        assertThat(report.reached().of(Tally.CONFIGURATIONS, "Matriarch hands over"))
+                .isPositive();
         for (ApacheRelease release : ApacheRelease.values()) {
             assertThat(report.reached().of(Tally.CONFIGURATIONS, release.name()))
                     .as(release.name())

@@ -29,7 +29,8 @@ final class EnsembleIdFile {
         } catch (NumberFormatException e) {
             // Reported below, like a wrong checksum.
         }
-        notices.add("ignored " + file.path() + ", which is damaged; this server will get the ensemble ID from its leader");
+        notices.add(
+                "ignored " + file.path() + ", which is damaged; this server will get the ensemble ID from its leader");
         return EnsembleId.NONE;
     }
 

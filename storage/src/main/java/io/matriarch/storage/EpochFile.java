@@ -53,9 +53,10 @@ final class EpochFile {
         }
         OptionalLong tmp = readTmp(notices);
         if (tmp.isEmpty()) {
-            throw new StorageException(path() + " does not contain a number, so the epoch that this server last accepted is unknown."
-                    + " Write the highest acceptedEpoch of any server in the ensemble to this file"
-                    + " (on a standalone server, the value of currentEpoch), then restart the server");
+            throw new StorageException(
+                    path() + " does not contain a number, so the epoch that this server last accepted is unknown."
+                            + " Write the highest acceptedEpoch of any server in the ensemble to this file"
+                            + " (on a standalone server, the value of currentEpoch), then restart the server");
         }
         return tmp;
     }

@@ -147,7 +147,8 @@ final class Layout {
             String name = path.substring(logDirectory.length() + 1);
             if (zxidIn(name, LOG_PREFIX, name.length()).isEmpty()) {
                 // Deviation: ZooKeeper reads log.5.bak as a log. Matriarch reads only names that a server generates.
-                notices.add("ignored " + path + ": invalid log file name. ZooKeeper would read this file, so move it elsewhere");
+                notices.add("ignored " + path
+                        + ": invalid log file name. ZooKeeper would read this file, so move it elsewhere");
             }
         }
     }

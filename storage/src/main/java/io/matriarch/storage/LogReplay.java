@@ -224,7 +224,8 @@ final class LogReplay {
                     + ": no record is missing there");
             return;
         }
-        notices.add("the end of " + file.path() + " after " + last + " is torn at offset " + what.offset() + " (an incomplete write, normal after a crash) and is dropped: " + what.reason()
+        notices.add("the end of " + file.path() + " after " + last + " is torn at offset " + what.offset()
+                + " (an incomplete write, normal after a crash) and is dropped: " + what.reason()
                 + (isEmpty ? "; the file contains no records" : ""));
     }
 
@@ -310,6 +311,7 @@ final class LogReplay {
             throw new DamagedLogException("log " + file.path() + " has a second, different record of zxid " + zxid
                     + " at offset " + record.offset() + ", after " + last);
         }
-        notices.add("skipped a duplicate record of zxid " + zxid + " in " + file.path() + " at offset " + record.offset());
+        notices.add(
+                "skipped a duplicate record of zxid " + zxid + " in " + file.path() + " at offset " + record.offset());
     }
 }

@@ -68,7 +68,8 @@ final class PendingChange {
         Kind kind = kindNamed(words[0]);
         Zxid zxid = words.length == 2 ? zxidFrom(words[1]) : null;
         if (kind == null || zxid == null) {
-            throw new StorageException(mark.path() + " contains '" + line + "', which is not a valid pending operation, so the server cannot recover safely."
+            throw new StorageException(mark.path() + " contains '" + line
+                    + "', which is not a valid pending operation, so the server cannot recover safely."
                     + " Restore the file or move version-2 away");
         }
         switch (kind) {

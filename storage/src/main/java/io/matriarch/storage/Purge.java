@@ -37,7 +37,8 @@ public final class Purge {
      */
     public Purge(FileSystem files, StorageOptions options, int retained) {
         if (retained < MIN_RETAINED) {
-            throw new IllegalArgumentException("at least " + MIN_RETAINED + " snapshots must be retained, not " + retained);
+            throw new IllegalArgumentException(
+                    "at least " + MIN_RETAINED + " snapshots must be retained, not " + retained);
         }
         this.files = files;
         this.layout = new Layout(files, options);

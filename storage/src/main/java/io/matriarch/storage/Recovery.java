@@ -141,9 +141,10 @@ final class Recovery {
                                     + " contains transactions (snapshot.trust.empty=true replays them onto an empty tree)");
                 }
                 throw new StorageException("there is no snapshot in " + layout.snapshotDirectory() + ", but log "
-                        + logWithRecords + " contains transactions, so part of the history is missing. Restore the snapshots, or move"
-                    + " the log away to start with an empty database. If the directory is from a ZooKeeper 3.4"
-                    + " server that never took a snapshot, set snapshot.trust.empty=true once");
+                        + logWithRecords
+                        + " contains transactions, so part of the history is missing. Restore the snapshots, or move"
+                        + " the log away to start with an empty database. If the directory is from a ZooKeeper 3.4"
+                        + " server that never took a snapshot, set snapshot.trust.empty=true once");
             }
             sink.snapshotStarted(Zxid.ZERO);
             Position position = replay(Zxid.ZERO, new LinkedHashMap<>());
@@ -178,8 +179,9 @@ final class Recovery {
         EpochFile current = new EpochFile(files, layout, EpochFile.CURRENT);
         boolean hadOne = !options.isAlone() && current.read(notices).orElse(0) > 0;
         return hadOne
-                ? ", although " + current.path() + " shows that this server had data; to start the ensemble with an empty database,"
-                    + " create an empty file named initialize in " + options.dataDir()
+                ? ", although " + current.path()
+                        + " shows that this server had data; to start the ensemble with an empty database,"
+                        + " create an empty file named initialize in " + options.dataDir()
                 : null;
     }
 
@@ -244,7 +246,9 @@ final class Recovery {
         broken.keySet().removeIf(label -> label.counter() == 0 && marks.predecessorOf(label.next()) != null);
         if (!broken.isEmpty()) {
             Map.Entry<Zxid, String> newest = broken.entrySet().iterator().next();
-            String what = "snapshot " + newest.getValue() + " is damaged, and replaying the log from the older snapshot at zxid " + base + " ends at " + outcome.last() + " without including zxid " + newest.getKey();
+            String what = "snapshot " + newest.getValue()
+                    + " is damaged, and replaying the log from the older snapshot at zxid " + base + " ends at "
+                    + outcome.last() + " without including zxid " + newest.getKey();
             replay.requireEnd(newest.getKey(), what, storedEpoch);
             throw new DamagedLogException(what);
         }
@@ -342,7 +346,8 @@ final class Recovery {
                     accepted, current, position.isTrusted(), ensemble, repair == null ? null : repair.damage()));
         } catch (MalformedException unusable) {
             throw new StorageException(
-                    "the snapshot and log in " + layout.snapshotDirectory() + " are intact but do not form a valid database: "
+                    "the snapshot and log in " + layout.snapshotDirectory()
+                            + " are intact but do not form a valid database: "
                             + unusable.getMessage()
                             + "; this is a bug in the server that wrote them, please report it",
                     unusable);

@@ -140,7 +140,8 @@ public final class StorageLane {
         onDisk("finishing the snapshot at " + effect.zxid(), () -> {
             contiguity.snapshotComing(effect.zxid());
             if (!snapshots.finish(effect.snapshotId(), effect.zxid())) {
-                notices.add("snapshot at " + effect.zxid() + " was abandoned: the history was replaced while it was being written");
+                notices.add("snapshot at " + effect.zxid()
+                        + " was abandoned: the history was replaced while it was being written");
             }
         });
     }
@@ -221,7 +222,8 @@ public final class StorageLane {
             throw new StorageException(
                     lastLogged.equals(Zxid.NONE)
                             ? "cannot append zxid " + zxid + ": this server has no history yet"
-                            : "cannot append zxid " + zxid + " after " + lastLogged + "; this is a bug, please report it");
+                            : "cannot append zxid " + zxid + " after " + lastLogged
+                                    + "; this is a bug, please report it");
         }
         log.append(effect.entry());
         if (zxid.counter() == 1) {
@@ -285,8 +287,7 @@ public final class StorageLane {
         try {
             work.run();
         } catch (IOException e) {
-            failure = what + " failed: " + e
-                    + "; check the disk (space, permissions, health), then restart the server";
+            failure = what + " failed: " + e + "; check the disk (space, permissions, health), then restart the server";
             throw new StorageException(failure, e);
         } catch (StorageException e) {
             failure = e.getMessage();

@@ -98,7 +98,8 @@ public final class TestServer {
     public Link clientLink() {
         Link link = place.clients;
         if (link == null) {
-            throw new IllegalStateException("cannot inject link faults: the ensemble was built with straightConnections()");
+            throw new IllegalStateException(
+                    "cannot inject link faults: the ensemble was built with straightConnections()");
         }
         return link;
     }

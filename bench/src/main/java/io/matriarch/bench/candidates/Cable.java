@@ -110,7 +110,8 @@ public final class Cable implements AutoCloseable {
             for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
                 if (!isSilent) {
                     if (isClients) {
-                        lastSentNanos = System.nanoTime(); // set before the write, because the receiver may query it immediately
+                        lastSentNanos = System.nanoTime(); // set before the write, because the receiver may query it
+                        // immediately
                     }
                     out.write(buffer, 0, count);
                     out.flush();

@@ -36,7 +36,11 @@ public final class CandidatesCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--runs", paramLabel = "N", defaultValue = "20", description = "Resignations per library (default 20).")
+    @Option(
+            names = "--runs",
+            paramLabel = "N",
+            defaultValue = "20",
+            description = "Resignations per library (default 20).")
     private int runs;
 
     @Option(names = "--crashes", paramLabel = "N", defaultValue = "5", description = "Crashes per library (default 5).")
@@ -63,8 +67,8 @@ public final class CandidatesCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         if (runs < 1 || crashes < 1 || timeoutMillis < 2 * tickMillis || tickMillis < 1) {
             throw new ParameterException(
-                    spec.commandLine(), "--runs, --crashes and --tick must be at least 1, and --session-timeout"
-                            + " at least two ticks");
+                    spec.commandLine(),
+                    "--runs, --crashes and --tick must be at least 1, and --session-timeout" + " at least two ticks");
         }
         System.setProperty("slf4j.internal.verbosity", "ERROR"); // suppress the client logs
         PrintWriter out = spec.commandLine().getOut();
@@ -78,13 +82,7 @@ public final class CandidatesCommand implements Callable<Integer> {
                 runs,
                 WARM_UPS);
         out.printf(
-                Locale.ROOT,
-                LINE,
-                "server",
-                "candidates",
-                "after resigning",
-                "fsync latency",
-                "crash, after timeout");
+                Locale.ROOT, LINE, "server", "candidates", "after resigning", "fsync latency", "crash, after timeout");
         for (Flavour flavour : Flavour.values()) {
             measure(flavour, out);
         }

@@ -52,7 +52,11 @@ public final class KillsCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--kills", paramLabel = "N", defaultValue = "50", description = "Kills of Matriarch candidates (default 50).")
+    @Option(
+            names = "--kills",
+            paramLabel = "N",
+            defaultValue = "50",
+            description = "Kills of Matriarch candidates (default 50).")
     private int kills;
 
     @Option(
@@ -66,8 +70,7 @@ public final class KillsCommand implements Callable<Integer> {
             names = "--warm-up",
             paramLabel = "SECONDS",
             defaultValue = "10",
-            description =
-                    "Warm-up time for the servers; 0 measures freshly started servers (default 10).")
+            description = "Warm-up time for the servers; 0 measures freshly started servers (default 10).")
     private int warmUpSeconds;
 
     @Option(names = "--etcd", paramLabel = "DIR", description = "Directory of etcd and etcdctl (default: the PATH).")

@@ -35,8 +35,8 @@ record LiveMemory(long heapBytes, long residentBytes) {
             }
             String[] words = lines.get(lines.size() - 1).strip().split("\\s+");
             if (words.length != 3 || !words[0].equals("Total")) {
-                throw new IOException("expected a total in the last line of jcmd output, found: "
-                        + lines.get(lines.size() - 1));
+                throw new IOException(
+                        "expected a total in the last line of jcmd output, found: " + lines.get(lines.size() - 1));
             }
             return new LiveMemory(Long.parseLong(words[2]), residentBytes(server.pid()));
         } catch (InterruptedException e) {

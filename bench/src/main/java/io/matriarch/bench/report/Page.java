@@ -55,9 +55,8 @@ final class Page {
     private void head(StringBuilder html) {
         html.append("<p>").append(escape(machine)).append("</p>\n");
         if (outcomes.stream().anyMatch(Outcome::isQuick)) {
-            html.append(
-                    "<p class=\"warning\">Measured with <code>--quick</code>. This is a smoke test,"
-                            + " and the results are not reliable.</p>\n");
+            html.append("<p class=\"warning\">Measured with <code>--quick</code>. This is a smoke test,"
+                    + " and the results are not reliable.</p>\n");
         }
         double load = outcomes.stream().mapToDouble(Outcome::loadAverage).max().orElse(0);
         html.append(format(

@@ -29,8 +29,7 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
         name = "soak",
         mixinStandardHelpOptions = true,
-        description =
-                "Randomly kills, pauses and partitions servers and candidates, and checks for two leaders.",
+        description = "Randomly kills, pauses and partitions servers and candidates, and checks for two leaders.",
         footer = {
             "",
             "Examples:",
@@ -53,7 +52,11 @@ public final class SoakCommand implements Callable<Integer> {
     @Option(names = "--seed", paramLabel = "N", description = "Random seed (default: chosen and printed).")
     private @Nullable Long seed;
 
-    @Option(names = "--candidates", paramLabel = "N", defaultValue = "100", description = "Number of candidates, one session each (default 100).")
+    @Option(
+            names = "--candidates",
+            paramLabel = "N",
+            defaultValue = "100",
+            description = "Number of candidates, one session each (default 100).")
     private int candidates;
 
     @Option(
@@ -63,7 +66,11 @@ public final class SoakCommand implements Callable<Integer> {
             description = "Number of candidate processes, at least 2 (default 10).")
     private int processes;
 
-    @Option(names = "--servers", paramLabel = "N", defaultValue = "3", description = "Ensemble size, 1 to 9 (default 3).")
+    @Option(
+            names = "--servers",
+            paramLabel = "N",
+            defaultValue = "3",
+            description = "Ensemble size, 1 to 9 (default 3).")
     private int servers;
 
     @Option(
@@ -80,7 +87,11 @@ public final class SoakCommand implements Callable<Integer> {
             description = "Session timeout of the candidates (default 4000).")
     private int timeoutMillis;
 
-    @Option(names = "--tick", paramLabel = "MILLIS", defaultValue = "500", description = "tickTime of the servers (default 500).")
+    @Option(
+            names = "--tick",
+            paramLabel = "MILLIS",
+            defaultValue = "500",
+            description = "tickTime of the servers (default 500).")
     private int tickMillis;
 
     @Option(

@@ -59,10 +59,9 @@ public record SoakReport(
             }
         }
         if (!isWhole) {
-            failures.add(
-                    "at the end, " + lineSize + " of " + settings.candidates()
-                            + " candidates were in the queue; leader: "
-                            + witness.leader().orElse("none"));
+            failures.add("at the end, " + lineSize + " of " + settings.candidates()
+                    + " candidates were in the queue; leader: "
+                    + witness.leader().orElse("none"));
         }
         if (process.after().threads() > process.before().threads() + MORE_THREADS
                 || process.after().heapBytes() > process.before().heapBytes() + MORE_HEAP_BYTES) {

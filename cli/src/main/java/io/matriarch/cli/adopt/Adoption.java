@@ -101,7 +101,9 @@ record Adoption(
             boolean isLogback = file.getFileName().toString().startsWith("logback");
             if (!isLogback) {
                 differences.add(file + " is not read; "
-                        + (script == null ? "the log goes to standard output" : "use a logback.xml in the same directory"));
+                        + (script == null
+                                ? "the log goes to standard output"
+                                : "use a logback.xml in the same directory"));
             } else if (script == null) {
                 differences.add(file + " is not read automatically; set JVMFLAGS=-Dlogback.configurationFile=" + file
                         + " to use it");

@@ -89,8 +89,7 @@ final class AdoptionText {
         StoredFiles files = adoption.files();
         DryStart.Database database = adoption.database();
         if (files != null && files.isNone()) {
-            text.beside(
-                    "database", "none; if this server has data, it is not in the directory set in zoo.cfg");
+            text.beside("database", "none; if this server has data, it is not in the directory set in zoo.cfg");
         } else if (files != null && database != null) {
             text.beside("files", files.toString());
             text.beside("database", CheckText.sizeOf(database));

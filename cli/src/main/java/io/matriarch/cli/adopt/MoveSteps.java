@@ -48,11 +48,14 @@ final class MoveSteps {
         steps.add(
                 isAlone
                         ? new Step("Check the server. Clients reconnect automatically.", status())
-                        : new Step("Wait until the server has rejoined the ensemble. Then repeat these steps on"
-                                + " the next server.", status()));
+                        : new Step(
+                                "Wait until the server has rejoined the ensemble. Then repeat these steps on"
+                                        + " the next server.",
+                                status()));
         if (!isAlone) {
             steps.add(new Step(
-                    "After the last server, verify that all servers have the same data.", askAll("matriarch ensemble verify --full")));
+                    "After the last server, verify that all servers have the same data.",
+                    askAll("matriarch ensemble verify --full")));
         }
         return steps;
     }
@@ -63,8 +66,10 @@ final class MoveSteps {
         steps.add(stopMatriarch());
         steps.add(startZooKeeper());
         if (!isAlone) {
-            steps.add(new Step("Wait until the server has rejoined the ensemble. Then repeat on the next server,"
-                    + " the leader last.", status()));
+            steps.add(new Step(
+                    "Wait until the server has rejoined the ensemble. Then repeat on the next server,"
+                            + " the leader last.",
+                    status()));
         }
         return steps;
     }
@@ -149,7 +154,9 @@ final class MoveSteps {
             return new Step("Start the Matriarch image with the same environment variables, volumes and ports.", null);
         } else if (changesUnit()) {
             return new Step(
-                    "In " + adoption.around().unit() + ", replace " + adoption.around().scriptInUnit() + " with " + script + " --config " + configDirectory() + ". Then start the service.",
+                    "In " + adoption.around().unit() + ", replace "
+                            + adoption.around().scriptInUnit() + " with " + script + " --config " + configDirectory()
+                            + ". Then start the service.",
                     restart(adoption.around().service()));
         }
         List<String> flags = adoption.flags();
@@ -185,7 +192,8 @@ final class MoveSteps {
             command = ours(script, "stop");
         }
         return new Step(
-                "Stop Matriarch" + (command == null ? " with SIGTERM" : "") + ", and wait until its process has exited.",
+                "Stop Matriarch" + (command == null ? " with SIGTERM" : "")
+                        + ", and wait until its process has exited.",
                 command);
     }
 

@@ -84,12 +84,13 @@ public record ServerCheck(ConfigCheck config, @Nullable DryStart start) {
         if (own != null) {
             own.electionAddresses().forEach(at -> ports.add(new Port(bound(would, at), "leader election")));
             own.quorumAddresses()
-                    .forEach(at -> ports.add(new Port(bound(would, at), "quorum port, while this server is the leader")));
+                    .forEach(at ->
+                            ports.add(new Port(bound(would, at), "quorum port, while this server is the leader")));
             int observers = would.observers().masterPort();
             if (observers > 0 && own.isParticipant()) {
                 ports.add(new Port(
-                        bound(would, new HostPort(own.host(), observers)), "observers, while this server is a"
-                                + " follower"));
+                        bound(would, new HostPort(own.host(), observers)),
+                        "observers, while this server is a" + " follower"));
             }
         }
         return ports;

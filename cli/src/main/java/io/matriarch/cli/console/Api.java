@@ -80,8 +80,10 @@ final class Api {
     /** Reads the body of a write. Fails without reading it if the request cannot succeed. Does not block. */
     CompletableFuture<Bytes> body(String what, HttpRequest request) {
         if (!isRead(request) && !mayWrite) {
-            return CompletableFuture.failedFuture(
-                    new ApiException(403, "READ_ONLY", "this console is read-only; enable writes with --allow-writes,"
+            return CompletableFuture.failedFuture(new ApiException(
+                    403,
+                    "READ_ONLY",
+                    "this console is read-only; enable writes with --allow-writes,"
                             + " or with console.allowWrites=true on a server"));
         } else if (!request.method().equals("PUT") && !request.method().equals("POST")) {
             return CompletableFuture.completedFuture(Bytes.EMPTY);
@@ -173,8 +175,10 @@ final class Api {
     private JsonNode play(HttpRequest request) throws ApiException {
         Rehearsal place = playground;
         if (place == null) {
-            throw new ApiException(403, "NO_PLAYGROUND", "the playground is not available on a server's admin port;"
-                    + " run 'matriarch console'");
+            throw new ApiException(
+                    403,
+                    "NO_PLAYGROUND",
+                    "the playground is not available on a server's admin port;" + " run 'matriarch console'");
         }
         return place.run(
                 new Playground.Ensemble(
@@ -252,8 +256,8 @@ final class Api {
         }
         int colon = text.indexOf(':');
         if (colon <= 0 || (text.startsWith("digest:") && text.indexOf(':', colon + 1) < 0)) {
-            throw ApiException.badRequest(CREDENTIALS + " must have the form SCHEME:SECRET, such as"
-                    + " digest:USER:PASSWORD");
+            throw ApiException.badRequest(
+                    CREDENTIALS + " must have the form SCHEME:SECRET, such as" + " digest:USER:PASSWORD");
         }
         return List.of(Credentials.of(text.substring(0, colon), text.substring(colon + 1)));
     }

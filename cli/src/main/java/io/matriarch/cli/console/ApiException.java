@@ -28,13 +28,15 @@ final class ApiException extends Exception {
         return switch (refusal.code()) {
             case NONODE -> new ApiException(404, code, "znode " + where + " does not exist");
             case NODEEXISTS -> new ApiException(409, code, where + " already exists");
-            case BADVERSION -> new ApiException(409, code, where + " does not have the expected version; read it"
-                    + " again and retry");
+            case BADVERSION ->
+                new ApiException(
+                        409, code, where + " does not have the expected version; read it" + " again and retry");
             case NOTEMPTY -> new ApiException(409, code, where + " has children");
             case NOCHILDRENFOREPHEMERALS ->
                 new ApiException(409, code, where + " cannot be created: ephemeral znodes cannot have children");
             case NOAUTH ->
-                new ApiException(403, code, "permission denied for " + where + ": the ACL does not allow this operation");
+                new ApiException(
+                        403, code, "permission denied for " + where + ": the ACL does not allow this operation");
             case AUTHFAILED, SESSIONCLOSEDREQUIRESASLAUTH ->
                 new ApiException(401, code, "the servers rejected the credentials");
             case INVALIDACL -> new ApiException(400, code, "the servers rejected the ACL as invalid");

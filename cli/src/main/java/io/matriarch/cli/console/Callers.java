@@ -136,7 +136,8 @@ final class Callers implements AutoCloseable {
                     .filter(entry -> entry.getValue().users == 0)
                     .min(Comparator.comparingLong(entry -> entry.getValue().usedNanos))
                     .map(Map.Entry::getKey)
-                    .orElseThrow(() -> new ApiException(503, "BUSY", "too many sets of credentials are in use; retry later"));
+                    .orElseThrow(() ->
+                            new ApiException(503, "BUSY", "too many sets of credentials are in use; retry later"));
             end(sessions.remove(oldest));
         }
     }

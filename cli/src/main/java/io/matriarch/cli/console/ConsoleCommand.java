@@ -53,7 +53,10 @@ public final class ConsoleCommand implements Callable<Integer> {
     @Mixin
     private ServersOption servers;
 
-    @Option(names = "--port", paramLabel = "PORT", description = "Port to listen on (default: 8090). 0 picks a free port.")
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            description = "Port to listen on (default: 8090). 0 picks a free port.")
     private int port = 8090;
 
     @Option(names = "--name", paramLabel = "NAME", description = "Name of the ensemble to show on the page.")
@@ -123,7 +126,9 @@ public final class ConsoleCommand implements Callable<Integer> {
         out.println((keyStore == null ? "http://" : "https://") + where + "/");
         if (!Guard.isLoopback(address)) {
             out.println("The console is reachable from the network: "
-                    + (hasPassword ? "anyone with the password can read all data" : "anyone who connects can read all data")
+                    + (hasPassword
+                            ? "anyone with the password can read all data"
+                            : "anyone who connects can read all data")
                     + (keyStore == null ? ", and traffic is sent in plaintext" : "") + ".");
         }
         out.flush();

@@ -132,8 +132,9 @@ final class Feed implements Watcher {
         stream.send(begin(
                 isKnown && lastId != null ? lastId : "now",
                 null,
-                isLost ? "earlier events are available only from the console on a Matriarch"
-                        + " server's admin port" : null));
+                isLost
+                        ? "earlier events are available only from the console on a Matriarch" + " server's admin port"
+                        : null));
         if (isKnown && from != null) {
             sendKept(stream, from);
         }

@@ -122,7 +122,9 @@ final class Streams {
             throw new ApiException(503, "NO_LOG", "cannot read the transaction log; see the server's log for details");
         } else if (first.start() != null && isChoice) {
             throw new ApiException(
-                    410, "TOO_OLD", "the transaction log only has changes after " + first.start() + "; use that zxid for 'from'");
+                    410,
+                    "TOO_OLD",
+                    "the transaction log only has changes after " + first.start() + "; use that zxid for 'from'");
         }
         return stream -> {
             stream.whenClosed(() -> feed.remove(stream));

@@ -175,7 +175,8 @@ final class Writes {
         Api.requirePath(path);
         boolean isCreation = one.path("op").asText().equals("create");
         if (!isCreation && !one.path("version").canConvertToInt()) {
-            throw ApiException.badRequest("an operation on " + path + " has no version: pass the expected version, or -1 for any");
+            throw ApiException.badRequest(
+                    "an operation on " + path + " has no version: pass the expected version, or -1 for any");
         }
         int version = one.path("version").asInt();
         return switch (one.path("op").asText()) {

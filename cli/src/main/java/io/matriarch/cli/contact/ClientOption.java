@@ -25,9 +25,8 @@ public final class ClientOption {
     @Option(
             names = "--auth",
             paramLabel = "SCHEME:SOURCE",
-            description =
-                    "Authenticate with credentials from a file or an environment variable, such as"
-                            + " digest:/run/zk-auth. Can be repeated.")
+            description = "Authenticate with credentials from a file or an environment variable, such as"
+                    + " digest:/run/zk-auth. Can be repeated.")
     private List<String> sources = List.of();
 
     @Option(

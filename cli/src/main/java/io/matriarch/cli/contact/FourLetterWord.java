@@ -41,7 +41,8 @@ public final class FourLetterWord {
             int read = in.read(chunk);
             while (read >= 0) {
                 if (answer.size() + read > MAX_ANSWER_BYTES) {
-                    throw new IOException("the response to '" + word + "' is longer than " + MAX_ANSWER_BYTES + " bytes");
+                    throw new IOException(
+                            "the response to '" + word + "' is longer than " + MAX_ANSWER_BYTES + " bytes");
                 }
                 answer.write(chunk, 0, read);
                 read = in.read(chunk);
@@ -52,8 +53,8 @@ public final class FourLetterWord {
                 throw new NotAllowedException(
                         "the server does not support '" + word.strip() + "'; it may be an Apache ZooKeeper server");
             } else if (text.contains(word + REFUSED)) {
-                throw new NotAllowedException(
-                        "the server does not allow '" + word.strip() + "': add it to 4lw.commands.whitelist in its zoo.cfg");
+                throw new NotAllowedException("the server does not allow '" + word.strip()
+                        + "': add it to 4lw.commands.whitelist in its zoo.cfg");
             }
             return text;
         } catch (SocketException | SSLException e) {

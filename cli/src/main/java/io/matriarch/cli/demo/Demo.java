@@ -141,8 +141,7 @@ final class Demo implements AutoCloseable {
         }
         awaitOrder("each candidate watches only its predecessor");
         List<String> names = List.copyOf(candidates.keySet());
-        cameTrue("candidate " + names.get(0) + " leads; each of " + range(names, 1)
-                + " watches only its predecessor");
+        cameTrue("candidate " + names.get(0) + " leads; each of " + range(names, 1) + " watches only its predecessor");
     }
 
     private Candidacy startCandidate(String name, long server) {
@@ -222,8 +221,7 @@ final class Demo implements AutoCloseable {
             await("every candidate has reconnected", () -> isEveryCandidateConnected(oldLeader));
             checkCandidatesUnmoved();
             String leading = candidates.keySet().iterator().next();
-            cameTrue("no session was lost; candidate " + leading
-                    + " reconnected and never stepped down");
+            cameTrue("no session was lost; candidate " + leading + " reconnected and never stepped down");
 
             onlooker.create(NOTE_PATH + "/while-down-", NOTES);
             int znodes = bringBack(oldLeader, leader, onlooker);

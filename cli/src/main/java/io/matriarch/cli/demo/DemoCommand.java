@@ -58,8 +58,11 @@ public final class DemoCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--servers", paramLabel = "N", defaultValue = "3", description = "Number of servers, 3 to 9."
-            + " Default: 3.")
+    @Option(
+            names = "--servers",
+            paramLabel = "N",
+            defaultValue = "3",
+            description = "Number of servers, 3 to 9." + " Default: 3.")
     private int servers;
 
     @Option(
@@ -143,7 +146,8 @@ public final class DemoCommand implements Callable<Integer> {
         runner.start();
         while (!outcome.isDone()) {
             if (demo.isOverdue()) {
-                happenings.tell(demo.broken("the step is still blocked after its timeout").event());
+                happenings.tell(demo.broken("the step is still blocked after its timeout")
+                        .event());
                 return ExitCode.SOFTWARE;
             }
             runner.join(LOOK_MILLIS);

@@ -102,8 +102,7 @@ final class TextNarrator implements Narrator {
                                 + " znodes.",
                         width)
                 .forEach(out::println);
-        out.println(ink(
-                Ink.GOOD, String.format(Locale.ROOT, "  All steps passed in %.1f s.", s.totalMillis() / 1000)));
+        out.println(ink(Ink.GOOD, String.format(Locale.ROOT, "  All steps passed in %.1f s.", s.totalMillis() / 1000)));
     }
 
     private void row(String what, double millis, String result) {

@@ -61,7 +61,8 @@ public final class PurgeCommand implements Callable<Integer> {
     public Integer call() {
         Path logs = logDir == null ? dataDir : logDir;
         if (retained < Purge.MIN_RETAINED) {
-            throw new ParameterException(spec.commandLine(), "--retain must be at least " + Purge.MIN_RETAINED + ", not " + retained);
+            throw new ParameterException(
+                    spec.commandLine(), "--retain must be at least " + Purge.MIN_RETAINED + ", not " + retained);
         }
         for (Path dir : new Path[] {dataDir, logs}) {
             if (!Files.isDirectory(dir.resolve("version-2"))) {

@@ -175,7 +175,8 @@ final class Replay {
         findings.accept(
                 holder == null
                         ? Finding.wrong(file, offset, zxid, what, Finding.GET_A_SNAPSHOT)
-                        : Finding.note(file, offset, zxid, what + ", but " + holder.path() + " contains their changes"));
+                        : Finding.note(
+                                file, offset, zxid, what + ", but " + holder.path() + " contains their changes"));
     }
 
     /** Returns the oldest snapshot that contains all transactions before {@code zxid}; null if there is none. */

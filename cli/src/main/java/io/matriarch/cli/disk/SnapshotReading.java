@@ -135,15 +135,14 @@ final class SnapshotReading {
             return "digest verified by " + (isByTrailer ? isByLog ? "trailer and log" : "trailer" : "log");
         }
         if (digestZxid != null && digestZxid.equals(file.zxid()) && scan.digest() != 0) {
-            report.print(
-                    Finding.note(
-                            file,
-                            -1,
-                            file.zxid(),
-                            "the trailer has digest " + Report.hex(scan.digest()) + ", but the znodes give "
-                                    + Report.hex(digest)
-                                    + ": this is normal for a snapshot that ZooKeeper took under load; verifying it"
-                                    + " requires the log after the snapshot, which was not found"));
+            report.print(Finding.note(
+                    file,
+                    -1,
+                    file.zxid(),
+                    "the trailer has digest " + Report.hex(scan.digest()) + ", but the znodes give "
+                            + Report.hex(digest)
+                            + ": this is normal for a snapshot that ZooKeeper took under load; verifying it"
+                            + " requires the log after the snapshot, which was not found"));
         }
         return "digest not verified";
     }

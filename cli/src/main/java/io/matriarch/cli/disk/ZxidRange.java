@@ -33,8 +33,8 @@ final class ZxidRange {
             try {
                 return new Zxid(Long.parseUnsignedLong(digits, HEX));
             } catch (NumberFormatException notHexadecimal) {
-                throw new TypeConversionException("'" + text + "' is not a zxid; expected a hexadecimal number such"
-                        + " as 0x100000002");
+                throw new TypeConversionException(
+                        "'" + text + "' is not a zxid; expected a hexadecimal number such" + " as 0x100000002");
             }
         }
     }

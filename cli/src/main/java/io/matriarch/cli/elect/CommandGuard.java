@@ -83,8 +83,8 @@ final class CommandGuard implements Witness {
             var unused = started.onExit().thenAccept(this::ended);
             return true;
         } catch (IOException e) {
-            complaints.accept("cannot start " + chosen
-                    + ", so COMMAND will keep running if this process gets SIGKILL: " + e.getMessage());
+            complaints.accept("cannot start " + chosen + ", so COMMAND will keep running if this process gets SIGKILL: "
+                    + e.getMessage());
             return false;
         }
     }

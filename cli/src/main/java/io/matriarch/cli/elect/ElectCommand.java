@@ -45,7 +45,8 @@ import picocli.CommandLine.Spec;
                     + " quarter of the timeout is reserved for stopping COMMAND.%n",
             "COMMAND receives MATRIARCH_TERM and MATRIARCH_FENCING_TOKEN in its environment. A downstream service can"
                     + " reject any token that is lower than the highest it has seen. Child processes of COMMAND are"
-                    + " stopped with it, even if this process gets SIGKILL.%n", "Exit status: that of COMMAND if it"
+                    + " stopped with it, even if this process gets SIGKILL.%n",
+            "Exit status: that of COMMAND if it"
                     + " exits by itself or because this process received SIGTERM; 127 if COMMAND cannot be started;"
                     + " 143 if it never ran; 2 for invalid arguments or credentials."
         },
@@ -72,8 +73,11 @@ public final class ElectCommand implements Callable<Integer> {
             description = "Servers as HOST:PORT,HOST:PORT. Default: start an embedded server.")
     private @Nullable String servers;
 
-    @Option(names = "--path", paramLabel = "PATH", defaultValue = "/candidates", description = "Election path."
-            + " Default: /candidates.")
+    @Option(
+            names = "--path",
+            paramLabel = "PATH",
+            defaultValue = "/candidates",
+            description = "Election path." + " Default: /candidates.")
     private String path;
 
     @Option(
@@ -153,9 +157,8 @@ public final class ElectCommand implements Callable<Integer> {
             names = "--health-timeout",
             paramLabel = "TIME",
             converter = TimeSpan.class,
-            description =
-                    "Kill a health command that takes longer, and treat it as failed. Default: five times"
-                            + " --health-interval.")
+            description = "Kill a health command that takes longer, and treat it as failed. Default: five times"
+                    + " --health-interval.")
     private @Nullable Long healthTimeoutMillis;
 
     @Mixin

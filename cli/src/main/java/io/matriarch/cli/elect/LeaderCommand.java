@@ -57,8 +57,11 @@ public final class LeaderCommand implements Callable<Integer> {
             description = "Servers as HOST:PORT,HOST:PORT. Default: 127.0.0.1:2181.")
     private String servers;
 
-    @Option(names = "--path", paramLabel = "PATH", defaultValue = "/candidates", description = "Election path."
-            + " Default: /candidates.")
+    @Option(
+            names = "--path",
+            paramLabel = "PATH",
+            defaultValue = "/candidates",
+            description = "Election path." + " Default: /candidates.")
     private String path;
 
     @Option(names = "--watch", description = "Print every change until interrupted.")
@@ -88,8 +91,8 @@ public final class LeaderCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--path: " + e.getMessage());
         }
         if (path.equals("/")) {
-            throw new ParameterException(spec.commandLine(), "--path: the path cannot be /; specify a path such"
-                    + " as /billing");
+            throw new ParameterException(
+                    spec.commandLine(), "--path: the path cannot be /; specify a path such" + " as /billing");
         }
         if (System.getProperty("matriarch.log.level") == null) {
             System.setProperty("matriarch.log.level", "OFF");

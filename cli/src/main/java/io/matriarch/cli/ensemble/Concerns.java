@@ -67,10 +67,9 @@ final class Concerns {
                 found.add("the leader was not reached: list all servers with --servers, or use --config");
             }
         } else if (ensemble.isPerhapsQuorum(List.of(), true)) {
-            found.add(
-                    "no responding server has a leader, but the other servers may have one: list all servers with"
-                            + " --servers, or"
-                            + " use --config");
+            found.add("no responding server has a leader, but the other servers may have one: list all servers with"
+                    + " --servers, or"
+                    + " use --config");
         } else {
             found.add("there is no leader, so writes are not possible: run 'matriarch explain'");
         }
@@ -111,10 +110,9 @@ final class Concerns {
         }
         PeerAnswer standing = server.standing();
         if (standing != null && standing.digestMismatches() > 0) {
-            found.add(
-                    server.name() + " found " + standing.digestMismatches()
-                            + " digest mismatches between its tree and the leader's: run 'matriarch ensemble verify"
-                            + " --full'");
+            found.add(server.name() + " found " + standing.digestMismatches()
+                    + " digest mismatches between its tree and the leader's: run 'matriarch ensemble verify"
+                    + " --full'");
         }
     }
 

@@ -128,8 +128,8 @@ record EnsembleMembers(Map<Long, List<Address>> quorumAddresses, Map<Long, Addre
             }
         }
         if (quorum.isEmpty()) {
-            throw new CannotVerifyException(where + " has no server.N lines: this command requires an ensemble, not a"
-                    + " standalone server");
+            throw new CannotVerifyException(
+                    where + " has no server.N lines: this command requires an ensemble, not a" + " standalone server");
         }
         return new EnsembleMembers(quorum, clients);
     }

@@ -212,7 +212,8 @@ record EnsembleReport(List<ServerReport> servers, @Nullable Configuration config
                         .map(sid -> "server " + sid + " was not queried")
                         .toList()
                 : List.of(unaskedCount() + " of the servers "
-                        + unasked.stream().map(String::valueOf).collect(Collectors.joining(", ")) + " were not queried");
+                        + unasked.stream().map(String::valueOf).collect(Collectors.joining(", "))
+                        + " were not queried");
     }
 
     /**

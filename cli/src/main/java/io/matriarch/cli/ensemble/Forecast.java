@@ -101,9 +101,8 @@ record Forecast(
                         + pastMicros.size() + ", " + span(pastMicros.get(0)) + " to "
                         + span(pastMicros.get(pastMicros.size() - 1)) + ").";
         String then = preferred == null ? "" : handOver(next, preferred);
-        String silent = silenceMillis == 0
-                ? ""
-                : " An unresponsive leader is detected within " + silenceMillis + " ms.";
+        String silent =
+                silenceMillis == 0 ? "" : " An unresponsive leader is detected within " + silenceMillis + " ms.";
         return "If " + leader.name() + " failed now, " + next.name() + " would lead" + how + then + silent;
     }
 
@@ -114,7 +113,8 @@ record Forecast(
         return isStanding
                 ? " It would transfer leadership to " + preferred.name()
                         + ", which has a higher priority, 10 ticks after that server joins."
-                : " It has matriarch.leader.stands=false and would transfer leadership to " + preferred.name() + " immediately.";
+                : " It has matriarch.leader.stands=false and would transfer leadership to " + preferred.name()
+                        + " immediately.";
     }
 
     private static String span(long micros) {

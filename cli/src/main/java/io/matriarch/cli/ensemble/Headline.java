@@ -30,7 +30,8 @@ final class Headline {
         if (leader != null) {
             return leader.name() + " leads epoch " + leader.epoch();
         } else if (follower != null) {
-            return "server " + follower.leader() + " leads epoch " + follower.epoch() + ", according to " + follower.name();
+            return "server " + follower.leader() + " leads epoch " + follower.epoch() + ", according to "
+                    + follower.name();
         } else if (ensemble.isLedByAnother()) {
             return "the leader was not reached";
         }

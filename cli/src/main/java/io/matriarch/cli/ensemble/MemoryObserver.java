@@ -115,8 +115,8 @@ final class MemoryObserver implements Closeable {
             switch (packet.type()) {
                 case PacketType.SNAP -> takeSnapshot(new Zxid(packet.zxid()));
                 case PacketType.DIFF -> method = "all transactions";
-                case PacketType.TRUNC -> throw new MalformedException("the leader sent TRUNC to an observer with an"
-                        + " empty log");
+                case PacketType.TRUNC ->
+                    throw new MalformedException("the leader sent TRUNC to an observer with an" + " empty log");
                 case PacketType.PROPOSAL -> proposed.put(packet.zxid(), entry(packet));
                 case PacketType.COMMIT, PacketType.COMMITANDACTIVATE -> {
                     UnappliedTransactions.Entry entry = proposed.remove(packet.zxid());
@@ -194,7 +194,8 @@ final class MemoryObserver implements Closeable {
         long deadlineNanos = deadlineNanos();
         while (zxid.isAfter(shadow.tree().lastApplied())) {
             if (!applyNext(deadlineNanos)) {
-                throw new CannotVerifyException("the leader " + leader + " did not send transaction " + zxid + " within "
+                throw new CannotVerifyException("the leader " + leader + " did not send transaction " + zxid
+                        + " within "
                         + timeoutMillis + " ms, although a server has applied it; the last transaction received was "
                         + shadow.tree().lastApplied());
             }

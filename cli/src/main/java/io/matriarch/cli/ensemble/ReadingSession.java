@@ -75,8 +75,8 @@ final class ReadingSession implements Closeable {
         out.flush();
         Reply reply = Reply.decode(OpCode.AUTH, readFrame());
         if (reply.err() != ErrorCode.OK) {
-            throw new CannotVerifyException(
-                    server + " rejected the credentials for scheme " + auth.scheme() + ": " + ErrorCode.name(reply.err()));
+            throw new CannotVerifyException(server + " rejected the credentials for scheme " + auth.scheme() + ": "
+                    + ErrorCode.name(reply.err()));
         }
     }
 
@@ -154,7 +154,8 @@ final class ReadingSession implements Closeable {
     }
 
     private CannotVerifyException lost(Exception e) {
-        return new CannotVerifyException("lost the connection to " + server + " while reading from it (" + reason(e) + ")");
+        return new CannotVerifyException(
+                "lost the connection to " + server + " while reading from it (" + reason(e) + ")");
     }
 
     private static String reason(Exception e) {

@@ -64,8 +64,8 @@ final class RollingRestartCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (waitSeconds < 1 || waitSeconds > 86_400) {
-            throw new ParameterException(spec.commandLine(), "Invalid --wait " + waitSeconds + ": expected 1 to"
-                    + " 86400.");
+            throw new ParameterException(
+                    spec.commandLine(), "Invalid --wait " + waitSeconds + ": expected 1 to" + " 86400.");
         }
         PrintWriter out = spec.commandLine().getOut();
         try {

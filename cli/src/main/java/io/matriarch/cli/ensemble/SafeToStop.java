@@ -18,11 +18,9 @@ record SafeToStop(boolean isSafe, String reason) {
     static SafeToStop of(EnsembleReport ensemble, ServerReport server) {
         ServerReport leader = ensemble.leader();
         if (leader == null && ensemble.isLedByAnother()) {
-            return new SafeToStop(
-                    false, "the leader was not reached, so the lag of the other servers is unknown");
+            return new SafeToStop(false, "the leader was not reached, so the lag of the other servers is unknown");
         } else if (leader == null) {
-            return new SafeToStop(
-                    false, "there is no leader: stopping a server now could prevent an election");
+            return new SafeToStop(false, "there is no leader: stopping a server now could prevent an election");
         } else if (!ensemble.isVoter(server)) {
             return new SafeToStop(true, server.name() + " is an observer: stopping it affects only its own clients");
         }
@@ -45,8 +43,8 @@ record SafeToStop(boolean isSafe, String reason) {
                     false, "too many other voters lag behind the leader by more than " + MAX_LAG + " transactions");
         }
         if (server.failure() != null) {
-            return new SafeToStop(true, server.name() + " does not respond, and the other servers have a quorum"
-                    + " without it");
+            return new SafeToStop(
+                    true, server.name() + " does not respond, and the other servers have a quorum" + " without it");
         }
         String rest = left.size() + " of " + ensemble.voterCount() + " voters remain";
         return new SafeToStop(

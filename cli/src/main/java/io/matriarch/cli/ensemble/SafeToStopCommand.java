@@ -20,9 +20,8 @@ import picocli.CommandLine.Spec;
         },
         optionListHeading = "%nOptions:%n",
         footerHeading = "%nExample:%n",
-        footer =
-                "  matriarch ensemble safe-to-stop 2 --servers zk1:2181,zk2:2181,zk3:2181 && systemctl restart"
-                        + " zookeeper")
+        footer = "  matriarch ensemble safe-to-stop 2 --servers zk1:2181,zk2:2181,zk3:2181 && systemctl restart"
+                + " zookeeper")
 final class SafeToStopCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
@@ -44,8 +43,9 @@ final class SafeToStopCommand implements Callable<Integer> {
         if (ensemble.isSilent()) {
             return unknown("no server responded");
         } else if (ensemble.isStandalone()) {
-            spec.commandLine().getOut().println("no: it is a standalone server, so its clients have no other server"
-                    + " to use");
+            spec.commandLine()
+                    .getOut()
+                    .println("no: it is a standalone server, so its clients have no other server" + " to use");
             return ExitCode.SOFTWARE;
         }
         ServerReport server = ensemble.server(sid);

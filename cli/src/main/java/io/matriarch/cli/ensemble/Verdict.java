@@ -20,7 +20,9 @@ record Verdict(String say, String means, @Nullable String level) {
         if (ensemble.isSilent()) {
             int asked = ensemble.servers().size();
             return new Verdict(
-                    "No server responds.", capital(number(asked)) + (asked == 1 ? " server was" : " servers were") + " queried.", "bad");
+                    "No server responds.",
+                    capital(number(asked)) + (asked == 1 ? " server was" : " servers were") + " queried.",
+                    "bad");
         } else if (ensemble.isStandalone()) {
             boolean isOne = ensemble.servers().size() == 1;
             return new Verdict(

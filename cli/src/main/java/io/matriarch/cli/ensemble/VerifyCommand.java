@@ -72,8 +72,9 @@ final class VerifyCommand implements Callable<Integer> {
             description = "A configuration file of the ensemble, with server.N lines or the name of a dynamic file.")
     private @Nullable Path configFile;
 
-    @Option(names = "--full", description = "Also read every znode from every server, even if the leader sends"
-            + " digests.")
+    @Option(
+            names = "--full",
+            description = "Also read every znode from every server, even if the leader sends" + " digests.")
     private boolean isFull;
 
     @Option(
@@ -121,8 +122,8 @@ final class VerifyCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--servers or --config is missing");
         }
         if (followSeconds < 0) {
-            throw new ParameterException(spec.commandLine(), "Invalid --for " + followSeconds + ": expected 0 or"
-                    + " more.");
+            throw new ParameterException(
+                    spec.commandLine(), "Invalid --for " + followSeconds + ": expected 0 or" + " more.");
         }
     }
 

@@ -56,7 +56,9 @@ record Change(@Nullable Long before, @Nullable Long leader, String how) {
                 : who + " leads because server " + before + " "
                         + switch (how) {
                             case "killed", "lost", "stopped" -> "was " + how;
-                            case "silent" -> "stopped responding"; case "handed over" -> "transferred leadership"; case "gave up" -> "stepped down";
+                            case "silent" -> "stopped responding";
+                            case "handed over" -> "transferred leadership";
+                            case "gave up" -> "stepped down";
                             default -> how;
                         }
                         + ".";

@@ -81,7 +81,8 @@ final class ElectionText {
                             .collect(Collectors.joining(", "))
                     + " joined, " + Instants.full(established) + " UTC";
         }
-        return "Epoch " + election.epoch() + ": " + leader + " became the leader at " + Instants.full(established) + " UTC";
+        return "Epoch " + election.epoch() + ": " + leader + " became the leader at " + Instants.full(established)
+                + " UTC";
     }
 
     private void summary() {

@@ -58,8 +58,11 @@ public final class ExplainCommand implements Callable<Integer> {
             description = "Read the journal from the dataDir of a running or stopped server. Can be repeated.")
     private List<Path> dataDirs = List.of();
 
-    @Option(names = "--last", paramLabel = "N", defaultValue = "1", description = "Show the last N elections."
-            + " Default: 1.")
+    @Option(
+            names = "--last",
+            paramLabel = "N",
+            defaultValue = "1",
+            description = "Show the last N elections." + " Default: 1.")
     private int last;
 
     @Option(names = "--epoch", paramLabel = "N", description = "Show only the election that started this epoch.")
@@ -85,7 +88,8 @@ public final class ExplainCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--servers or --data-dir is missing");
         }
         if (last < 1 || last > MAX_ELECTIONS) {
-            throw new ParameterException(spec.commandLine(), "Invalid --last " + last + ": expected 1 to " + MAX_ELECTIONS + ".");
+            throw new ParameterException(
+                    spec.commandLine(), "Invalid --last " + last + ": expected 1 to " + MAX_ELECTIONS + ".");
         }
         List<Journal> journals = journals();
         if (journals.isEmpty()) {

@@ -113,7 +113,8 @@ record Journal(long sid, String source, JournalEntry.Roster roster, List<Moment>
                 clockSetMicros = 0;
             } else if (event instanceof JournalEntry.ClockSet set) {
                 clockSetMicros += set.byMillis() * 1000;
-                notes.add("had its clock adjusted by " + set.byMillis() + " ms at " + Instants.full(decoded.atMicros()));
+                notes.add(
+                        "had its clock adjusted by " + set.byMillis() + " ms at " + Instants.full(decoded.atMicros()));
             } else if (event instanceof JournalEntry.LeftOut left) {
                 notes.add("is missing " + left.count() + " entries before " + Instants.full(decoded.atMicros())
                         + ": they could not be written to disk");

@@ -80,8 +80,8 @@ final class Reasons {
                 .findFirst()
                 .map(moment -> {
                     TraceEvent.LeaderLost lost = (TraceEvent.LeaderLost) moment.event();
-                    return "Server " + moment.sid() + " detected the loss first, at " + offset(moment) + " ms: " + lost.reason()
-                            + " (last contact " + lost.millisSinceHeard() + " ms earlier).";
+                    return "Server " + moment.sid() + " detected the loss first, at " + offset(moment) + " ms: "
+                            + lost.reason() + " (last contact " + lost.millisSinceHeard() + " ms earlier).";
                 });
     }
 
@@ -116,8 +116,7 @@ final class Reasons {
         return switch (decision.rule()) {
             case ALL_HEARD -> "None: all voters had voted, and none had a better vote (ELECTION-F1).";
             case REST_DOWN ->
-                "None: " + names(unheard(decided))
-                        + " refused connections and could not vote (ELECTION-F2).";
+                "None: " + names(unheard(decided)) + " refused connections and could not vote (ELECTION-F2).";
             case WAIT_OVER ->
                 waited + " for a better vote from " + names(unheard(decided))
                         + ", whose state was unknown (the final wait, ELECTION-F3).";

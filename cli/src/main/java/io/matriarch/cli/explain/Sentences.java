@@ -36,10 +36,11 @@ final class Sentences {
         } else if (event instanceof TraceEvent.DecisionDropped e) {
             return "abandons its decision for " + e.vote().leader() + ": " + e.reason();
         } else if (event instanceof TraceEvent.LeaderUnreachable e) {
-            return "skips server " + e.leader() + ", which was elected but could not be followed for "
-                    + e.triedMillis() + " ms: " + e.problem();
+            return "skips server " + e.leader() + ", which was elected but could not be followed for " + e.triedMillis()
+                    + " ms: " + e.problem();
         } else if (event instanceof TraceEvent.LeaderNotFollowed e) {
-            return "withdraws as a candidate: no server connected to its quorum port within " + e.waitedMillis() + " ms";
+            return "withdraws as a candidate: no server connected to its quorum port within " + e.waitedMillis()
+                    + " ms";
         } else if (event instanceof TraceEvent.VotePassedOver e) {
             return "skips server " + e.vote().leader() + ", which it recently failed to follow";
         } else if (event instanceof TraceEvent.CandidacyChanged e) {
@@ -55,7 +56,8 @@ final class Sentences {
         } else if (event instanceof TraceEvent.FirstCommit e) {
             return "sees the first write of epoch " + e.epoch() + " committed, " + e.zxid();
         } else if (event instanceof TraceEvent.EpochRolledOver e) {
-            return "continues as the leader in epoch " + e.epoch() + " without an election, starting from zxid " + e.history();
+            return "continues as the leader in epoch " + e.epoch() + " without an election, starting from zxid "
+                    + e.history();
         } else if (event instanceof TraceEvent.LeadHandedOver e) {
             return "transfers leadership to server " + e.successor() + ", last committed zxid " + e.last();
         } else if (event instanceof TraceEvent.Warning e) {

@@ -88,8 +88,7 @@ final class Timeline {
                                 ? "the first start"
                                 : "the last contact with the previous leader")
                         + " to the new leader";
-        return length + "; times in ms"
-                + (scale.isEven() ? "" : "; short phases are not to scale");
+        return length + "; times in ms" + (scale.isEven() ? "" : "; short phases are not to scale");
     }
 
     // --- the grid ----------------------------------------------------------------------------------------------------

@@ -136,8 +136,7 @@ final class MemberCommands {
         @Override
         public void run(Shell shell) throws ShellException, KeeperException, InterruptedException {
             if (whole != null && (joining != null || leaving != null)) {
-                throw ShellException.usage(
-                        "reconfig: -file and -members cannot be combined with -add or -remove");
+                throw ShellException.usage("reconfig: -file and -members cannot be combined with -add or -remove");
             }
             if (whole == null && joining == null && leaving == null) {
                 throw ShellException.usage("reconfig: no change specified; usage: "
@@ -170,8 +169,8 @@ final class MemberCommands {
             try {
                 return Long.parseLong(wanted.startsWith("0x") ? wanted.substring(2) : wanted, 16);
             } catch (NumberFormatException e) {
-                throw ShellException.usage("reconfig: '" + wanted + "' is not a hexadecimal version; config shows"
-                        + " the current one");
+                throw ShellException.usage(
+                        "reconfig: '" + wanted + "' is not a hexadecimal version; config shows" + " the current one");
             }
         }
     }

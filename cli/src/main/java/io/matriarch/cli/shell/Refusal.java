@@ -18,8 +18,7 @@ final class Refusal {
             case NODEEXISTS -> "Node already exists: " + path;
             case NOTEMPTY -> "Node not empty: " + path + "; use deleteall to delete it recursively";
             case NOCHILDRENFOREPHEMERALS -> "Ephemerals cannot have children: " + path;
-            case BADVERSION ->
-                "version No is not valid : " + path + "; for the current version, run stat " + path;
+            case BADVERSION -> "version No is not valid : " + path + "; for the current version, run stat " + path;
             case BADARGUMENTS -> "Arguments are not valid : " + path;
             case INVALIDACL ->
                 "Acl is not valid : " + path + "; an ACL is scheme:id:perms[,…], such as world:anyone:cdrwa";
@@ -29,8 +28,7 @@ final class Refusal {
                         + " run connect to open a new one";
             case SESSIONCLOSEDREQUIRESASLAUTH ->
                 "The server requires authentication: see --auth and --client-configuration";
-            case NOTREADONLY ->
-                "Not a read-only call: " + path + "; the server has no quorum and serves only reads";
+            case NOTREADONLY -> "Not a read-only call: " + path + "; the server has no quorum and serves only reads";
             case QUOTAEXCEEDED -> "Quota has exceeded : " + path + "; see listquota";
             case NOWATCHER -> "This session has no watch of that type on " + path;
             case UNIMPLEMENTED ->
@@ -39,8 +37,8 @@ final class Refusal {
             case CONNECTIONLOSS ->
                 "Connection lost before the response arrived; the operation may or may not have been applied"
                         + (path.isEmpty() ? "" : ": " + path);
-            case SESSIONEXPIRED -> "The session expired, and its ephemeral znodes were deleted: run connect to"
-                    + " open a new one";
+            case SESSIONEXPIRED ->
+                "The session expired, and its ephemeral znodes were deleted: run connect to" + " open a new one";
             case RECONFIGDISABLED -> "Reconfiguration is disabled: set reconfigEnabled=true in zoo.cfg on every server";
             case NEWCONFIGNOQUORUM -> "No quorum of the new configuration is connected and in sync";
             case RECONFIGINPROGRESS -> "Another reconfiguration is in progress; try again";

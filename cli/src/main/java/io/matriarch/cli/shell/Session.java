@@ -60,7 +60,8 @@ final class Session implements AutoCloseable {
     ZooKeeperAdmin zooKeeper() throws ShellException {
         ZooKeeperAdmin open = zooKeeper;
         if (open == null) {
-            throw ShellException.failed("NOT_CONNECTED", "Not connected: run connect " + servers + " to open a session");
+            throw ShellException.failed(
+                    "NOT_CONNECTED", "Not connected: run connect " + servers + " to open a session");
         }
         return open;
     }

@@ -64,8 +64,8 @@ public final class ShellCommand implements Callable<Integer> {
             arity = "0..1",
             fallbackValue = "60000",
             preprocessor = OptionalMillis.class,
-            description = "How long to wait for a connection (default: 10000, or about 1000 if no server"
-                    + " is listening).")
+            description =
+                    "How long to wait for a connection (default: 10000, or about 1000 if no server" + " is listening).")
     private @Nullable Integer waitMillis;
 
     @Option(
@@ -82,8 +82,9 @@ public final class ShellCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print results and errors as one JSON object per line.")
     private boolean isJson;
 
-    @Option(names = "--keep-going", description = "Continue a script after a command fails. The first failure sets"
-            + " the exit code.")
+    @Option(
+            names = "--keep-going",
+            description = "Continue a script after a command fails. The first failure sets" + " the exit code.")
     private boolean isKeepingGoing;
 
     @Parameters(paramLabel = "COMMAND", arity = "0..*", description = "A shell command and its arguments.")

@@ -100,8 +100,8 @@ final class Steering {
             if (about != null) {
                 String name = about;
                 Verbs.Entry entry = Verbs.named(name)
-                        .orElseThrow(
-                                () -> ShellException.usage("help: unknown command '" + name + "'; run help for a list"));
+                        .orElseThrow(() ->
+                                ShellException.usage("help: unknown command '" + name + "'; run help for a list"));
                 shell.screen()
                         .tell(
                                 entry.synopsis() + "\n    " + entry.what(),
@@ -115,9 +115,8 @@ final class Steering {
                 String entryLines = String.join("\n", Wrapping.behind(name, entry.what(), Columns.ofTerminal()));
                 lines.add(screen.ink(Ink.BOLD, name) + entryLines.substring(name.length()));
             }
-            lines.add(
-                    Wrapping.atTerminal(
-                            "Run help COMMAND for options. Quote arguments with spaces. Put -- before data starting with -."));
+            lines.add(Wrapping.atTerminal(
+                    "Run help COMMAND for options. Quote arguments with spaces. Put -- before data starting with -."));
             screen.tell(
                     lines.toString(),
                     Map.of(

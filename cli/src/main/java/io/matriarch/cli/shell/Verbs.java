@@ -89,7 +89,11 @@ final class Verbs {
                 "removewatches [-c|-d|-a|-p|-r] [-l] PATH",
                 "Remove child, data, any, persistent or recursive watches; -l also offline.",
                 Watching.RemoveWatches::new);
-        add("printwatches", "printwatches [on|off]", "Turn printing of watch events on or off.", Watching.PrintWatches::new);
+        add(
+                "printwatches",
+                "printwatches [on|off]",
+                "Turn printing of watch events on or off.",
+                Watching.PrintWatches::new);
         add(
                 "setquota",
                 "setquota -n|-b|-N|-B VALUE PATH",

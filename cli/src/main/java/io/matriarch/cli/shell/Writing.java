@@ -88,8 +88,8 @@ final class Writing {
                 throw ShellException.usage("create: a container (-c) cannot be ephemeral (-e) or sequential (-s)");
             }
             if (ttlMillis >= 0 && (isEphemeral || isContainer)) {
-                throw ShellException.usage("create: a TTL (-t) requires a persistent znode and cannot be combined"
-                        + " with -e or -c");
+                throw ShellException.usage(
+                        "create: a TTL (-t) requires a persistent znode and cannot be combined" + " with -e or -c");
             }
             if (ttlMillis >= 0) {
                 return isSequential ? CreateMode.PERSISTENT_SEQUENTIAL_WITH_TTL : CreateMode.PERSISTENT_WITH_TTL;
@@ -165,7 +165,8 @@ final class Writing {
         @Override
         public void run(Shell shell) throws ShellException, KeeperException, InterruptedException {
             if (batch < 1 || batch > MAX_BATCH) {
-                throw ShellException.usage("deleteall: the batch size must be between 1 and " + MAX_BATCH + ", not " + batch);
+                throw ShellException.usage(
+                        "deleteall: the batch size must be between 1 and " + MAX_BATCH + ", not " + batch);
             }
             if (path.equals("/")) {
                 throw ShellException.usage("deleteall: the root cannot be deleted; delete its children instead");

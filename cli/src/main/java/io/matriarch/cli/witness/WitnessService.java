@@ -148,7 +148,8 @@ final class WitnessService implements AutoCloseable {
             return; // the witness is shutting down; the owner has not died
         }
         if (will != null && owner != null && owner.isAlive()) {
-            words.accept("process " + owner.pid() + " closed its connection but is still running: " + will + " is void");
+            words.accept(
+                    "process " + owner.pid() + " closed its connection but is still running: " + will + " is void");
         } else if (will != null) {
             words.accept(will + (closer.close(will) ? ": closed" : ": no server responded before the session timeout"));
         }

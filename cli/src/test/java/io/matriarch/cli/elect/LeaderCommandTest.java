@@ -132,8 +132,7 @@ class LeaderCommandTest {
                 Instant.ofEpochSecond(3700),
                 Instant.ofEpochSecond(3600));
         assertThat(out.toString())
-                .contains(
-                        "?[2Jx leads", "leader since 1970-01-01 01:00:00, for 1 min 40 s", "(1 bytes of binary data)")
+                .contains("?[2Jx leads", "leader since 1970-01-01 01:00:00, for 1 min 40 s", "(1 bytes of binary data)")
                 .doesNotContain("\u001b");
         assertThat(out.toString().lines()).allMatch(line -> line.length() <= 100);
     }

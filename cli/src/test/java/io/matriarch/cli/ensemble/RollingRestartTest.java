@@ -183,8 +183,7 @@ class RollingRestartTest {
         assertThat(new RollingRestart(script, new PrintWriter(out)).run(RestartPlan.of(all)))
                 .isTrue();
         assertThat(script.restarted).containsExactly(2L, 3L, 1L);
-        assertThat(out.toString())
-                .contains("server 1 cannot transfer leadership", "done: 3 servers were restarted");
+        assertThat(out.toString()).contains("server 1 cannot transfer leadership", "done: 3 servers were restarted");
     }
 
     // --- and on real servers -----------------------------------------------------------------------------------------

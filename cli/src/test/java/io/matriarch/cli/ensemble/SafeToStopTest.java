@@ -26,21 +26,19 @@ class SafeToStopTest {
 
         assertThat(judge(all, 1)).isEqualTo(new SafeToStop(true, "2 of 3 voters remain"));
         assertThat(judge(all, 3))
-                .isEqualTo(
-                        new SafeToStop(
-                                true,
-                                "server 3 is the leader: transfer leadership first, or clients will wait for an"
-                                        + " election; 2 of 3 voters remain"));
+                .isEqualTo(new SafeToStop(
+                        true,
+                        "server 3 is the leader: transfer leadership first, or clients will wait for an"
+                                + " election; 2 of 3 voters remain"));
     }
 
     @Test
     void noneMayStopWhileAnotherIsDownOrNotYetSynchronized() {
         assertThat(judge(ensemble(down(1), following(2, ZXID), leading(3, ZXID)), 2))
-                .isEqualTo(
-                        new SafeToStop(
-                                false,
-                                "without server 2, 1 of 3 voters would remain, which is not a quorum: server 1 does"
-                                        + " not respond"));
+                .isEqualTo(new SafeToStop(
+                        false,
+                        "without server 2, 1 of 3 voters would remain, which is not a quorum: server 1 does"
+                                + " not respond"));
         assertThat(judge(ensemble(synchronizing(1), following(2, ZXID), leading(3, ZXID)), 2))
                 .isEqualTo(new SafeToStop(
                         false,
@@ -60,8 +58,8 @@ class SafeToStopTest {
     @Test
     void noneMayStopWhileNobodyLeads() {
         assertThat(judge(ensemble(synchronizing(1), synchronizing(2), down(3)), 3))
-                .isEqualTo(new SafeToStop(
-                        false, "there is no leader: stopping a server now could prevent an election"));
+                .isEqualTo(
+                        new SafeToStop(false, "there is no leader: stopping a server now could prevent an election"));
         assertThat(judge(ensemble(following(1, ZXID), following(2, ZXID), down(3)), 1))
                 .isEqualTo(new SafeToStop(
                         false, "the leader was not reached, so the lag of the other servers is unknown"));

@@ -156,19 +156,16 @@ class StatusTest {
                 null,
                 0,
                 0);
-        assertThat(headline(unnamed))
-                .isEqualTo("The leader was not reached; 1 of 3 voters serving, 2 not queried");
+        assertThat(headline(unnamed)).isEqualTo("The leader was not reached; 1 of 3 voters serving, 2 not queried");
         assertThat(concerns(unnamed))
                 .containsExactly(
                         "2 of the servers 1, 2, 3 were not queried: add their client addresses to --servers, or use"
                                 + " --config");
-        assertThat(headline(follower))
-                .isEqualTo("The leader was not reached; 1 of 3 voters serving, 2 not queried");
+        assertThat(headline(follower)).isEqualTo("The leader was not reached; 1 of 3 voters serving, 2 not queried");
         EnsembleReport old = new EnsembleReport(List.of(apache(1, PeerState.FOLLOWING, "3.9.5", ZXID)), null);
         assertThat(Headline.of(old)).isEqualTo("The leader was not reached; 1 of the 1 listed voters serving");
         assertThat(Concerns.of(old, null))
-                .containsExactly(
-                        "the leader was not reached: list all servers with --servers, or use --config");
+                .containsExactly("the leader was not reached: list all servers with --servers, or use --config");
     }
 
     @Test
@@ -176,8 +173,7 @@ class StatusTest {
         assertThat(headline(synchronizing(1)))
                 .isEqualTo("No responding server has a leader; 0 of 3 voters serving, 2 not queried");
         assertThat(concerns(synchronizing(1))).noneMatch(concern -> concern.contains("writes are not possible"));
-        assertThat(headline(synchronizing(1), synchronizing(2), down(3)))
-                .isEqualTo("No leader; 0 of 3 voters serving");
+        assertThat(headline(synchronizing(1), synchronizing(2), down(3))).isEqualTo("No leader; 0 of 3 voters serving");
     }
 
     @Test

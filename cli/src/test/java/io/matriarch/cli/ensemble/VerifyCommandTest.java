@@ -125,8 +125,7 @@ class VerifyCommandTest {
         QuorumPacket trunc = QuorumPacket.of(PacketType.TRUNC, 1);
         try (FakeLeader leader = FakeLeader.of(List.of(trunc), List.of())) {
             assertThat(verify("--config", leader.config(directory))).isEqualTo(2);
-            assertThat(out.toString())
-                    .contains("NOT COMPARED: no leader found", "server 7 at 127.0.0.1:", "TRUNC");
+            assertThat(out.toString()).contains("NOT COMPARED: no leader found", "server 7 at 127.0.0.1:", "TRUNC");
         }
     }
 

@@ -185,8 +185,8 @@ class ElectionsTest {
         assertThat(elections.get(1).epoch()).isNull();
         assertThat(ElectionText.of(elections.get(1)))
                 .contains(
-                        "  Quorum     No journal shows a quorum for any vote.", "  Wait       No decision was"
-                                + " reached.");
+                        "  Quorum     No journal shows a quorum for any vote.",
+                        "  Wait       No decision was" + " reached.");
     }
 
     @Test
@@ -307,9 +307,8 @@ class ElectionsTest {
                 .contains(
                         "  Quorum     No election: the previous leader transferred leadership to server 2.",
                         "  Others     server 1: it was not the target of the transfer.")
-                .anyMatch(
-                        line -> line.startsWith("  Trigger    Server 1 was the previous leader. It stepped down:"
-                                + " handed over"))
+                .anyMatch(line -> line.startsWith(
+                        "  Trigger    Server 1 was the previous leader. It stepped down:" + " handed over"))
                 .anyMatch(line -> line.endsWith("1       transfers leadership to server 2, last committed zxid 0x9"));
         assertThat(Phase.of(election)).extracting(Phase::name).containsExactly(Phase.SYNCHRONIZATION);
     }

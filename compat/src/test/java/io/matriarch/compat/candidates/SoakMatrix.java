@@ -38,9 +38,7 @@ class SoakMatrix {
     @Test
     void candidatesThatIgnoreTheEndOfTheirLease_areSeenByTheWitness() throws Exception {
         SoakReport report = soak(EnumSet.of(FaultKind.CANDIDATES_PAUSED, FaultKind.CANDIDATES_SILENCED), true);
-        assertThat(report.failures())
-                .as(report.text())
-                .anyMatch(failure -> failure.startsWith("two leaders"));
+        assertThat(report.failures()).as(report.text()).anyMatch(failure -> failure.startsWith("two leaders"));
     }
 
     private SoakReport soak(Set<FaultKind> kinds, boolean ignoresLeases) throws Exception {

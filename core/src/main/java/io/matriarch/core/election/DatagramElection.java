@@ -31,7 +31,9 @@ public abstract class DatagramElection implements Election {
         if (attempt == null) {
             sinceNanos = now.nanos();
         }
-        reachability.passedOver().heardOfNoCandidate(); // a non-candidate cannot announce that, so all servers may be waiting
+        reachability
+                .passedOver()
+                .heardOfNoCandidate(); // a non-candidate cannot announce that, so all servers may be waiting
         attempt = begin(now, ownVote, trigger);
         return attempt;
     }

@@ -161,7 +161,8 @@ public sealed interface TraceEvent {
         public String sentence() {
             return from == PeerState.LEADING
                     ? "is no longer the leader: " + reason
-                    : "changes state from " + from.name().toLowerCase(Locale.ROOT) + " to " + to.name().toLowerCase(Locale.ROOT) + ": " + reason;
+                    : "changes state from " + from.name().toLowerCase(Locale.ROOT) + " to "
+                            + to.name().toLowerCase(Locale.ROOT) + ": " + reason;
         }
     }
 
@@ -236,8 +237,10 @@ public sealed interface TraceEvent {
 
         @Override
         public String sentence() {
-            return "could not follow server " + leader + ", the elected leader, within " + triedMillis + " ms: " + problem + "; it votes for other servers in the next " + rounds
-                    + " rounds. Check that the leader's quorum port (the first port in its server.N line)" + " is reachable from this server";
+            return "could not follow server " + leader + ", the elected leader, within " + triedMillis + " ms: "
+                    + problem + "; it votes for other servers in the next " + rounds
+                    + " rounds. Check that the leader's quorum port (the first port in its server.N line)"
+                    + " is reachable from this server";
         }
     }
 
@@ -260,7 +263,8 @@ public sealed interface TraceEvent {
         public String sentence() {
             return "was elected, but no quorum connected to it within " + waitedMillis
                     + " ms; it votes for other servers in the next " + rounds
-                    + " rounds. Check that its quorum port (the first port in its server.N line)" + " is reachable from the other servers";
+                    + " rounds. Check that its quorum port (the first port in its server.N line)"
+                    + " is reachable from the other servers";
         }
     }
 
@@ -401,7 +405,8 @@ public sealed interface TraceEvent {
         @Override
         public String sentence() {
             return "refuses a write of session 0x" + Long.toHexString(sessionId) + " (operation " + opcode
-                    + "): the transaction would be at least " + sizeBytes + " bytes, and the limit is " + limitBytes + "; send smaller writes, or raise jute.maxbuffer on all servers and clients";
+                    + "): the transaction would be at least " + sizeBytes + " bytes, and the limit is " + limitBytes
+                    + "; send smaller writes, or raise jute.maxbuffer on all servers and clients";
         }
     }
 
@@ -417,8 +422,9 @@ public sealed interface TraceEvent {
             implements OfSession, AtWarn {
         @Override
         public String sentence() {
-            return "detects a write that takes " + path + " beyond its " + (isHard ? "hard" : "soft") + " quota: " + usage + " " + unit
-                    + ", and the limit is " + limit + "; delete data under that path, or raise the quota with setquota";
+            return "detects a write that takes " + path + " beyond its " + (isHard ? "hard" : "soft") + " quota: "
+                    + usage + " " + unit + ", and the limit is " + limit
+                    + "; delete data under that path, or raise the quota with setquota";
         }
     }
 
@@ -426,9 +432,7 @@ public sealed interface TraceEvent {
     record ReadOnlyChanged(boolean isReadOnly) implements OfSession {
         @Override
         public String sentence() {
-            return isReadOnly
-                    ? "has no quorum and enters read-only mode"
-                    : "leaves read-only mode";
+            return isReadOnly ? "has no quorum and enters read-only mode" : "leaves read-only mode";
         }
     }
 

@@ -33,8 +33,7 @@ final class FrameIntake {
     /** Processes or holds a frame that has just arrived on {@code link}. */
     void take(Now now, ClientConnection link, Bytes frame) {
         if (!backlog.throttle().admits(frame.length())) {
-            connections.close(
-                    link, "its request of " + frame.length() + " bytes would exceed largeRequestMaxBytes");
+            connections.close(link, "its request of " + frame.length() + " bytes would exceed largeRequestMaxBytes");
         } else if (mayProceed(now, link) && !mustWait(link, frame)) {
             proceed(now, link, frame, now.nanos());
         } else if (isHeldBack(link) && serving.serves(now, link) && RequestPipeline.isPing(frame)) {

@@ -135,7 +135,8 @@ final class Handshakes {
     private void openLocal(Now now, ClientConnection link) {
         if (!sessions.local().hasRoom()) {
             connections.close(
-                    link, "this server has reached its limit of " + sessions.local().count() + " local sessions");
+                    link,
+                    "this server has reached its limit of " + sessions.local().count() + " local sessions");
             return;
         }
         link.sessionId = sessions.newId(now);

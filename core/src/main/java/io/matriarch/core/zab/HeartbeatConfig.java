@@ -20,8 +20,8 @@ public record HeartbeatConfig(int minMillis, int maxMillis) {
     /** Throws IllegalArgumentException if the limits are inconsistent. */
     public HeartbeatConfig {
         if (maxMillis != 0 && (minMillis < BEATS || maxMillis < minMillis)) {
-            throw new IllegalArgumentException("the minimum heartbeat timeout, " + minMillis + " ms, must be at least " + BEATS
-                    + " ms and not above the maximum, " + maxMillis + " ms");
+            throw new IllegalArgumentException("the minimum heartbeat timeout, " + minMillis + " ms, must be at least "
+                    + BEATS + " ms and not above the maximum, " + maxMillis + " ms");
         }
     }
 

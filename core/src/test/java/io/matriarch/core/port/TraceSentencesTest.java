@@ -51,11 +51,9 @@ class TraceSentencesTest {
                 said(
                         new TraceEvent.VoteChanged(NONE, VOTE, VoteRule.HIGHER_EPOCH, TWO),
                         Level.DEBUG,
-                        "changes its vote to server 2 with epoch 5 and 0x500000003 in round 7 because of server 2:" + " higher epoch"),
-                said(
-                        new TraceEvent.PeerKnownDown(TWO),
-                        Level.DEBUG,
-                        "considers server 2 down: connection refused"),
+                        "changes its vote to server 2 with epoch 5 and 0x500000003 in round 7 because of server 2:"
+                                + " higher epoch"),
+                said(new TraceEvent.PeerKnownDown(TWO), Level.DEBUG, "considers server 2 down: connection refused"),
                 said(
                         new TraceEvent.QuorumAgreed(VOTE, 2, 3),
                         Level.DEBUG,
@@ -79,11 +77,15 @@ class TraceSentencesTest {
                 said(
                         new TraceEvent.LeaderUnreachable(new ServerId(2), 4000, "Connection refused", 1, 4),
                         Level.WARN,
-                        "could not follow server 2, the elected leader, within 4000 ms: Connection refused;" + " it votes for other servers in the next 4 rounds. Check that the leader's quorum port" + " (the first port in its server.N line) is reachable from this server"),
+                        "could not follow server 2, the elected leader, within 4000 ms: Connection refused;"
+                                + " it votes for other servers in the next 4 rounds. Check that the leader's quorum port"
+                                + " (the first port in its server.N line) is reachable from this server"),
                 said(
                         new TraceEvent.LeaderNotFollowed(5000, 3, 16),
                         Level.DEBUG,
-                        "was elected, but no quorum connected to it within 5000 ms; it votes for other servers" + " in the next 16 rounds. Check that its quorum port (the first port in its server.N line)" + " is reachable from the other servers"),
+                        "was elected, but no quorum connected to it within 5000 ms; it votes for other servers"
+                                + " in the next 16 rounds. Check that its quorum port (the first port in its server.N line)"
+                                + " is reachable from the other servers"),
                 said(
                         new TraceEvent.VotePassedOver(VOTE),
                         Level.DEBUG,
@@ -91,7 +93,8 @@ class TraceSentencesTest {
                 said(
                         new TraceEvent.CandidacyChanged(false, "cannot listen on quorum port 127.0.0.1:2888"),
                         Level.WARN,
-                        "does not stand for leader while its quorum port is unavailable:" + " cannot listen on quorum port 127.0.0.1:2888"),
+                        "does not stand for leader while its quorum port is unavailable:"
+                                + " cannot listen on quorum port 127.0.0.1:2888"),
                 said(new TraceEvent.CandidacyChanged(true, ""), Level.INFO, "can lead again: its quorum port is free"),
                 said(new TraceEvent.PhaseEntered("discovery", 5), Level.DEBUG, "enters discovery of epoch 5"),
                 said(new TraceEvent.PhaseEntered("broadcast", 5), Level.INFO, "serves clients in epoch 5"),
@@ -143,16 +146,15 @@ class TraceSentencesTest {
                 said(
                         new TraceEvent.WriteTooLong(0x1000aL, 14, 3000, 2000),
                         Level.WARN,
-                        "refuses a write of session 0x1000a (operation 14): the transaction would be at least 3000 bytes," + " and the limit is 2000; send smaller writes, or raise jute.maxbuffer on all servers"
+                        "refuses a write of session 0x1000a (operation 14): the transaction would be at least 3000 bytes,"
+                                + " and the limit is 2000; send smaller writes, or raise jute.maxbuffer on all servers"
                                 + " and clients"),
                 said(
                         new TraceEvent.QuotaExceeded("/a", "znodes", true, 11, 10),
                         Level.WARN,
-                        "detects a write that takes /a beyond its hard quota: 11 znodes, and the limit is 10;" + " delete data under that path, or raise the quota with setquota"),
-                said(
-                        new TraceEvent.ReadOnlyChanged(true),
-                        Level.INFO,
-                        "has no quorum and enters read-only mode"),
+                        "detects a write that takes /a beyond its hard quota: 11 znodes, and the limit is 10;"
+                                + " delete data under that path, or raise the quota with setquota"),
+                said(new TraceEvent.ReadOnlyChanged(true), Level.INFO, "has no quorum and enters read-only mode"),
                 said(new TraceEvent.SnapshotTaken(LAST, true), Level.INFO, "has written a snapshot at 0x500000003"),
                 said(
                         new TraceEvent.DatabaseRestored(LAST),

@@ -165,7 +165,8 @@ class HandOverClausesTest {
                         "refused: server 3 is already the leader",
                         "refused: server 9 is not a participant",
                         "refused: server 2 is not connected to the leader, or is not up to date",
-                        "refused: server 1 cannot become the leader: it runs ZooKeeper or an older Matriarch release," + " has weight 0, or is configured not to lead");
+                        "refused: server 1 cannot become the leader: it runs ZooKeeper or an older Matriarch release,"
+                                + " has weight 0, or is configured not to lead");
         assertThat(leader.status().role()).isEqualTo(PeerState.LEADING);
     }
 
@@ -179,7 +180,11 @@ class HandOverClausesTest {
         learners.forEach(learner -> learner.ackEpoch(0, Zxid.ZERO));
         learners.forEach(ScriptedLearner::ackNewLeader);
         asks(leader, 1);
-        assertThat(told(leader)).singleElement().asString().startsWith("refused:").contains("would not form a quorum");
+        assertThat(told(leader))
+                .singleElement()
+                .asString()
+                .startsWith("refused:")
+                .contains("would not form a quorum");
     }
 
     // --- a follower --------------------------------------------------------------------------------------------------

@@ -118,8 +118,8 @@ public final class AdminPort implements HttpHandler {
                             json(200, isAnswering ? Command.page(name, Map.of()) : Command.notServing(name)));
         }
         Map<String, Object> tooLate = Command.page(
-                name, Map.of(Command.ERROR, "the server is busy and did not respond within " + PATIENCE_SECONDS
-                        + " s"));
+                name,
+                Map.of(Command.ERROR, "the server is busy and did not respond within " + PATIENCE_SECONDS + " s"));
         return command.answer(name, asked, request)
                 .completeOnTimeout(tooLate, PATIENCE_SECONDS, TimeUnit.SECONDS)
                 .thenApplyAsync(page -> json(200, page), BlockingWork.WRITER);

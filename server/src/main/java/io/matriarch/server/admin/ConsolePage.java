@@ -30,11 +30,12 @@ final class ConsolePage {
                 || console.password() != null
                 || request.remote().getAddress().isLoopbackAddress();
         if (!console.isEnabled()) {
-            return done(HttpAnswer.text(404,
-                    "the console is disabled; set console.enabled=true in zoo.cfg to enable it\n"));
+            return done(HttpAnswer.text(
+                    404, "the console is disabled; set console.enabled=true in zoo.cfg to enable it\n"));
         } else if (!isSafe) {
             return done(HttpAnswer.text(
-                    403, "the console accepts plaintext requests only from localhost; set console.passwordPath"
+                    403,
+                    "the console accepts plaintext requests only from localhost; set console.passwordPath"
                             + " or enable TLS\n"));
         } else if (request.path().equals(PATH)) {
             return done(HttpAnswer.text(308, "").with("Location", PATH + "/"));
@@ -55,8 +56,9 @@ final class ConsolePage {
             Iterator<AdminPage> found = ServiceLoader.load(AdminPage.class).iterator();
             if (client == null || !found.hasNext()) {
                 return new Absent(
-                        client == null ? "the built-in console needs a plaintext client port, and this server"
-                                + " has none" : "this application does not include the console");
+                        client == null
+                                ? "the built-in console needs a plaintext client port, and this server" + " has none"
+                                : "this application does not include the console");
             }
             HostPort here = client.host().equals("0.0.0.0") ? new HostPort("127.0.0.1", client.port()) : client;
             open = found.next()

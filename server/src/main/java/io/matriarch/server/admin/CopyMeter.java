@@ -15,8 +15,8 @@ final class CopyMeter {
 
     CopyMeter(Metrics metrics) {
         snapshotErrors = metrics.counter("snapshot_error_count", "HTTP snapshot requests that failed");
-        snapshotsTooSoon = metrics.counter(
-                "snapshot_rate_limited_count", "HTTP snapshot requests rejected by the rate limit");
+        snapshotsTooSoon =
+                metrics.counter("snapshot_rate_limited_count", "HTTP snapshot requests rejected by the rate limit");
         restoreErrors = metrics.counter("restore_error_count", "HTTP restore requests that failed");
         restoresTooSoon =
                 metrics.counter("restore_rate_limited_count", "HTTP restore requests rejected by the rate limit");

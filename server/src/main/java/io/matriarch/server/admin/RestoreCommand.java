@@ -61,8 +61,8 @@ final class RestoreCommand {
         ServerId leader = status.leader();
         Member member = leader == null ? null : status.configuration().member(leader);
         String where = member == null ? "the leader" : "the leader, server " + leader + " at " + hostOf(member);
-        return DatabaseCommands.error(409, NAME, "only the leader can restore a database; send the request to "
-                + where);
+        return DatabaseCommands.error(
+                409, NAME, "only the leader can restore a database; send the request to " + where);
     }
 
     private static String hostOf(Member member) {

@@ -146,8 +146,8 @@ public final class ClientPort {
                 backlog,
                 channel -> accept(channel, false),
                 isUnified ? null : this::accept);
-        this.secure = new ClientSocket(
-                transport, events, "TLS client port", backlog, channel -> accept(channel, true), null);
+        this.secure =
+                new ClientSocket(transport, events, "TLS client port", backlog, channel -> accept(channel, true), null);
         transport
                 .loop()
                 .scheduleWithFixedDelay(

@@ -79,7 +79,8 @@ final class AccessMeanings {
         ClientSasl sasl = config.clientAccess().sasl();
         return sasl == null
                 ? "has no effect: SASL authentication of clients is disabled"
-                : "the principal zk/host@REALM appears in ACLs as " + sasl.names().idOf("zk/host@REALM", "REALM");
+                : "the principal zk/host@REALM appears in ACLs as "
+                        + sasl.names().idOf("zk/host@REALM", "REALM");
     }
 
     private static String required(ServerConfig config) {

@@ -69,8 +69,9 @@ final class ApacheFlags {
                     .add(shown + "Matriarch does not read options from here, so it would serve clients that this"
                             + " setting rejects; move it to JVMFLAGS");
         } else if (ConfigKeys.isSupported(key) || PLAIN.matcher(name).matches()) {
-            settings.warnings().add(shown + "has no effect because Matriarch does not read options from here; move"
-                    + " it to JVMFLAGS");
+            settings.warnings()
+                    .add(shown + "has no effect because Matriarch does not read options from here; move"
+                            + " it to JVMFLAGS");
         }
     }
 }

@@ -83,8 +83,9 @@ final class AuthenticationReader {
         }
         if (schemes.has(own.name())
                 || Set.of("world", "auth", "super", SASL, "x509", "ensemble").contains(own.name())) {
-            settings.add(key, "the scheme " + own.name() + " is already registered; give the new scheme a different"
-                    + " name");
+            settings.add(
+                    key,
+                    "the scheme " + own.name() + " is already registered; give the new scheme a different" + " name");
             return;
         }
         schemes = schemes.with(own.name(), own.acl());
@@ -101,8 +102,10 @@ final class AuthenticationReader {
             MessageDigest.getInstance(name);
             return name;
         } catch (NoSuchAlgorithmException e) {
-            settings.add(ALGORITHM, "this JVM does not support that digest algorithm; SHA1, SHA-256 and SHA-512 are"
-                    + " always available");
+            settings.add(
+                    ALGORITHM,
+                    "this JVM does not support that digest algorithm; SHA1, SHA-256 and SHA-512 are"
+                            + " always available");
             return null;
         }
     }
@@ -132,8 +135,10 @@ final class AuthenticationReader {
             String remedy = scheme.equals(SASL)
                     ? "add authProvider.sasl=" + APACHE_CLASSES + "SASLAuthenticationProvider"
                     : "use a scheme that is configured";
-            settings.add(key, "no client could authenticate with " + scheme + ", because that scheme is not"
-                    + " configured; " + remedy);
+            settings.add(
+                    key,
+                    "no client could authenticate with " + scheme + ", because that scheme is not" + " configured; "
+                            + remedy);
         } else if (scheme.equals(SASL) && values.clientSasl == null) {
             settings.add(
                     key,

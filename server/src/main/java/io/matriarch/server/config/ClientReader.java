@@ -80,8 +80,9 @@ final class ClientReader {
             return null;
         }
         if (!settings.textOr("ssl.authProvider", "x509").equals("x509")) {
-            settings.add("ssl.authProvider", "must be x509 or unset: certificates are validated only against"
-                    + " ssl.trustStore");
+            settings.add(
+                    "ssl.authProvider",
+                    "must be x509 or unset: certificates are validated only against" + " ssl.trustStore");
         }
         // Compat: ZooKeeper reads the files for each connection, regardless of client.certReload.
         QuorumTls keys = new TlsReader(settings, QuorumTls.Use.CLIENTS).read(true, isUnified, true);

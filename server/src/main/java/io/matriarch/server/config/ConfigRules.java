@@ -37,8 +37,8 @@ final class ConfigRules {
         new PortRules(values, complaints).check();
         for (String word : values.fourLetterWords) {
             if (!word.equals("*") && word.length() != 4) {
-                complaints.add("4lw.commands.whitelist", "'" + word + "' is not a four-letter word; use * to allow"
-                        + " all");
+                complaints.add(
+                        "4lw.commands.whitelist", "'" + word + "' is not a four-letter word; use * to allow" + " all");
             }
         }
     }

@@ -74,8 +74,9 @@ final class DirectoryRules {
             complaints.addDirectory(key, dir + " exists and is not a directory");
         } else if (!isUsable.test(dir)) {
             complaints.addDirectory(
-                    key, "this process has no read and write permission for " + dir + "; change its owner to the user that runs"
-                            + " the server");
+                    key,
+                    "this process has no read and write permission for " + dir
+                            + "; change its owner to the user that runs" + " the server");
         }
     }
 

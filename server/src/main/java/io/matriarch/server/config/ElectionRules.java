@@ -83,7 +83,8 @@ final class ElectionRules {
                 .distinct()
                 .toList();
         if (ports.size() > 1) {
-            refuse("requires the same election port on all servers, each on a separate host; the server lines use " + ports);
+            refuse("requires the same election port on all servers, each on a separate host; the server lines use "
+                    + ports);
         }
     }
 

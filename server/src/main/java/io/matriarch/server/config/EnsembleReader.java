@@ -35,8 +35,8 @@ final class EnsembleReader {
         if (settings.memberSettings().isEmpty()) {
             if (!mayBeAlone) {
                 settings.add(
-                        "standaloneEnabled", "an ensemble needs at least one server line; add one, or set this key"
-                                + " to true");
+                        "standaloneEnabled",
+                        "an ensemble needs at least one server line; add one, or set this key" + " to true");
             }
             own.readStandalone(null);
         } else if (isOneParticipantAlone() && mayBeAlone) {
@@ -137,8 +137,8 @@ final class EnsembleReader {
             if (client != null && client.host().equals(ClientReader.ANY_HOST)) {
                 settings.warn(
                         "server." + member.sid(),
-                        "clients that read /zookeeper/config will see the address " + client.host() + ":" + client.port()
-                                + "; add the host before the client port on every server line");
+                        "clients that read /zookeeper/config will see the address " + client.host() + ":"
+                                + client.port() + "; add the host before the client port on every server line");
                 return;
             }
         }

@@ -27,8 +27,8 @@ final class EnsembleRules {
         }
         if (!hasParticipant) {
             complaints.add(
-                    "server." + values.members.get(0).sid(), "all members are observers; at least one must be a"
-                            + " participant");
+                    "server." + values.members.get(0).sid(),
+                    "all members are observers; at least one must be a" + " participant");
         }
         if (!sids.contains(values.self)) {
             complaints.add("myid", "this server's id " + values.self + " has no server." + values.self + " line");

@@ -48,8 +48,9 @@ final class FilesReader {
         } else if (ConfigKeys.isMembership(key)) {
             settings.addMember(setting);
         } else if (isDynamic) {
-            settings.problems().add(setting.problem("a dynamic configuration file can contain only server., group"
-                    + " and weight keys"));
+            settings.problems()
+                    .add(setting.problem(
+                            "a dynamic configuration file can contain only server., group" + " and weight keys"));
         } else if (ConfigKeys.isSupported(key)) {
             settings.add(setting);
         } else {
@@ -99,8 +100,8 @@ final class FilesReader {
         }
         if (!settings.memberSettings().isEmpty()) {
             settings.add(
-                    "dynamicConfigFile", "server lines must be either in this file or in the dynamic configuration"
-                            + " file, not in both");
+                    "dynamicConfigFile",
+                    "server lines must be either in this file or in the dynamic configuration" + " file, not in both");
         }
         if (!readFile(file, true)) {
             return;
@@ -118,8 +119,9 @@ final class FilesReader {
             try {
                 values.configVersion = Long.parseUnsignedLong(suffix, 16);
             } catch (NumberFormatException e) {
-                settings.add("dynamicConfigFile", "the file name must end with the configuration version in"
-                        + " hexadecimal");
+                settings.add(
+                        "dynamicConfigFile",
+                        "the file name must end with the configuration version in" + " hexadecimal");
             }
         }
     }

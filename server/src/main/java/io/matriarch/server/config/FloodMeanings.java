@@ -13,7 +13,7 @@ final class FloodMeanings {
                 "globalOutstandingLimit",
                 c -> "above " + share(c)
                         + " outstanding requests, this server stops reading from clients that are waiting for a"
-                                + " response");
+                        + " response");
         meanings.put("request_throttle_max_requests", c -> {
             int most = rules(c).writesUnderWay();
             return most == 0
@@ -54,7 +54,7 @@ final class FloodMeanings {
                 ? "large requests are not throttled"
                 : "outstanding requests larger than " + KeyMeanings.bytes(rules.largeBytes()) + " are limited to "
                         + KeyMeanings.bytes(rules.largeBytesInAll()) + " in total; exceeding the limit closes the"
-                                + " connection";
+                        + " connection";
     }
 
     private static String handshakes(ServerConfig config) {

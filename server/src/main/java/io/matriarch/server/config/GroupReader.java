@@ -58,9 +58,8 @@ final class GroupReader {
         checkEveryParticipantIsGrouped(firstGroup);
         QuorumGroups read = new QuorumGroups(groups, weights);
         if (problems.size() == known && groups.values().stream().allMatch(group -> read.weightOf(group) == 0)) {
-            problems.add(
-                    firstGroup.problem("every group has weight 0, so no quorum is possible; give at least one"
-                            + " participant a weight above 0"));
+            problems.add(firstGroup.problem("every group has weight 0, so no quorum is possible; give at least one"
+                    + " participant a weight above 0"));
         }
         return problems.size() == known ? read : null;
     }
@@ -88,13 +87,14 @@ final class GroupReader {
         MemberConfig member = members.get(sid);
         Setting earlier = groupOf.putIfAbsent(sid, setting);
         if (!hasLine(sid)) {
-            problems.add(setting.problem("there is no line server." + sid + "; add it, or remove " + sid + " from this group"));
+            problems.add(setting.problem(
+                    "there is no line server." + sid + "; add it, or remove " + sid + " from this group"));
         } else if (member != null && !member.isParticipant()) {
-            problems.add(setting.problem("server " + sid + " is an observer and does not vote; remove it from this"
-                    + " group"));
+            problems.add(setting.problem(
+                    "server " + sid + " is an observer and does not vote; remove it from this" + " group"));
         } else if (earlier != null) {
-            problems.add(setting.problem("server " + sid + " is already in " + earlier.key() + " on line " + earlier.line()
-                    + "; a server can be in only one group"));
+            problems.add(setting.problem("server " + sid + " is already in " + earlier.key() + " on line "
+                    + earlier.line() + "; a server can be in only one group"));
         } else {
             return true;
         }
@@ -137,7 +137,7 @@ final class GroupReader {
             if (member.isParticipant() && !groupOf.containsKey(member.sid())) {
                 problems.add(firstGroup.problem("server " + member.sid()
                         + " is in no group; put every participant in a group, with weight 0 if its vote should not"
-                                + " count"));
+                        + " count"));
             }
         }
     }

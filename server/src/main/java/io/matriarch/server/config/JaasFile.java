@@ -44,7 +44,8 @@ final class JaasFile {
         if (entry == null) {
             settings.add(
                     key,
-                    "section " + name + " is missing from the JAAS file; start the server with -D" + OPTION + "=FILE, where FILE has that"
+                    "section " + name + " is missing from the JAAS file; start the server with -D" + OPTION
+                            + "=FILE, where FILE has that"
                             + " section"
                             + hintAtMark());
             return null;
@@ -83,7 +84,8 @@ final class JaasFile {
     void complainOfUnread(SecurityException e) {
         settings.add(
                 key,
-                "the JAAS file set by -D" + OPTION + " cannot be read: " + withoutQuote(String.valueOf(e.getMessage())));
+                "the JAAS file set by -D" + OPTION + " cannot be read: "
+                        + withoutQuote(String.valueOf(e.getMessage())));
     }
 
     static boolean isKerberos(AppConfigurationEntry entry) {
@@ -128,8 +130,9 @@ final class JaasFile {
             settings.add(key, "keyTab " + path + " of section " + name + " of the JAAS file cannot be read");
         }
         if (needsKeys && !"true".equalsIgnoreCase(String.valueOf(options.get("storeKey")))) {
-            settings.add(key, "section " + name + " of the JAAS file needs storeKey=true to accept incoming"
-                    + " connections");
+            settings.add(
+                    key,
+                    "section " + name + " of the JAAS file needs storeKey=true to accept incoming" + " connections");
         }
     }
 }

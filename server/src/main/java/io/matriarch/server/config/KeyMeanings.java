@@ -105,18 +105,21 @@ final class KeyMeanings {
                         ? "transaction logs are stored with the snapshots; a dedicated disk makes writes faster"
                         : "transaction logs are in "
                                 + c.dataLogDir().toAbsolutePath().normalize().resolve("version-2"));
-        put("snapCount", c -> "a snapshot is taken after " + c.snapCount() / 2 + " to " + c.snapCount() + " transactions");
+        put(
+                "snapCount",
+                c -> "a snapshot is taken after " + c.snapCount() / 2 + " to " + c.snapCount() + " transactions");
         put("snapSizeLimitInKb", c -> {
             long most = c.storage().maxBytesBetweenSnapshots();
             return most <= 0
                     ? "the size of the transaction log does not trigger snapshots"
-                    : "a snapshot is taken after " + bytes(most / 2) + " to " + bytes(most) + " of transaction log at the"
-                            + " latest";
+                    : "a snapshot is taken after " + bytes(most / 2) + " to " + bytes(most)
+                            + " of transaction log at the" + " latest";
         });
         put("txnLogSizeLimitInKb", c -> {
             long most = c.storage().maxLogFileBytes();
-            return most <= 0 ? "a new log file is started with each snapshot" : "a new log file is started when the current one"
-                    + " reaches " + bytes(most) + " or more";
+            return most <= 0
+                    ? "a new log file is started with each snapshot"
+                    : "a new log file is started when the current one" + " reaches " + bytes(most) + " or more";
         });
         put("preAllocSize", c -> "a log file grows by " + bytes(c.preAllocBytes()) + " at most");
         put(
@@ -160,12 +163,12 @@ final class KeyMeanings {
     }
 
     private static void clients() {
-        put("clientPort", c -> c.clientAddress().map(KeyMeanings::clientPort).orElse("there is no plaintext client"
-                + " port"));
         put(
-                "clientPortAddress",
-                c -> c.clientAddress().map(at -> "clients connect to " + at).orElse("there is no plaintext client"
-                        + " port"));
+                "clientPort",
+                c -> c.clientAddress().map(KeyMeanings::clientPort).orElse("there is no plaintext client" + " port"));
+        put("clientPortAddress", c -> c.clientAddress()
+                .map(at -> "clients connect to " + at)
+                .orElse("there is no plaintext client" + " port"));
         put(
                 "clientPortListenBacklog",
                 c -> c.clientPortListenBacklog() < 0
@@ -269,9 +272,7 @@ final class KeyMeanings {
     private static void znodes() {
         put(
                 "skipACL",
-                c -> c.znodes().aclChecks() == AclChecks.SKIPPED
-                        ? "ACLs are not enforced"
-                        : "ACLs are enforced");
+                c -> c.znodes().aclChecks() == AclChecks.SKIPPED ? "ACLs are not enforced" : "ACLs are enforced");
         put(
                 "extendedTypesEnabled",
                 c -> c.znodes().grantsTtl()
@@ -305,7 +306,8 @@ final class KeyMeanings {
     private static String adminPort(ServerConfig config) {
         AdminSettings admin = config.admin();
         return admin.isEnabled()
-                ? "admin commands are served over HTTP at " + new HostPort(admin.host(), admin.port()) + admin.commandUrl()
+                ? "admin commands are served over HTTP at " + new HostPort(admin.host(), admin.port())
+                        + admin.commandUrl()
                 : "the admin port is disabled";
     }
 

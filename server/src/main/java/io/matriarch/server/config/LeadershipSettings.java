@@ -46,8 +46,9 @@ public record LeadershipSettings(HeartbeatConfig heartbeat, Standing standing, E
         int priority = settings.number(PRIORITY_KEY, 0);
         boolean isRight = priority >= 0 && priority <= Standing.MAX_PRIORITY;
         if (!isRight) {
-            settings.add(PRIORITY_KEY, "must be from 0 to " + Standing.MAX_PRIORITY + "; a higher value is preferred"
-                    + " as leader");
+            settings.add(
+                    PRIORITY_KEY,
+                    "must be from 0 to " + Standing.MAX_PRIORITY + "; a higher value is preferred" + " as leader");
         }
         return new Standing(isRight ? priority : 0, settings.isTrue(STANDS_KEY, true));
     }
@@ -63,8 +64,8 @@ public record LeadershipSettings(HeartbeatConfig heartbeat, Standing standing, E
         if (min < LEAST_MILLIS || max < min) {
             settings.add(
                     settings.has(MIN_KEY) ? MIN_KEY : MAX_KEY,
-                    "must be at least " + LEAST_MILLIS + " ms, and " + MAX_KEY + " must not be less than " + MIN_KEY + "; "
-                            + MAX_KEY + "=0 disables fast heartbeats");
+                    "must be at least " + LEAST_MILLIS + " ms, and " + MAX_KEY + " must not be less than " + MIN_KEY
+                            + "; " + MAX_KEY + "=0 disables fast heartbeats");
             return usual;
         }
         return new HeartbeatConfig(min, max);

@@ -56,8 +56,9 @@ final class MemberMeanings {
                 c -> c.isReconfigEnabled()
                         ? "dynamic reconfiguration is enabled; a membership change rewrites this file"
                         : "changing the membership requires editing this file and restarting");
-        putForMember("oraclePath", c -> "this file decides whether this server can continue alone while the other is"
-                + " unreachable");
+        putForMember(
+                "oraclePath",
+                c -> "this file decides whether this server can continue alone while the other is" + " unreachable");
         put(
                 LeadershipSettings.PRIORITY_KEY,
                 c -> "among equally up-to-date servers, the one with the highest priority leads; this server has "
@@ -94,8 +95,7 @@ final class MemberMeanings {
         putForMember(ElectionRules.KEY, c -> switch (c.leadership().algorithm()) {
             case POLLS -> "each server polls the others for their votes, over UDP on the quorum port";
             case DATAGRAMS -> "votes are sent over UDP on the election port";
-            case CHALLENGED_DATAGRAMS ->
-                "votes are sent over UDP on the election port and must echo a challenge";
+            case CHALLENGED_DATAGRAMS -> "votes are sent over UDP on the election port and must echo a challenge";
             case FAST -> "fast leader election, over TCP on the election port";
         });
         putForMember("cnxTimeout", c -> KeyMeanings.time(c.connectTimeoutMillis()) + " to connect to another server");
@@ -124,8 +124,9 @@ final class MemberMeanings {
             return "connections between servers use plaintext";
         }
         String certificates = tls.clientAuth() == ClientAuth.NEED ? ", with mutual certificate authentication" : "";
-        return (tls.isSpoken() ? "connections between servers are encrypted" : "outgoing connections to other servers use"
-                + " plaintext")
+        return (tls.isSpoken()
+                        ? "connections between servers are encrypted"
+                        : "outgoing connections to other servers use" + " plaintext")
                 + (tls.isUnified() ? "; both TLS and plaintext are accepted" : "")
                 + certificates;
     }
@@ -147,7 +148,7 @@ final class MemberMeanings {
                         ? "a server that lags by more than the transactions in memory receives a snapshot"
                         : "a lagging server is synchronized from the log if it missed at most "
                                 + c.replication().snapshotSizeFactor() + " times the snapshot size, otherwise from a"
-                                        + " snapshot");
+                                + " snapshot");
         put(
                 "testingonly.lastCounter",
                 c -> "for tests: an epoch ends after "
@@ -162,7 +163,7 @@ final class MemberMeanings {
                 "observerMaster.sizeLimit",
                 c -> "an observer's synchronization restarts if more than "
                         + KeyMeanings.bytes(c.observers().core().heldBackBytes()) + " of writes are committed during"
-                                + " it");
+                        + " it");
         putForMember(
                 "observer.reconnectDelayMs",
                 c -> "an observer waits up to "

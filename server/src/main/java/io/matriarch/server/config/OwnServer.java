@@ -133,8 +133,8 @@ final class OwnServer {
         if (fixed != null && !isRepeated) {
             settings.add(
                     "server." + own.sid(),
-                    "its client address conflicts with clientPort and clientPortAddress, " + fixed.host() + ":" + fixed.port()
-                            + "; keep only one of them");
+                    "its client address conflicts with clientPort and clientPortAddress, " + fixed.host() + ":"
+                            + fixed.port() + "; keep only one of them");
         }
         values.clientAddress = part;
     }

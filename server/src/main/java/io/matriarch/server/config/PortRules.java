@@ -96,7 +96,8 @@ final class PortRules {
                 boolean isSameLine = added.key.equals(other.key);
                 complaints.add(
                         added.key,
-                        added.what + " " + added.port + " is already " + (isSameLine ? "its own" : "the") + " " + other.what
+                        added.what + " " + added.port + " is already " + (isSameLine ? "its own" : "the") + " "
+                                + other.what
                                 + (isSameLine ? "" : " of " + other.key)
                                 + (added.machine.isEmpty() ? "" : " on " + added.machine)
                                 + "; ports on the same machine must differ");

@@ -31,7 +31,7 @@ final class ReconfigReader {
                     "reconfigEnabled",
                     "membership changes are saved in " + directory
                             + ", which is not writable by this process; change its owner to the user that runs the"
-                                    + " server");
+                            + " server");
         }
     }
 }

@@ -108,7 +108,7 @@ final class StorageReader {
                     key,
                     dir.resolve(DirectoryRules.VERSIONED)
                             + " does not exist and datadir.autocreate=false; create it if this is a new server, or"
-                                    + " mount its disk");
+                            + " mount its disk");
         }
     }
 }

@@ -17,7 +17,8 @@ import java.util.function.Consumer;
  * Sends an open file as a response body, one chunk after the socket has accepted the previous one. Chunks are read in the background, so
  * that a slow disk does not block the HTTP thread.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // failures are reported through the channel, or affect only closing the file
+@SuppressWarnings(
+        "FutureReturnValueIgnored") // failures are reported through the channel, or affect only closing the file
 final class FileAnswer {
     private static final int PIECE_BYTES = 256 * 1024;
 

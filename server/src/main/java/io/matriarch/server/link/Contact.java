@@ -47,8 +47,8 @@ public final class Contact {
     public void hungUp(HostPort address) {
         isQuiet = false;
         obstacles.putIfAbsent(
-                address, new Obstacle(Obstacle.Kind.HUNG_UP, address
-                        + " accepts connections and closes them immediately"));
+                address,
+                new Obstacle(Obstacle.Kind.HUNG_UP, address + " accepts connections and closes them immediately"));
     }
 
     /** Records a new connection to {@code address}, on which nothing has been received yet. */

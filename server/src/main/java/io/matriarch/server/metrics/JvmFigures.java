@@ -90,7 +90,12 @@ public final class JvmFigures {
                 "pool",
                 buffers,
                 BufferPoolMXBean::getTotalCapacity);
-        gauges("jvm_buffer_pool_used_buffers", "buffers in an off-heap buffer pool", "pool", buffers, BufferPoolMXBean::getCount);
+        gauges(
+                "jvm_buffer_pool_used_buffers",
+                "buffers in an off-heap buffer pool",
+                "pool",
+                buffers,
+                BufferPoolMXBean::getCount);
     }
 
     private void usage(String prefix, String help, String label, Map<String, MemoryUsage> usages) {
@@ -112,7 +117,10 @@ public final class JvmFigures {
             samples.add(new Sample(Map.of("gc", collector.getName()), new Spread(runs)));
         }
         families.add(new Family(
-                "jvm_gc_collection_seconds", Family.Type.TOTALS, "time spent in a garbage collector, in seconds", samples));
+                "jvm_gc_collection_seconds",
+                Family.Type.TOTALS,
+                "time spent in a garbage collector, in seconds",
+                samples));
     }
 
     private void threads(ThreadMXBean threads) {
@@ -120,10 +128,7 @@ public final class JvmFigures {
         gauge("jvm_threads_daemon", "live daemon threads", threads.getDaemonThreadCount());
         gauge("jvm_threads_peak", "peak number of live threads", threads.getPeakThreadCount());
         counter("jvm_threads_started_total", "threads started", threads.getTotalStartedThreadCount());
-        gauge(
-                "jvm_threads_deadlocked",
-                "deadlocked threads",
-                lengthOf(threads.findDeadlockedThreads()));
+        gauge("jvm_threads_deadlocked", "deadlocked threads", lengthOf(threads.findDeadlockedThreads()));
         gauge(
                 "jvm_threads_deadlocked_monitor",
                 "threads deadlocked on object monitors",
@@ -157,8 +162,8 @@ public final class JvmFigures {
         version.put("version", System.getProperty("java.runtime.version", "unknown"));
         version.put("vendor", System.getProperty("java.vm.vendor", "unknown"));
         version.put("runtime", System.getProperty("java.runtime.name", "unknown"));
-        families.add(new Family(
-                "jvm_info", Family.Type.GAUGE, "Java version", List.of(new Sample(version, new Amount(1)))));
+        families.add(
+                new Family("jvm_info", Family.Type.GAUGE, "Java version", List.of(new Sample(version, new Amount(1)))));
         gauge(
                 "process_start_time_seconds",
                 "process start time, in seconds since the Unix epoch",
@@ -183,7 +188,10 @@ public final class JvmFigures {
             if (words[0].equals("VmSize:")) {
                 gauge("process_virtual_memory_bytes", "virtual memory size, in bytes", Long.parseLong(words[1]) * 1024);
             } else if (words[0].equals("VmRSS:")) {
-                gauge("process_resident_memory_bytes", "resident memory size, in bytes", Long.parseLong(words[1]) * 1024);
+                gauge(
+                        "process_resident_memory_bytes",
+                        "resident memory size, in bytes",
+                        Long.parseLong(words[1]) * 1024);
             }
         }
     }

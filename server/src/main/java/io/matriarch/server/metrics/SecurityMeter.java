@@ -25,8 +25,7 @@ public final class SecurityMeter {
         this.metrics = metrics;
         metrics.gauge("auth_failed_count", "failed client authentication attempts", failures::value);
         metrics.gauge("non_mtls_local_conn_count", "plaintext connections from this machine", clearLocal::value);
-        metrics.gauge(
-                "non_mtls_remote_conn_count", "plaintext connections from other machines", clearRemote::value);
+        metrics.gauge("non_mtls_remote_conn_count", "plaintext connections from other machines", clearRemote::value);
     }
 
     /** Records a plaintext connection to a client port. */

@@ -141,7 +141,8 @@ final class RehearsedEnsemble {
         if (!runs(() -> named.status().role() == PeerState.LEADING)) {
             return false;
         }
-        clients.forEach(this::writesAgain); // these writes arrive during the transfer, so they wait and are forwarded again
+        clients.forEach(
+                this::writesAgain); // these writes arrive during the transfer, so they wait and are forwarded again
         long asked = 2L * clients.size();
         return runs(() -> areAllServing() && writesAnswered >= before + asked);
     }

@@ -39,8 +39,8 @@ final class Kerberos {
                         throw new UnsupportedCallbackException(callbacks[0]);
                     });
             if (client == null) {
-                throw new SaslException("this JVM does not support the SASL mechanism GSSAPI (module"
-                        + " jdk.security.jgss)");
+                throw new SaslException(
+                        "this JVM does not support the SASL mechanism GSSAPI (module" + " jdk.security.jgss)");
             }
             return client;
         });
@@ -59,8 +59,8 @@ final class Kerberos {
             SaslServer server = Sasl.createSaslServer(
                     MECHANISM, parts[0], parts[1], Map.of(), callbacks -> authorize(callbacks, authorizer, claim));
             if (server == null) {
-                throw new SaslException("this JVM does not support the SASL mechanism GSSAPI (module"
-                        + " jdk.security.jgss)");
+                throw new SaslException(
+                        "this JVM does not support the SASL mechanism GSSAPI (module" + " jdk.security.jgss)");
             }
             return server;
         });

@@ -26,8 +26,8 @@ final class KerberosFailure {
                         + " export the keytab again");
         REMEDIES.put("Invalid argument (400)", "the ticket is for a principal that is not in this server's keytab");
         REMEDIES.put(
-                "Cannot find key of appropriate type", "the keytab has no key of the ticket's encryption type;"
-                        + " export the keytab again");
+                "Cannot find key of appropriate type",
+                "the keytab has no key of the ticket's encryption type;" + " export the keytab again");
         REMEDIES.put("Failed to find any Kerberos tgt", "there is no valid ticket; check the JAAS file");
         REMEDIES.put("Cannot locate KDC", "set the KDC in krb5.conf (-Djava.security.krb5.conf)");
         REMEDIES.put("Cannot locate default realm", "set the default realm in krb5.conf (-Djava.security.krb5.conf)");

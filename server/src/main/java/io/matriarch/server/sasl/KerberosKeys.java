@@ -51,8 +51,7 @@ final class KerberosKeys implements Dialogue.Login {
                 section,
                 new Subject(),
                 callbacks -> {
-                    throw new UnsupportedCallbackException(
-                            callbacks[0], "cannot prompt for a password; use a keytab");
+                    throw new UnsupportedCallbackException(callbacks[0], "cannot prompt for a password; use a keytab");
                 },
                 new Configuration() {
                     @Override

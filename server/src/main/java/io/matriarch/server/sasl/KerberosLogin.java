@@ -48,8 +48,8 @@ final class KerberosLogin implements Dialogue.Login {
             subject = fresh;
             return fresh;
         } catch (LoginException e) {
-            String why = "Kerberos login failed for section " + section + " of the JAAS file: "
-                    + KerberosFailure.explain(e);
+            String why =
+                    "Kerberos login failed for section " + section + " of the JAAS file: " + KerberosFailure.explain(e);
             if (known == null || ticket == null || partOver(ticket) >= 1) {
                 throw new SaslException(why, e);
             }

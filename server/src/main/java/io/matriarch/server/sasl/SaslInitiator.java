@@ -38,7 +38,8 @@ final class SaslInitiator extends SaslStage {
                         () -> dialogue.answer(token),
                         answer -> send(context, AuthPacket.Status.IN_PROGRESS, answer));
             case SUCCESS -> conclude(context, token);
-            case ERROR -> refuse("it rejected this server's " + dialogue.user() + "; check its log and both JAAS files");
+            case ERROR ->
+                refuse("it rejected this server's " + dialogue.user() + "; check its log and both JAAS files");
         }
     }
 

@@ -82,8 +82,9 @@ public final class ClientTls {
         OtherSide client = new OtherSide(
                 "a client at " + Handshakes.hostOf(channel),
                 true,
-                isUnified ? UNIFIED_REMEDY : "set zookeeper.client.secure=true on the client, or connect it to"
-                        + " clientPort",
+                isUnified
+                        ? UNIFIED_REMEDY
+                        : "set zookeeper.client.secure=true on the client, or connect it to" + " clientPort",
                 shown -> objection(shown, channel));
         handshakes.accept(channel, isUnified, steps, client, passage);
     }

@@ -77,7 +77,8 @@ final class HandshakeFailure {
         if (text.contains("Empty client certificate chain")) {
             return "it presented no certificate signed by a CA in the trust store "
                     + config.trustStore().location()
-                    + "; add its issuer to the trust store, or configure it with " + config.use().key("keyStore.location");
+                    + "; add its issuer to the trust store, or configure it with "
+                    + config.use().key("keyStore.location");
         }
         if (isHangUpItself(cause)) {
             return "it closed the connection during the handshake; check its log, and that it accepts TLS"

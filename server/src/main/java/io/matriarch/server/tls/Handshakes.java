@@ -125,8 +125,8 @@ final class Handshakes {
             } else {
                 // Plaintext clients are logged only when they start a session, so that health probes cause no warnings.
                 if (config.use() == QuorumTls.Use.SERVERS) {
-                    warnings.warn("accepted a plaintext connection from " + other.name() + "; "
-                            + other.clearTextRemedy());
+                    warnings.warn(
+                            "accepted a plaintext connection from " + other.name() + "; " + other.clearTextRemedy());
                 }
                 pass(channel, passage);
             }
@@ -136,10 +136,9 @@ final class Handshakes {
     @SuppressWarnings("FutureReturnValueIgnored") // the result of closing a rejected connection does not matter
     private void turnAway(Channel channel, HandshakeMeter counted, Gate.Passage passage) {
         counted.refused();
-        warnings.warn(
-                limit + " client TLS handshakes are in progress, the maximum that"
-                        + " netty.server.outstandingHandshake.limit allows; additional connections are closed, and"
-                        + " the clients retry");
+        warnings.warn(limit + " client TLS handshakes are in progress, the maximum that"
+                + " netty.server.outstandingHandshake.limit allows; additional connections are closed, and"
+                + " the clients retry");
         passage.refused("too many TLS handshakes are in progress");
         channel.close();
     }
@@ -266,8 +265,9 @@ final class Handshakes {
     private void reload() {
         String outcome;
         try {
-            outcome =
-                    context.reloadIfChanged() ? "reloaded the changed key and trust stores; new connections use them" : "";
+            outcome = context.reloadIfChanged()
+                    ? "reloaded the changed key and trust stores; new connections use them"
+                    : "";
         } catch (TlsException e) {
             outcome = e.getMessage() + "; the previous keys and certificates remain in use";
         }

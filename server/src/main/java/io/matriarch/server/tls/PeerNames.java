@@ -30,8 +30,8 @@ final class PeerNames {
         }
         return "certificate of " + address + " is for " + names + ", not for the configured host " + address.host()
                 + " (" + literal + "); issue a certificate with this host as a subject alternative name, use one of"
-                        + " the certificate's names in the server line, or set"
-                        + " ssl.quorum.hostnameVerification=false";
+                + " the certificate's names in the server line, or set"
+                + " ssl.quorum.hostnameVerification=false";
     }
 
     /**
@@ -56,8 +56,8 @@ final class PeerNames {
         }
         return "certificate of the server that connected from " + literal + " is for " + names
                 + ", which matches neither a configured member nor that address; issue a certificate with the host"
-                        + " of a server line as a subject alternative name, or set"
-                        + " ssl.quorum.clientHostnameVerification=false";
+                + " of a server line as a subject alternative name, or set"
+                + " ssl.quorum.clientHostnameVerification=false";
     }
 
     /** Returns whether the certificate matches the reverse DNS name of the remote address. May block. */

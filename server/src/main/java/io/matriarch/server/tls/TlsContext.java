@@ -124,8 +124,9 @@ public final class TlsContext {
         try {
             return StoredKeys.read(file);
         } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
-            throw new TlsException(file + " cannot be used: " + e.getMessage() + "; check the file, its type and its"
-                    + " password", e);
+            throw new TlsException(
+                    file + " cannot be used: " + e.getMessage() + "; check the file, its type and its" + " password",
+                    e);
         }
     }
 

@@ -29,6 +29,7 @@ public final class Losses {
     }
 
     public String headline(long seconds) {
-        return "no lasting leader for " + seconds + " s: the leader was lost " + count + " times; most recent cause: " + last;
+        return "no lasting leader for " + seconds + " s: the leader was lost " + count + " times; most recent cause: "
+                + last;
     }
 }

@@ -57,7 +57,7 @@ final class ServerLists {
             }
         }
         MemberAddress first = member.addresses().get(0);
-        return "it reports election port " + port + ", but this server's list has " + first.electionPort() 
+        return "it reports election port " + port + ", but this server's list has " + first.electionPort()
                 + (first.quorumPort() == port ? ": the quorum and election ports are swapped" : "");
     }
 

@@ -140,7 +140,8 @@ final class WaitReport {
             case LEADING ->
                 "elected, and not able to lead for " + seconds + " s: " + needed() + " are needed, and "
                         + (status.learners() == 0 ? "no other server has" : "only " + status.learners() + " more have")
-                        + " joined this server; the other servers must be able to reach its quorum port" + ownQuorumPort();
+                        + " joined this server; the other servers must be able to reach its quorum port"
+                        + ownQuorumPort();
             case FOLLOWING, OBSERVING ->
                 "not up to date for " + seconds + " s: server " + status.leader()
                         + " is the leader, and this server is still synchronizing (" + status.phase()
@@ -163,8 +164,10 @@ final class WaitReport {
         if (there.isEmpty()) {
             return needed() + " are needed, and no reachable voter has a database";
         }
-        String present = there.size() == 1 ? "only server " + there.get(0) + " is available" : heard() + " are available";
-        return needed() + " are needed, and " + present + (isQuorumThere() ? ", but they do not agree on a leader" : "");
+        String present =
+                there.size() == 1 ? "only server " + there.get(0) + " is available" : heard() + " are available";
+        return needed() + " are needed, and " + present
+                + (isQuorumThere() ? ", but they do not agree on a leader" : "");
     }
 
     /** Returns the voter that reports itself as the leader, or null if there is none. */
@@ -209,7 +212,7 @@ final class WaitReport {
         if (foreign != null) {
             return "it belongs to another ensemble, " + foreign + ", and this server belongs to "
                     + status.integrity().ensemble() + "; move version-2 aside on the servers whose data you want to"
-                            + " discard";
+                    + " discard";
         }
         Contact contact = election.with(voter);
         Obstacle obstacle = contact.obstacle(now);
@@ -267,7 +270,9 @@ final class WaitReport {
             case HUNG_UP ->
                 complaint == null ? text + "; check its log, and that no other program uses that port" : complaint;
             case SILENT ->
-                complaint == null ? text + "; it is hung, cannot reach this server, or is a different program" : complaint;
+                complaint == null
+                        ? text + "; it is hung, cannot reach this server, or is a different program"
+                        : complaint;
         };
     }
 

@@ -137,7 +137,9 @@ public final class WaitWatch {
 
     private void end(PeerStatus now) {
         if (hasWarned) {
-            String leader = now.role() == PeerState.LEADING ? "this server is the leader" : "server " + now.leader() + " is the leader";
+            String leader = now.role() == PeerState.LEADING
+                    ? "this server is the leader"
+                    : "server " + now.leader() + " is the leader";
             events.trace(new TraceEvent.Notice(
                     TraceEvent.Topic.ELECTION, "the wait is over after " + seconds() + " s: " + leader));
         }

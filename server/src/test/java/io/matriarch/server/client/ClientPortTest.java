@@ -183,8 +183,7 @@ class ClientPortTest {
 
             caller.out.writeInt(ServerConfig.DEFAULT_JUTE_MAX_BUFFER + 1);
             caller.out.flush();
-            assertThat(events.next(Event.LinkDown.class).reason())
-                    .contains("1048576 bytes", "jute.maxbuffer=1048575");
+            assertThat(events.next(Event.LinkDown.class).reason()).contains("1048576 bytes", "jute.maxbuffer=1048575");
             assertThat(caller.readAll()).isEmpty();
             assertThat(((TraceEvent.Warning) events.nextTrace()).text())
                     .contains("127.0.0.1:" + caller.socket.getLocalPort(), "1048576", "1048575", "-Djute.maxbuffer");

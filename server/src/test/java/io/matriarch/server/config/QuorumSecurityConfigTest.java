@@ -166,8 +166,10 @@ class QuorumSecurityConfigTest {
     void saslThatCannotWorkIsRefused() throws IOException {
         String on = "quorum.auth.enableSasl=true\n";
         assertRefused(on + "fips-mode=true\n", "DIGEST-MD5 is not allowed with fips-mode=true");
-        assertRefused("quorum.auth.serverRequireSasl=true\n", "serverRequireSasl=true: requires quorum.auth.enableSasl");
-        assertRefused("quorum.auth.learnerRequireSasl=true\n", "learnerRequireSasl=true: requires quorum.auth.enableSasl");
+        assertRefused(
+                "quorum.auth.serverRequireSasl=true\n", "serverRequireSasl=true: requires quorum.auth.enableSasl");
+        assertRefused(
+                "quorum.auth.learnerRequireSasl=true\n", "learnerRequireSasl=true: requires quorum.auth.enableSasl");
         assertRefused(on + "quorum.auth.serverRequireSasl=true\n", "or the servers reject each other");
         assertRefused(on + "quorum.auth.server.saslLoginContext=No\n", "section No is missing from the JAAS file");
         section("QuorumLearner", DIGEST, Map.of("username", "zoe"));

@@ -221,8 +221,8 @@ class ServerConfigTest {
                         new HostPort("zk1-b", 2888), new HostPort("fe80::1", 2889), new HostPort("zk1-a", 2890));
         assertThat(config.configText())
                 .startsWith("server.1=[fe80:0:0:0:0:0:0:1]:2889:3889|zk1-a:2890:3890|zk1-b:2888:3888:participant\n");
-        assertThatThrownBy(() -> read(text)).hasMessageContaining("multiple addresses separated by | require"
-                + " multiAddress");
+        assertThatThrownBy(() -> read(text))
+                .hasMessageContaining("multiple addresses separated by | require" + " multiAddress");
     }
 
     @Test
@@ -322,14 +322,13 @@ class ServerConfigTest {
                         cfg(15) + "server.5=e:1:2: this key is already set on line 14; ids must be unique",
                         cfg(16)
                                 + "weight.1=2: has no effect without groups; add group lines that list every"
-                                        + " participant, or remove this line",
+                                + " participant, or remove this line",
                         dir.resolve("zoo.cfg") + ": syncLimit is missing; an ensemble requires it, as a number of"
                                 + " ticks of at least 1",
                         dir.resolve("myid")
                                 + ":1: there is no line server.7; use the id of a server line, one of 1, 2, 3, 4, 5,"
-                                        + " or add that line on every server");
-        assertThat(refused)
-                .hasMessageStartingWith(file + " is invalid, 16 problems:" + System.lineSeparator() + "  ");
+                                + " or add that line on every server");
+        assertThat(refused).hasMessageStartingWith(file + " is invalid, 16 problems:" + System.lineSeparator() + "  ");
     }
 
     @Test
@@ -347,8 +346,8 @@ class ServerConfigTest {
         Path file = dir.resolve("zoo.cfg");
         Files.writeString(file, "clientPort=1\n");
         assertThatThrownBy(() -> new ConfigReader(file, key -> null).read())
-                .hasMessageContaining("dataDir: is missing; set it to the directory for snapshots and transaction"
-                        + " logs");
+                .hasMessageContaining(
+                        "dataDir: is missing; set it to the directory for snapshots and transaction" + " logs");
         assertThatThrownBy(() -> ServerConfig.load(dir.resolve("nothing.cfg")))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("nothing.cfg: cannot be read");

@@ -165,8 +165,8 @@ class ElectionLinksTest {
         long accepted = links.accepted(now, ORIGIN);
         links.opened(now, accepted, opening(TWO, ELSEWHERE));
 
-        assertThat(links.commands()).containsExactly(new LinkCommand.Close(accepted,
-                "connected with this server's own id 2"));
+        assertThat(links.commands())
+                .containsExactly(new LinkCommand.Close(accepted, "connected with this server's own id 2"));
     }
 
     @Test
@@ -304,8 +304,7 @@ class ElectionLinksTest {
         links.accepted(now, ORIGIN);
 
         assertThat(links.commands())
-                .containsExactly(
-                        new LinkCommand.Close(oldest, "evicted by a newer connection before its handshake"));
+                .containsExactly(new LinkCommand.Close(oldest, "evicted by a newer connection before its handshake"));
     }
 
     @Test
@@ -317,8 +316,8 @@ class ElectionLinksTest {
         now += 1000 * MILLI;
         links.timePassed(now);
 
-        assertThat(links.commands()).containsExactly(new LinkCommand.Close(silent,
-                "sent no handshake before the deadline"));
+        assertThat(links.commands())
+                .containsExactly(new LinkCommand.Close(silent, "sent no handshake before the deadline"));
     }
 
     @Test
@@ -331,8 +330,7 @@ class ElectionLinksTest {
         links.accepted(now, ORIGIN);
 
         assertThat(links.commands())
-                .containsExactly(
-                        new LinkCommand.Close(oldest, "evicted by a newer connection before its handshake"));
+                .containsExactly(new LinkCommand.Close(oldest, "evicted by a newer connection before its handshake"));
     }
 
     @Test

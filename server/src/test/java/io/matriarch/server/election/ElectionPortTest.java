@@ -115,9 +115,8 @@ class ElectionPortTest {
             events.next(Event.ElectionLinkUp.class);
         }
         assertThat(events.nextTrace().sentence())
-                .isEqualTo(
-                        "two servers call themselves server 3, one at 127.0.0.3 and one at 127.0.0.4; stop the"
-                                + " misconfigured server and give it a unique id in dataDir/myid");
+                .isEqualTo("two servers call themselves server 3, one at 127.0.0.3 and one at 127.0.0.4; stop the"
+                        + " misconfigured server and give it a unique id in dataDir/myid");
         for (Socket call : calls) {
             call.close();
         }

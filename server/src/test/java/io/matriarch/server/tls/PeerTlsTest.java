@@ -208,7 +208,8 @@ class PeerTlsTest {
                 isHungUpOn(learner);
             }
             assertThat(events.next(Event.LinkDown.class).reason())
-                    .contains("its certificate CN=unknown is not signed by a CA in the trust store " + trust.location());
+                    .contains(
+                            "its certificate CN=unknown is not signed by a CA in the trust store " + trust.location());
         }
     }
 

@@ -96,8 +96,8 @@ class RevocationTest {
         assertThat(objection(good, Revocation.OCSP)).isNull();
         assertThat(objection(bad, Revocation.OCSP)).startsWith("its certificate was revoked by CN=authority");
         // Only lists are wanted, and there is none.
-        assertThat(objection(asked, Revocation.CRL)).startsWith("cannot determine the revocation status of its"
-                + " certificate");
+        assertThat(objection(asked, Revocation.CRL))
+                .startsWith("cannot determine the revocation status of its" + " certificate");
     }
 
     @Test

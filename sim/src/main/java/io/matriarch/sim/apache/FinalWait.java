@@ -57,7 +57,8 @@ final class FinalWait {
     void consumed(int from, Word word) {
         Word before = lastWords.put(from, word);
         Word vote = agreed;
-        boolean hasSettled = before != null && before.state() != word.state(); // seed 12006195: the sender has become leader
+        boolean hasSettled =
+                before != null && before.state() != word.state(); // seed 12006195: the sender has become leader
         long nanos = server.around().now().nanos();
         boolean prolongs = nanos > lastNanos; // messages that arrived during a pause are read all at once (seed 630245)
         lastNanos = nanos;

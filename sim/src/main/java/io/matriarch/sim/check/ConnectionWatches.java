@@ -122,7 +122,7 @@ public final class ConnectionWatches {
                     Invariant.WATCH_BEFORE_REPLY,
                     operation + " gets a reply at " + Zxids.show(reply.zxid()) + " before the event for " + missed
                             + " of "
-                            + entry.getKey() + ", watched since " + Zxids.show(entry.getValue()) );
+                            + entry.getKey() + ", watched since " + Zxids.show(entry.getValue()));
         }
         arm(operation.request(), reply);
     }

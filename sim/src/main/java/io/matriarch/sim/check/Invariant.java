@@ -3,8 +3,7 @@ package io.matriarch.sim.check;
 /** The invariants that the simulator checks, with their rules in the specification. */
 public enum Invariant {
     ONE_LEADER_PER_EPOCH("ZAB-18.1, ZAB-18.2; ELECTION-8.13"),
-    ONE_LEADER_ANSWERS(
-            "ELECTION-8.1, docs/elections.md: a silent leader stops replying before another can lead"),
+    ONE_LEADER_ANSWERS("ELECTION-8.1, docs/elections.md: a silent leader stops replying before another can lead"),
     PREFIX_CONSISTENCY("ZAB-18.3, ZAB-18.5 to ZAB-18.8: all servers deliver the same transactions in the same order"),
     ONE_MEANING_PER_ZXID("ZAB-18.4, ZAB-18.19: a zxid identifies exactly one proposed transaction"),
     DURABILITY("ZAB-18.10: an acknowledged write is on the disks of a quorum"),
@@ -31,8 +30,7 @@ public enum Invariant {
     TIME_TO_LIVE("CLIENT-9.5: a TTL znode expires only if it has no children and was unchanged for its TTL"),
     SESSION_EXPIRY("ZAB-18.36: no session expires before its timeout"),
     SESSION_ANSWER("ZAB-18.35, CLIENT-3.2: a resumed session is alive, a refused one is not"),
-    LOCAL_SESSION(
-            "ZAB-12: a local session is served only by the server that created it"),
+    LOCAL_SESSION("ZAB-12: a local session is served only by the server that created it"),
     READ_ONLY("CLIENT-19, ZAB-D20: a server without a quorum acknowledges no write and changes nothing"),
     ONE_TRANSACTION_PER_REQUEST("ZAB-18.32: a request is executed at most once"),
     CLIENT_ORDER("ZAB-18.33, CLIENT-16: replies are in request order, and zxids never decrease"),
@@ -49,9 +47,8 @@ public enum Invariant {
     CONFIGURATION_STORED("ZAB-14: a configuration is on disk before its acknowledgment is sent"),
     VOTES_RISE("ELECTION-8.1, ELECTION-8.7: votes never decrease within a round, and rounds only on joining"),
     NO_INVENTED_VOTE("ELECTION-8.2: every vote was first cast by its candidate"),
-    DECISION_QUORUM(
-            "ELECTION-8.3, ELECTION-8.4: a decision needs a quorum of equal votes in one round,"
-                    + " or a LEADING notification from the leader"),
+    DECISION_QUORUM("ELECTION-8.3, ELECTION-8.4: a decision needs a quorum of equal votes in one round,"
+            + " or a LEADING notification from the leader"),
     VOTE_DURABLE("ELECTION-8.2: a server's vote for itself claims only durable history"),
     LEFT_ALONE("ELECTION-F10, ELECTION-8.18: no redundant notification prolongs a ZooKeeper server's finalize wait"),
     PEER_UNHARMED("ZAB-R6, ZAB-R9, ZAB-R10: Matriarch never causes a ZooKeeper learner to disconnect or exit"),
@@ -62,22 +59,18 @@ public enum Invariant {
             + " and only if reconfiguration is enabled"),
     CONFIGURATION_LABELLED("ELECTION-4.4: the first leader assigns a version to the initial configuration"),
     APPROACH_GIVEN_UP("ELECTION-F6: a server that cannot reach the elected leader restarts the election in time"),
-    UNREACHABLE_PASSED_OVER(
-            "ELECTION-8.15: a server does not immediately reelect a leader that it could not reach"),
-    LEADER_JOINED(
-            "ELECTION-3.8, ELECTION-7.1 (3537): a looking server joins a leader that a quorum reports following"),
+    UNREACHABLE_PASSED_OVER("ELECTION-8.15: a server does not immediately reelect a leader that it could not reach"),
+    LEADER_JOINED("ELECTION-3.8, ELECTION-7.1 (3537): a looking server joins a leader that a quorum reports following"),
     ELECTION_TIMED("ELECTION-7.1 (3479): the reported election time equals the time spent looking"),
     FORM_OF_WORDS("ELECTION-2.2, ELECTION-7.1 (1810): a notification has a version and the sender's configuration"),
-    LAST_WORD_TOLD(
-            "ELECTION-1.6, ELECTION-7.1 (481, 512): the latest notification is resent on a new connection"),
+    LAST_WORD_TOLD("ELECTION-1.6, ELECTION-7.1 (481, 512): the latest notification is resent on a new connection"),
     DATABASE_KEPT("ELECTION-7.2 (2678): a server reloads its database only after a truncation"),
     SNAPSHOT_COMMITTED("ZAB-D21: a snapshot contains only committed transactions"),
     NEW_EPOCH_TOLD("ELECTION-2.3, ELECTION-8.8: a serving server announces its current epoch"),
     NEWEST_LEADS("ZAB-7.2, ZAB-18.17: during discovery, a leader rejects learners with a newer history"),
     NEWLEADER_ACK_FIRST("ZAB-R19: nothing is acknowledged on a connection before NEWLEADER is"),
     NEWLEADER_ACK_COUNTED("ZAB-R5: a leader is established once a quorum acknowledges NEWLEADER"),
-    HOPELESS_LEADER(
-            "ELECTION-F7, ELECTION-8.15: a leader that can no longer get a quorum steps down before initLimit"),
+    HOPELESS_LEADER("ELECTION-F7, ELECTION-8.15: a leader that can no longer get a quorum steps down before initLimit"),
     FORSAKEN_TOLD("ELECTION-F9: a server that follows another leader notifies the candidates it voted for"),
     OWN_CONFIGURATION("ZAB-14, ZAB-D22: /zookeeper/config shows the server's own configuration"),
     LEADER_KEPT("ZAB-18.47: short pauses and delays do not make a server leave an established leader"),

@@ -97,7 +97,8 @@ public final class VoteChecks {
         require(
                 vote.version() == Notification.VERSION && vote.config() != null,
                 Invariant.FORM_OF_WORDS,
-                () -> "server " + sid + " sends a malformed notification: " + vote); candidacy(vote);
+                () -> "server " + sid + " sends a malformed notification: " + vote);
+        candidacy(vote);
         if (vote.state() != PeerState.LOOKING) {
             stayEnded();
             return;

@@ -328,8 +328,8 @@ record WorldPlan(
     /** Returns the configuration of a modeled ZooKeeper server. */
     ApacheServer.Setup apacheSetup(int sid, ApacheRelease release) {
         int commitLogCount = snapCount > 300 ? 500 : snapCount;
-        boolean hasClient =
-                clients > 0 && clients % 2 == 0; // only in some runs, because its writes prevent other situations from occurring
+        boolean hasClient = clients > 0
+                && clients % 2 == 0; // only in some runs, because its writes prevent other situations from occurring
         return new ApacheServer.Setup(
                 sid,
                 release,

@@ -165,7 +165,7 @@ public final class MatriarchExtension
         TestEnsemble ensemble = find(context)
                 .orElseThrow(() -> new ParameterResolutionException(
                         "no ensemble is running yet: a per-test ensemble starts after the constructor and @BeforeAll."
-                    + " Declare the parameter on the test method or on a @BeforeEach method"));
+                                + " Declare the parameter on the test method or on a @BeforeEach method"));
         if (parameter.getParameter().getType() == TestEnsemble.class) {
             return ensemble;
         }

@@ -34,7 +34,8 @@ final class ActiveLearner implements LearnerState {
         this.ackedThrough = before.sentThrough;
         this.hasShortHeartbeats = limits.heartbeat().isEnabled() && link.has(Capabilities.HEARTBEATS);
         this.heartbeats = new LinkHeartbeats(limits);
-        heartbeats.heardSince(before.heardNanos); // its ACK of NEWLEADER shows that it received a packet sent after that time
+        heartbeats.heardSince(
+                before.heardNanos); // its ACK of NEWLEADER shows that it received a packet sent after that time
         this.sinceNanos = now.nanos();
     }
 

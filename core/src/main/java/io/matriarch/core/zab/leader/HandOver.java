@@ -170,7 +170,8 @@ public final class HandOver {
             tell();
         }
         if (phase == Phase.DRAINING && clock.now().isAtOrAfter(deadlineNanos)) {
-            giveUp("the outstanding proposals were not committed and logged by the target server within " + atMost(DRAIN_MILLIS) + " ms");
+            giveUp("the outstanding proposals were not committed and logged by the target server within "
+                    + atMost(DRAIN_MILLIS) + " ms");
         }
     }
 

@@ -362,7 +362,8 @@ public final class Leader implements ZabRole, LearnerLinks.Server {
     @Override
     public void transfer(@Nullable ServerId server, boolean isLeaving, TransferRequester requester) {
         if (broadcast == null || exit.isDue() || discovery.isPostponed()) {
-            requester.answered(false, "server " + zab.self() + " is not the leader, or is rolling over to the next epoch");
+            requester.answered(
+                    false, "server " + zab.self() + " is not the leader, or is rolling over to the next epoch");
         } else {
             broadcast.succession().transfer(new HandOver.Wish(server, isLeaving, requester));
         }

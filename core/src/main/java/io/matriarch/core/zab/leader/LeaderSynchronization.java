@@ -64,8 +64,8 @@ final class LeaderSynchronization {
         if (link.isOf34 && history.tree().hasNodesAbove34()) {
             links.drop(
                     link,
-                    link.who()
-                            + " runs ZooKeeper 3.4, which would lose the existing container and TTL znodes;" + " delete them, or upgrade that server");
+                    link.who() + " runs ZooKeeper 3.4, which would lose the existing container and TTL znodes;"
+                            + " delete them, or upgrade that server");
             return;
         }
         Zxid upTo = upTo();

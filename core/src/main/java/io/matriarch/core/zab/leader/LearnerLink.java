@@ -60,8 +60,8 @@ final class LearnerLink {
             throw new MalformedException("protocol version " + info.protocolVersion() + " is older than 3.4");
         }
         if (info.configVersion() > ourVersion) {
-            throw new MalformedException("configuration version " + new Zxid(info.configVersion()) + " is newer than this server's version "
-                    + new Zxid(ourVersion));
+            throw new MalformedException("configuration version " + new Zxid(info.configVersion())
+                    + " is newer than this server's version " + new Zxid(ourVersion));
         }
         sid = info.sid();
         isObserver = packet.type() == PacketType.OBSERVERINFO;

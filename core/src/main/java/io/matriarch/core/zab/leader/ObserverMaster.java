@@ -182,7 +182,8 @@ public final class ObserverMaster implements LinkOwner, LearnerLinks.Server {
             if (link.state() instanceof LearnerState.Synchronizing sync) {
                 long heldBackBytes = zab.history().appliedBytes() - sync.appliedBytesBefore;
                 if (heldBackBytes > zab.observers().heldBackBytes()) {
-                    links.drop(link, heldBackBytes + " bytes were committed while " + link.who() + " was synchronizing");
+                    links.drop(
+                            link, heldBackBytes + " bytes were committed while " + link.who() + " was synchronizing");
                 }
             }
         }

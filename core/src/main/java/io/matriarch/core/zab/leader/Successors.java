@@ -68,8 +68,8 @@ record Successors(Membership membership, LearnerLinks links) {
         if (ableToLead(server).findAny().isEmpty()) {
             return server == null
                     ? "no up-to-date server can become the leader"
-                    : "server " + server
-                            + " cannot become the leader: it runs ZooKeeper or an older Matriarch release," + " has weight 0, or is configured not to lead";
+                    : "server " + server + " cannot become the leader: it runs ZooKeeper or an older Matriarch release,"
+                            + " has weight 0, or is configured not to lead";
         }
         boolean isQuorum = membership.active().isQuorum(sid -> {
             ActiveLearner follower = links.follower(sid);

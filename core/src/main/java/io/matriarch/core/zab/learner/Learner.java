@@ -164,7 +164,9 @@ public final class Learner implements ZabRole {
             transfers.ask(server, requester);
         } else {
             requester.answered(
-                    false, end + " cannot transfer leadership: it runs ZooKeeper or an older Matriarch release," + " or this server is still synchronizing");
+                    false,
+                    end + " cannot transfer leadership: it runs ZooKeeper or an older Matriarch release,"
+                            + " or this server is still synchronizing");
         }
     }
 

@@ -55,7 +55,8 @@ final class SynchronizationBuffer {
             case PacketType.TRUNC -> {
                 truncateTo = new Zxid(packet.zxid());
                 if (truncateTo.isAfter(last)) {
-                    throw new MalformedException("asked to truncate the log to " + truncateTo + ", but it ends at " + last);
+                    throw new MalformedException(
+                            "asked to truncate the log to " + truncateTo + ", but it ends at " + last);
                 }
                 last = truncateTo;
             }

@@ -35,8 +35,8 @@ public record Proposal(LogEntry entry, Txn txn) {
     /** Throws MalformedException if the payload is invalid, is too large for the log, or has a different zxid. */
     public static Proposal decode(Zxid zxid, Bytes payload) {
         if (payload.length() > LogFormat.MAX_PAYLOAD_BYTES) {
-            throw new MalformedException("transaction " + zxid + " of " + payload.length() + " bytes; the log's limit is "
-                    + LogFormat.MAX_PAYLOAD_BYTES);
+            throw new MalformedException("transaction " + zxid + " of " + payload.length()
+                    + " bytes; the log's limit is " + LogFormat.MAX_PAYLOAD_BYTES);
         }
         Txn txn = Txn.decode(payload);
         if (!txn.header().zxid().equals(zxid)) {

@@ -75,7 +75,8 @@ public final class ConfigurationActivation {
                 .trace(new TraceEvent.ConfigurationAgreed(
                         now.version(), now.members().size()));
         if (!before.keepsAsVoter(zab.self(), now)) {
-            exit.because("configuration " + new Zxid(now.version()) + " does not list this server as a voter at the same address");
+            exit.because("configuration " + new Zxid(now.version())
+                    + " does not list this server as a voter at the same address");
         }
     }
 }
