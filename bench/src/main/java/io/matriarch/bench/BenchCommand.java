@@ -154,7 +154,7 @@ public final class BenchCommand implements Callable<Integer> {
         if (settings.flavours().contains(Flavour.MATRIARCH)) {
             Installation.prepare(err::println);
         }
-        Machine machine = Machine.look(settings.directory());
+        Machine machine = Machine.inspect(settings.directory());
         if (machine.fileSystem().equals("tmpfs")) {
             err.println("note: " + settings.directory() + " is on tmpfs, so the results exclude fsync latency");
         }
@@ -191,7 +191,7 @@ public final class BenchCommand implements Callable<Integer> {
         ReportRun run = new ReportRun(
                 new ReportRun.Settings(
                         directory,
-                        Machine.look(data).line(),
+                        Machine.inspect(data).line(),
                         isFull,
                         isQuick ? 1 : runs,
                         isQuick,

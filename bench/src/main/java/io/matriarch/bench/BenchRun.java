@@ -219,9 +219,9 @@ final class BenchRun {
     private void handOvers(Flavour flavour, EnsembleProcess ensemble) throws IOException {
         try (LoadClient client =
                 new LoadClient(addresses(ensemble.servers()), 1, ZNODES_PER_CONNECTION, settings.payloadBytes())) {
-            client.run(new Load(Load.Kind.WRITE, 1), HandOverRun.FIRST_WARM_UP, Duration.ZERO);
+            client.run(new Load(Load.Kind.WRITE, 1), LeadershipTransferRun.FIRST_WARM_UP, Duration.ZERO);
             for (int i = 0; i < settings.handOvers(); i++) {
-                HandOverRun handOver = new HandOverRun(ensemble, client);
+                LeadershipTransferRun handOver = new LeadershipTransferRun(ensemble, client);
                 add(Measurement.ofMillis(Workload.HAND_OVER, flavour, handOver.slowestWriteMillis()));
                 add(Measurement.ofMillis(Workload.HAND_OVER_CALM, flavour, handOver.slowestCalmWriteMillis()));
             }

@@ -1,6 +1,6 @@
 package io.matriarch.bench;
 
-import io.matriarch.bench.ensemble.ForcedFile;
+import io.matriarch.bench.ensemble.FsyncProbe;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -18,7 +18,7 @@ record Machine(int processors, String system, String java, String fileSystem, do
     private static final int FORCES = 200;
 
     /** Inspects this machine and measures fsync latency in the directory, which is created if missing. */
-    static Machine look(Path directory) throws IOException {
+    static Machine inspect(Path directory) throws IOException {
         Files.createDirectories(directory);
         return new Machine(
                 Runtime.getRuntime().availableProcessors(),
@@ -49,7 +49,7 @@ record Machine(int processors, String system, String java, String fileSystem, do
 
     private static double forceMicros(Path directory) throws IOException {
         double[] micros = new double[FORCES];
-        try (ForcedFile file = ForcedFile.in(directory)) {
+        try (FsyncProbe file = FsyncProbe.in(directory)) {
             for (int i = 0; i < FORCES; i++) {
                 micros[i] = file.appendNanos() / 1e3;
             }

@@ -6,7 +6,7 @@ import io.matriarch.bench.ensemble.EnsembleProcess;
 import io.matriarch.bench.ensemble.Flavour;
 import io.matriarch.bench.ensemble.Installation;
 import io.matriarch.bench.ensemble.ServerProcess;
-import io.matriarch.bench.load.Crowd;
+import io.matriarch.bench.load.ReconnectLoad;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -43,7 +43,7 @@ public final class ReconnectCommand implements Callable<Integer> {
             split = ",",
             defaultValue = "500,5000",
             description = "Client counts to measure, separated by commas (default 500,5000).")
-    private List<Integer> crowds;
+    private List<Integer> clientCounts;
 
     @Option(
             names = "--rounds",
@@ -63,7 +63,10 @@ public final class ReconnectCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        if (rounds < 1 || servers < 1 || servers > 9 || crowds.stream().anyMatch(size -> size < 1 || size > 15_000)) {
+        if (rounds < 1
+                || servers < 1
+                || servers > 9
+                || clientCounts.stream().anyMatch(size -> size < 1 || size > 15_000)) {
             throw new ParameterException(
                     spec.commandLine(),
                     "--rounds must be at least 1, --servers from 1 to 9, and each --clients"
@@ -88,7 +91,7 @@ public final class ReconnectCommand implements Callable<Integer> {
                 "CPU/client",
                 "lost sessions");
         int lost = 0;
-        for (int size : crowds) {
+        for (int size : clientCounts) {
             for (Flavour each : Flavour.values()) {
                 lost += flavour == null || flavour == each ? measure(each, size, out) : 0;
             }
@@ -102,29 +105,29 @@ public final class ReconnectCommand implements Callable<Integer> {
                         ChildProcesses.temporaryDirectory("matriarch-bench-reconnect-"), of, servers)
                 .withHeapMegabytes(512)
                 .withApacheLogLevel("WARN");
-        List<Crowd.Return> returns = new ArrayList<>();
+        List<ReconnectLoad.Result> returns = new ArrayList<>();
         List<Double> cpuMillis = new ArrayList<>();
         try (EnsembleProcess ensemble = EnsembleProcess.start(options);
-                Crowd crowd = new Crowd(
+                ReconnectLoad clients = new ReconnectLoad(
                         ensemble.servers().stream()
                                 .map(ServerProcess::clientAddress)
                                 .toList(),
                         size)) {
-            crowd.arrive(BOUND);
+            clients.arrive(BOUND);
             for (int i = 0; i < rounds; i++) {
-                crowd.leave();
+                clients.leave();
                 ensemble.servers().forEach(ServerProcess::signalKill);
                 ensemble.servers().forEach(ServerProcess::kill);
                 ensemble.startAll();
                 ensemble.awaitServing(BOUND);
                 double before = cpuMillis(ensemble);
-                returns.add(crowd.comeBack(BOUND));
+                returns.add(clients.comeBack(BOUND));
                 cpuMillis.add((cpuMillis(ensemble) - before) / size);
             }
         }
-        double all =
-                median(returns, Comparator.comparing(Crowd.Return::allMillis)).allMillis();
-        int lost = returns.stream().mapToInt(Crowd.Return::lostSessions).sum();
+        double all = median(returns, Comparator.comparing(ReconnectLoad.Result::allMillis))
+                .allMillis();
+        int lost = returns.stream().mapToInt(ReconnectLoad.Result::lostSessions).sum();
         out.printf(
                 Locale.ROOT,
                 LINE,
@@ -132,9 +135,9 @@ public final class ReconnectCommand implements Callable<Integer> {
                 size,
                 figure(all),
                 String.format(Locale.ROOT, "%.3f", all / size),
-                figure(median(returns, Comparator.comparing(Crowd.Return::medianMillis))
+                figure(median(returns, Comparator.comparing(ReconnectLoad.Result::medianMillis))
                         .medianMillis()),
-                figure(median(returns, Comparator.comparing(Crowd.Return::newMedianMillis))
+                figure(median(returns, Comparator.comparing(ReconnectLoad.Result::newMedianMillis))
                         .newMedianMillis()),
                 String.format(
                         Locale.ROOT,
@@ -152,7 +155,8 @@ public final class ReconnectCommand implements Callable<Integer> {
                 .sum();
     }
 
-    private static Crowd.Return median(List<Crowd.Return> returns, Comparator<Crowd.Return> order) {
+    private static ReconnectLoad.Result median(
+            List<ReconnectLoad.Result> returns, Comparator<ReconnectLoad.Result> order) {
         return returns.stream().sorted(order).toList().get(returns.size() / 2);
     }
 

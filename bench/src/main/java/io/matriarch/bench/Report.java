@@ -91,8 +91,8 @@ final class Report {
                 text.append(row(workload));
             }
         }
-        text.append(left(Workload.WRITE_PIPELINED, Workload.TLS_WRITE_PIPELINED));
-        text.append(left(Workload.READ_PIPELINED, Workload.TLS_READ_PIPELINED));
+        text.append(tlsOverhead(Workload.WRITE_PIPELINED, Workload.TLS_WRITE_PIPELINED));
+        text.append(tlsOverhead(Workload.READ_PIPELINED, Workload.TLS_READ_PIPELINED));
         text.append(String.format(
                 Locale.ROOT,
                 "%nratio: Matriarch / Apache ZooKeeper; per second: higher is better, ms: lower is better%n"));
@@ -180,24 +180,24 @@ final class Report {
     }
 
     private String row(Workload workload) {
-        Optional<Summary> ours = summary(workload, Flavour.MATRIARCH);
-        Optional<Summary> apaches = summary(workload, Flavour.APACHE);
+        Optional<Summary> matriarch = summary(workload, Flavour.MATRIARCH);
+        Optional<Summary> zookeeper = summary(workload, Flavour.APACHE);
         return String.format(
                 Locale.ROOT,
                 ROW,
                 workload.label(),
                 workload.unit().label(),
-                ours.map(Report::spread).orElse("-"),
-                apaches.map(Report::spread).orElse("-"),
+                matriarch.map(Report::spread).orElse("-"),
+                zookeeper.map(Report::spread).orElse("-"),
                 ratio(workload).map(r -> String.format(Locale.ROOT, "%.2f", r)).orElse("-"),
                 workload.unit() == Workload.Unit.PER_SECOND
-                        ? ours.map(Report::latencies).orElse("-") + " | "
-                                + apaches.map(Report::latencies).orElse("-")
+                        ? matriarch.map(Report::latencies).orElse("-") + " | "
+                                + zookeeper.map(Report::latencies).orElse("-")
                         : "");
     }
 
     /** Formats TLS throughput relative to plaintext, and the server CPU time per request. Empty if not measured. */
-    private String left(Workload clear, Workload secure) {
+    private String tlsOverhead(Workload clear, Workload secure) {
         StringBuilder text = new StringBuilder();
         for (Flavour flavour : settings.flavours()) {
             Optional<Summary> before = summary(clear, flavour);
@@ -240,8 +240,8 @@ final class Report {
     }
 
     private Optional<Double> ratio(Workload workload) {
-        return summary(workload, Flavour.MATRIARCH)
-                .flatMap(ours -> summary(workload, Flavour.APACHE).map(apaches -> ours.median() / apaches.median()));
+        return summary(workload, Flavour.MATRIARCH).flatMap(matriarch -> summary(workload, Flavour.APACHE)
+                .map(zookeeper -> matriarch.median() / zookeeper.median()));
     }
 
     private static String number(Workload workload, double value) {

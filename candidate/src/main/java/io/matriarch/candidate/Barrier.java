@@ -47,8 +47,8 @@ public final class Barrier implements AutoCloseable {
      *
      * @throws IllegalStateException if this party has already entered, the servers reject a request, or the session is closed
      */
-    public boolean enter(Duration patience) throws InterruptedException {
-        Objects.requireNonNull(patience, "patience");
+    public boolean enter(Duration timeout) throws InterruptedException {
+        Objects.requireNonNull(timeout, "patience");
         if (membership != null) {
             throw new IllegalStateException(
                     "this party has already entered the barrier " + path + "; use one Barrier object per party");
@@ -57,7 +57,7 @@ public final class Barrier implements AutoCloseable {
         membership = joined;
         boolean isComplete = false;
         try {
-            isComplete = await(new Entering(joined), patience);
+            isComplete = await(new Entering(joined), timeout);
         } finally {
             if (!isComplete) {
                 close();
@@ -67,8 +67,8 @@ public final class Barrier implements AutoCloseable {
     }
 
     /** Leaves the barrier and waits until all parties have left. Returns false after the timeout. */
-    public boolean leave(Duration patience) throws InterruptedException {
-        Objects.requireNonNull(patience, "patience");
+    public boolean leave(Duration timeout) throws InterruptedException {
+        Objects.requireNonNull(timeout, "patience");
         close();
         long last = lastOfRound;
         // Fast parties may already have entered the next round.
@@ -80,7 +80,7 @@ public final class Barrier implements AutoCloseable {
                 }
             }
         };
-        if (!await(waiting, patience)) {
+        if (!await(waiting, timeout)) {
             return false;
         }
         // Every party deletes the marker before it enters again, so the next round's marker cannot exist yet.
@@ -94,7 +94,7 @@ public final class Barrier implements AutoCloseable {
                 }
             }
         };
-        return await(erasing, patience);
+        return await(erasing, timeout);
     }
 
     /** Leaves the barrier without waiting for the other parties. */
@@ -107,10 +107,10 @@ public final class Barrier implements AutoCloseable {
         }
     }
 
-    private boolean await(Waiting condition, Duration patience) throws InterruptedException {
+    private boolean await(Waiting condition, Duration timeout) throws InterruptedException {
         try (GroupWatch watch = new GroupWatch(session, path, condition)) {
             watch.start();
-            condition.reached.get(Deadline.nanos(patience), TimeUnit.NANOSECONDS);
+            condition.reached.get(Deadline.nanos(timeout), TimeUnit.NANOSECONDS);
             return true;
         } catch (TimeoutException e) {
             return false;
@@ -157,7 +157,7 @@ public final class Barrier implements AutoCloseable {
                         new byte[0],
                         session.acl(),
                         CreateMode.EPHEMERAL,
-                        (code, p, context, name) -> answer.accept(Answers.codeOf(code)),
+                        (code, p, context, name) -> answer.accept(ResultCodes.codeOf(code)),
                         null));
     }
 
@@ -166,7 +166,7 @@ public final class Barrier implements AutoCloseable {
                 party,
                 "deleting",
                 (client, answer) -> client.delete(
-                        path + "/" + MARK, -1, (code, p, context) -> answer.accept(Answers.codeOf(code)), null));
+                        path + "/" + MARK, -1, (code, p, context) -> answer.accept(ResultCodes.codeOf(code)), null));
     }
 
     /** Creates or deletes the marker, on the session's thread. Retries until the outcome is known. */
@@ -180,8 +180,8 @@ public final class Barrier implements AutoCloseable {
             return;
         }
         request.accept(session.keeper().client(), code -> {
-            if (Answers.isRefusal(code)) {
-                party.refused(what + " " + path + "/" + MARK + ": " + Answers.text(code));
+            if (ResultCodes.isRefusal(code)) {
+                party.refused(what + " " + path + "/" + MARK + ": " + ResultCodes.text(code));
             } else if (code != Code.OK && code != Code.NODEEXISTS && code != Code.NONODE) {
                 again.run();
             }

@@ -35,12 +35,12 @@ final class Campaign {
         LEAVE
     }
 
-    private final Settings settings;
+    private final CampaignSettings settings;
     private final Outbox outbox = new Outbox();
     private final OwnZnode own;
     private final Tenure tenure;
-    private final Place place;
-    private final CampaignEvent.Handler handler = new Happenings();
+    private final QueuePosition place;
+    private final CampaignEvent.Handler handler = new EventHandler();
 
     /** The time of the current step, in monotonic nanoseconds. */
     private long now;
@@ -64,14 +64,14 @@ final class Campaign {
     /**
      * Creates a campaign that has no session yet.
      *
-     * @param chance supplies unique ids for znode names
+     * @param ids supplies unique ids for znode names
      * @param clock monotonic nanoseconds, used by leases to check for expiry
      */
-    Campaign(Settings settings, Supplier<UUID> chance, LongSupplier clock) {
+    Campaign(CampaignSettings settings, Supplier<UUID> ids, LongSupplier clock) {
         this.settings = settings;
-        this.own = new OwnZnode(settings, chance, outbox);
+        this.own = new OwnZnode(settings, ids, outbox);
         this.tenure = new Tenure(outbox, clock);
-        this.place = new Place(settings, outbox, tenure);
+        this.place = new QueuePosition(settings, outbox, tenure);
     }
 
     /**
@@ -84,10 +84,10 @@ final class Campaign {
         if (!isFinished) {
             // Checked before the event, so that a late confirmation cannot revive an expired lease.
             endLapsedLease();
-            if (!(event instanceof CampaignEvent.Answer answer) || outbox.isAwaited(answer.generation())) {
-                event.happenTo(handler);
+            if (!(event instanceof CampaignEvent.Reply answer) || outbox.isAwaited(answer.generation())) {
+                event.dispatchTo(handler);
             }
-            if (settings.aim() == Aim.LEAD_ONCE && tenure.hasLed() && tenure.lease() == null) {
+            if (settings.aim() == CampaignGoal.LEAD_ONCE && tenure.hasLed() && tenure.lease() == null) {
                 close();
             }
         }
@@ -112,13 +112,13 @@ final class Campaign {
         return tenure.lease();
     }
 
-    private final class Happenings implements CampaignEvent.Handler {
+    private final class EventHandler implements CampaignEvent.Handler {
         @Override
         public void on(CampaignEvent.Connected event) {
             sessionId = event.sessionId();
             timeoutMillis = event.timeoutMillis();
             isConnected = true;
-            outbox.tell(new CandidacyEvent.Connected(sessionId));
+            outbox.notifyListener(new CandidacyEvent.Connected(sessionId));
             // A create whose reply was lost may still be in flight at the ensemble's leader, so the list needs a sync.
             list(own.isUncertain());
         }
@@ -128,24 +128,24 @@ final class Campaign {
             isConnected = false;
             tenure.disconnected();
             retryAtNanos = Deadline.NEVER;
-            outbox.voidAnswers();
-            outbox.tell(new CandidacyEvent.Disconnected());
+            outbox.ignorePendingReplies();
+            outbox.notifyListener(new CandidacyEvent.Disconnected());
         }
 
         @Override
         public void on(CampaignEvent.SessionExpired event) {
             tenure.end("the session expired");
-            outbox.tell(new CandidacyEvent.SessionLost(sessionId));
+            outbox.notifyListener(new CandidacyEvent.SessionLost(sessionId));
             isConnected = false;
             tenure.disconnected();
             tenure.forget();
             sessionId = 0;
-            outbox.voidAnswers();
+            outbox.ignorePendingReplies();
             place.leave();
             retryAtNanos = Deadline.NEVER;
             own.sessionEnded();
             if (!isGoneAsIntended()) {
-                stand();
+                takePart();
             }
         }
 
@@ -156,7 +156,7 @@ final class Campaign {
                 case UNIMPLEMENTED -> own.containersNotOffered();
                 case NONODE -> {
                     if (!own.createAboveParent()) {
-                        refused("creating " + own.parent() + ": " + Answers.rootMissing(settings.chroot()), false);
+                        refused("creating " + own.parent() + ": " + ResultCodes.rootMissing(settings.chroot()), false);
                     }
                 }
                 default -> failed(event.code(), "creating " + own.parent());
@@ -182,8 +182,9 @@ final class Campaign {
                     list(false);
                 }
                 case UNIMPLEMENTED -> {
-                    outbox.tell(new CandidacyEvent.Troubled("cannot determine whether a znode was created under "
-                            + settings.parent() + " (the server is older than 3.6); opening a new session"));
+                    outbox.notifyListener(
+                            new CandidacyEvent.Troubled("cannot determine whether a znode was created under "
+                                    + settings.parent() + " (the server is older than 3.6); opening a new session"));
                     outbox.add(new CampaignEffect.RenewSession());
                 }
                 default -> failed(event.code(), "searching for this candidate's znode under " + settings.parent());
@@ -204,7 +205,7 @@ final class Campaign {
             if (event.code() == Code.NONODE) {
                 list(false);
             } else if (event.code() == Code.NOAUTH) {
-                giveWay("reading " + own.path());
+                withdrawUnreadable("reading " + own.path());
             } else if (event.code() != Code.OK) {
                 failed(event.code(), "reading " + own.path());
             } else if (event.ephemeralOwner() != sessionId) {
@@ -223,9 +224,9 @@ final class Campaign {
         public void on(CampaignEvent.PredecessorRead event) {
             switch (event.code()) {
                 case OK -> {
-                    outbox.tell(new CandidacyEvent.Waiting(own.path(), place.watched()));
+                    outbox.notifyListener(new CandidacyEvent.Waiting(own.path(), place.watched()));
                     if (!tenure.hasRead(own.path())) {
-                        outbox.ask(generation -> new CampaignEffect.ReadOwnNode(generation, own.path()));
+                        outbox.request(generation -> new CampaignEffect.ReadOwnNode(generation, own.path()));
                     }
                 }
                 // The predecessor left after the list was read.
@@ -247,7 +248,7 @@ final class Campaign {
                     }
                 }
                 case NONODE -> list(false);
-                case NOAUTH -> giveWay("confirming " + own.path());
+                case NOAUTH -> withdrawUnreadable("confirming " + own.path());
                 default -> failed(event.code(), "confirming " + own.path());
             }
         }
@@ -314,7 +315,7 @@ final class Campaign {
             String to = event.successor();
             String name = to.substring(to.lastIndexOf('/') + 1);
             if (intent != Intent.STAND || tenure.lease() == null) {
-                outbox.tell(new CandidacyEvent.Troubled(
+                outbox.notifyListener(new CandidacyEvent.Troubled(
                         "cannot step aside for " + name + ": this candidate does not lead"));
             } else {
                 successor = name;
@@ -358,7 +359,7 @@ final class Campaign {
         tenure.forget();
         own.gone();
         if (!isGoneAsIntended() && restUntilNanos == Deadline.NEVER) {
-            stand();
+            takePart();
             making.run();
         }
     }
@@ -366,9 +367,9 @@ final class Campaign {
     private void stepAside(Contenders contenders, String name) {
         String to = String.valueOf(successor);
         if (!place.giveTo(contenders, name, to)) {
-            outbox.tell(new CandidacyEvent.Troubled(
+            outbox.notifyListener(new CandidacyEvent.Troubled(
                     "cannot step aside for " + to + ": no such candidate is waiting behind this one"));
-            stand();
+            takePart();
             place.take(contenders, name, now, sessionId, timeoutMillis);
         }
     }
@@ -400,16 +401,16 @@ final class Campaign {
         if (own.isPossible()) {
             list(own.isUncertain());
         } else {
-            outbox.voidAnswers();
+            outbox.ignorePendingReplies();
             place.leave();
             isGoneAsIntended();
         }
     }
 
     /** Deletes a znode that the candidate may not read. It could never lead, and would block all others. */
-    private void giveWay(String what) {
-        String why = what + ": " + Answers.text(Code.NOAUTH) + "; its ACL must allow this candidate to read it";
-        outbox.tell(new CandidacyEvent.Troubled(why + "; letting other candidates lead"));
+    private void withdrawUnreadable(String what) {
+        String why = what + ": " + ResultCodes.text(Code.NOAUTH) + "; its ACL must allow this candidate to read it";
+        outbox.notifyListener(new CandidacyEvent.Troubled(why + "; letting other candidates lead"));
         outbox.add(new CampaignEffect.Refused(why, true));
         tenure.end("it may not read its own znode");
         if (intent != Intent.LEAVE) {
@@ -422,7 +423,7 @@ final class Campaign {
     private void withdraw() {
         place.leave();
         tenure.becomeIneligible();
-        outbox.ask(generation -> new CampaignEffect.Withdraw(generation, own.path(), intent == Intent.LEAVE));
+        outbox.request(generation -> new CampaignEffect.Withdraw(generation, own.path(), intent == Intent.LEAVE));
     }
 
     /**
@@ -432,19 +433,19 @@ final class Campaign {
     private boolean isGoneAsIntended() {
         if (intent == Intent.LEAVE) {
             isFinished = true;
-            outbox.tell(new CandidacyEvent.Closed());
+            outbox.notifyListener(new CandidacyEvent.Closed());
             outbox.add(new CampaignEffect.Finish());
             return true;
         }
         if (intent == Intent.RESIGN) {
-            stand();
+            takePart();
             restUntilNanos = now + restNanos;
             return true;
         }
         return false;
     }
 
-    private void stand() {
+    private void takePart() {
         intent = Intent.STAND;
         successor = null;
     }
@@ -462,10 +463,10 @@ final class Campaign {
         // connection stays up, and that needs a timer.
         if (code == Code.CONNECTIONLOSS && isConnected) {
             retryAfterPause();
-        } else if (Answers.isRefusal(code)) {
-            refused(what + ": " + Answers.text(code), Answers.isDenial(code));
-        } else if (!Answers.isLoss(code)) {
-            retryLater(what + ": " + Answers.text(code));
+        } else if (ResultCodes.isRefusal(code)) {
+            refused(what + ": " + ResultCodes.text(code), ResultCodes.isDenial(code));
+        } else if (!ResultCodes.isLoss(code)) {
+            retryLater(what + ": " + ResultCodes.text(code));
         }
     }
 
@@ -476,13 +477,13 @@ final class Campaign {
 
     private void retryLater(String what) {
         if (isConnected) {
-            outbox.tell(new CandidacyEvent.Troubled(what + "; retrying in " + RETRY_MILLIS + " ms"));
+            outbox.notifyListener(new CandidacyEvent.Troubled(what + "; retrying in " + RETRY_MILLIS + " ms"));
             retryAfterPause();
         }
     }
 
     private void retryAfterPause() {
         retryAtNanos = now + TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS);
-        outbox.voidAnswers();
+        outbox.ignorePendingReplies();
     }
 }

@@ -8,12 +8,12 @@ sealed interface CampaignEffect {
     void performOn(Handler handler);
 
     /** A request to the servers. Its reply carries the same generation number. */
-    sealed interface Question extends CampaignEffect {
+    sealed interface Request extends CampaignEffect {
         int generation();
     }
 
     /** Creates {@code path} without data, as a container or a persistent znode. The reply is ParentCreated. */
-    record CreateParent(int generation, String path, boolean isContainer) implements Question {
+    record CreateParent(int generation, String path, boolean isContainer) implements Request {
         @Override
         public void performOn(Handler handler) {
             handler.on(this);
@@ -21,7 +21,7 @@ sealed interface CampaignEffect {
     }
 
     /** Creates an EPHEMERAL_SEQUENTIAL znode. The reply is NodeCreated. */
-    record CreateNode(int generation, String pathPrefix) implements Question {
+    record CreateNode(int generation, String pathPrefix) implements Request {
         @Override
         public void performOn(Handler handler) {
             handler.on(this);
@@ -33,7 +33,7 @@ sealed interface CampaignEffect {
      *
      * @param isAfterSync whether a sync must precede the list
      */
-    record ListCandidates(int generation, boolean isAfterSync) implements Question {
+    record ListCandidates(int generation, boolean isAfterSync) implements Request {
         @Override
         public void performOn(Handler handler) {
             handler.on(this);
@@ -41,7 +41,7 @@ sealed interface CampaignEffect {
     }
 
     /** Syncs, and finds the ephemeral znode of this session whose path starts with {@code pathPrefix}. The reply is OwnFound. */
-    record FindOwn(int generation, String pathPrefix) implements Question {
+    record FindOwn(int generation, String pathPrefix) implements Request {
         @Override
         public void performOn(Handler handler) {
             handler.on(this);
@@ -57,7 +57,7 @@ sealed interface CampaignEffect {
     }
 
     /** Reads and watches the candidate's znode. The reply is OwnNodeRead, and NodeChanged may follow. */
-    record ReadOwnNode(int generation, String path) implements Question {
+    record ReadOwnNode(int generation, String path) implements Request {
         @Override
         public void performOn(Handler handler) {
             handler.on(this);
@@ -65,7 +65,7 @@ sealed interface CampaignEffect {
     }
 
     /** Reads and watches the predecessor's znode. The reply is PredecessorRead, and NodeChanged may follow. */
-    record ReadPredecessor(int generation, String path) implements Question {
+    record ReadPredecessor(int generation, String path) implements Request {
         @Override
         public void performOn(Handler handler) {
             handler.on(this);
@@ -85,7 +85,7 @@ sealed interface CampaignEffect {
      *
      * @param isLast whether the campaign ends with this; a host with a dedicated session may close the session instead
      */
-    record Withdraw(int generation, String path, boolean isLast) implements Question {
+    record Withdraw(int generation, String path, boolean isLast) implements Request {
         @Override
         public void performOn(Handler handler) {
             handler.on(this);
@@ -96,14 +96,14 @@ sealed interface CampaignEffect {
      * Checks that {@code successor} exists and deletes {@code paths} in one transaction, after the listener has handled all earlier events.
      * The reply is Yielded.
      */
-    record Yield(int generation, List<String> paths, String successor) implements Question {
+    record Yield(int generation, List<String> paths, String successor) implements Request {
         @Override
         public void performOn(Handler handler) {
             handler.on(this);
         }
     }
 
-    record Tell(CandidacyEvent event) implements CampaignEffect {
+    record Notify(CandidacyEvent event) implements CampaignEffect {
         @Override
         public void performOn(Handler handler) {
             handler.on(this);
@@ -152,7 +152,7 @@ sealed interface CampaignEffect {
 
         void on(Yield effect);
 
-        void on(Tell effect);
+        void on(Notify effect);
 
         void on(Refused effect);
 

@@ -7,75 +7,75 @@ import org.jspecify.annotations.Nullable;
 /** An input to a {@link Campaign}. */
 sealed interface CampaignEvent {
     /** Dispatches to the handler's method for this type. */
-    void happenTo(Handler handler);
+    void dispatchTo(Handler handler);
 
     /** A reply, with the generation number of its request. It is ignored once a later request has been sent. */
-    sealed interface Answer extends CampaignEvent {
+    sealed interface Reply extends CampaignEvent {
         int generation();
     }
 
     /** The session is connected. {@code timeoutMillis} is the session timeout that the server granted. */
     record Connected(long sessionId, int timeoutMillis) implements CampaignEvent {
         @Override
-        public void happenTo(Handler handler) {
+        public void dispatchTo(Handler handler) {
             handler.on(this);
         }
     }
 
     record Disconnected() implements CampaignEvent {
         @Override
-        public void happenTo(Handler handler) {
+        public void dispatchTo(Handler handler) {
             handler.on(this);
         }
     }
 
     record SessionExpired() implements CampaignEvent {
         @Override
-        public void happenTo(Handler handler) {
+        public void dispatchTo(Handler handler) {
             handler.on(this);
         }
     }
 
-    record ParentCreated(int generation, Code code) implements Answer {
+    record ParentCreated(int generation, Code code) implements Reply {
         @Override
-        public void happenTo(Handler handler) {
+        public void dispatchTo(Handler handler) {
             handler.on(this);
         }
     }
 
-    record NodeCreated(int generation, Code code, @Nullable String path) implements Answer {
+    record NodeCreated(int generation, Code code, @Nullable String path) implements Reply {
         @Override
-        public void happenTo(Handler handler) {
+        public void dispatchTo(Handler handler) {
             handler.on(this);
         }
     }
 
     /** The reply to {@link CampaignEffect.FindOwn}. {@code path} is null if there is no such znode. */
-    record OwnFound(int generation, Code code, @Nullable String path) implements Answer {
+    record OwnFound(int generation, Code code, @Nullable String path) implements Reply {
         @Override
-        public void happenTo(Handler handler) {
+        public void dispatchTo(Handler handler) {
             handler.on(this);
         }
     }
 
-    record Listed(int generation, Code code, List<String> names) implements Answer {
+    record Listed(int generation, Code code, List<String> names) implements Reply {
         @Override
-        public void happenTo(Handler handler) {
+        public void dispatchTo(Handler handler) {
             handler.on(this);
         }
     }
 
     /** The result of reading the candidate's znode. {@code ephemeralOwner} is the session that owns it. */
-    record OwnNodeRead(int generation, Code code, long ephemeralOwner, long czxid) implements Answer {
+    record OwnNodeRead(int generation, Code code, long ephemeralOwner, long czxid) implements Reply {
         @Override
-        public void happenTo(Handler handler) {
+        public void dispatchTo(Handler handler) {
             handler.on(this);
         }
     }
 
-    record PredecessorRead(int generation, Code code) implements Answer {
+    record PredecessorRead(int generation, Code code) implements Reply {
         @Override
-        public void happenTo(Handler handler) {
+        public void dispatchTo(Handler handler) {
             handler.on(this);
         }
     }
@@ -83,23 +83,23 @@ sealed interface CampaignEvent {
     /** The result of the transaction that confirms the candidate's znode. */
     record Confirmed(int generation, Code code) implements CampaignEvent {
         @Override
-        public void happenTo(Handler handler) {
+        public void dispatchTo(Handler handler) {
             handler.on(this);
         }
     }
 
     /** The result of deleting the candidate's znode. NONODE counts as success. */
-    record Withdrawn(int generation, Code code) implements Answer {
+    record Withdrawn(int generation, Code code) implements Reply {
         @Override
-        public void happenTo(Handler handler) {
+        public void dispatchTo(Handler handler) {
             handler.on(this);
         }
     }
 
     /** The reply to {@link CampaignEffect.Yield}. */
-    record Yielded(int generation, Code code) implements Answer {
+    record Yielded(int generation, Code code) implements Reply {
         @Override
-        public void happenTo(Handler handler) {
+        public void dispatchTo(Handler handler) {
             handler.on(this);
         }
     }
@@ -107,7 +107,7 @@ sealed interface CampaignEvent {
     /** A watched znode was changed or deleted. */
     record NodeChanged(String path) implements CampaignEvent {
         @Override
-        public void happenTo(Handler handler) {
+        public void dispatchTo(Handler handler) {
             handler.on(this);
         }
     }
@@ -115,7 +115,7 @@ sealed interface CampaignEvent {
     /** The campaign's deadline has been reached. */
     record TimePassed() implements CampaignEvent {
         @Override
-        public void happenTo(Handler handler) {
+        public void dispatchTo(Handler handler) {
             handler.on(this);
         }
     }
@@ -123,7 +123,7 @@ sealed interface CampaignEvent {
     /** A request to step down and to rejoin after a pause. */
     record ResignRequested(long restNanos) implements CampaignEvent {
         @Override
-        public void happenTo(Handler handler) {
+        public void dispatchTo(Handler handler) {
             handler.on(this);
         }
     }
@@ -131,14 +131,14 @@ sealed interface CampaignEvent {
     /** A request to hand the leadership to {@code successor}, which is a candidate's name or path. */
     record StepAsideRequested(String successor) implements CampaignEvent {
         @Override
-        public void happenTo(Handler handler) {
+        public void dispatchTo(Handler handler) {
             handler.on(this);
         }
     }
 
     record CloseRequested() implements CampaignEvent {
         @Override
-        public void happenTo(Handler handler) {
+        public void dispatchTo(Handler handler) {
             handler.on(this);
         }
     }

@@ -42,9 +42,9 @@ public final class Candidacy implements AutoCloseable {
     private final boolean isSessionOwn;
     private final ListenerCalls listener;
     private final String path;
-    private final Publication publication;
+    private final ContentPublisher publication;
     private final Campaign campaign;
-    private final ClientPort port;
+    private final CampaignClient port;
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private final CompletableFuture<String> refused = new CompletableFuture<>();
     /** Completes when the candidate first finds another one ahead of it. */
@@ -57,7 +57,7 @@ public final class Candidacy implements AutoCloseable {
     private final CampaignEffect.Handler effects = new Effects();
 
     /** The callers that wait for the next leadership. Used on the session's thread. */
-    private final NextLeadership waiting;
+    private final LeadershipWaiters waiting;
 
     /** Whether the session is being closed, which also ends this candidacy. */
     private boolean isSessionClosing;
@@ -75,10 +75,10 @@ public final class Candidacy implements AutoCloseable {
         this.isSessionOwn = isSessionOwn;
         path = builder.path();
         listener = new ListenerCalls(this, session, builder, isSessionOwn);
-        publication = new Publication(session, builder.content());
-        waiting = new NextLeadership(session.userThreads());
-        campaign = new Campaign(builder.settings(session, isSessionOwn), UUID::randomUUID, SleepCountingClock::now);
-        port = builder.port(session, publication, this::happened);
+        publication = new ContentPublisher(session, builder.content());
+        waiting = new LeadershipWaiters(session.userThreads());
+        campaign = new Campaign(builder.settings(session, isSessionOwn), UUID::randomUUID, SuspendAwareClock::now);
+        port = builder.port(session, publication, this::handle);
     }
 
     /**
@@ -146,8 +146,8 @@ public final class Candidacy implements AutoCloseable {
      *
      * @throws IllegalStateException if the candidacy is closed, or the servers reject the client's credentials or permissions
      */
-    public Optional<Leadership> awaitLeadership(Duration patience) throws InterruptedException {
-        return NextLeadership.await(nextLeadership(), patience);
+    public Optional<Leadership> awaitLeadership(Duration timeout) throws InterruptedException {
+        return LeadershipWaiters.await(nextLeadership(), timeout);
     }
 
     CompletableFuture<Void> whenSteppedDown() {
@@ -188,7 +188,7 @@ public final class Candidacy implements AutoCloseable {
         long restNanos = Deadline.nanos(Objects.requireNonNull(rest, "rest"));
         session.execute(() -> {
             if (isHealthy) { // else it is out of the election already, and must stay out
-                happened(new CampaignEvent.ResignRequested(restNanos));
+                handle(new CampaignEvent.ResignRequested(restNanos));
             }
         });
     }
@@ -197,7 +197,7 @@ public final class Candidacy implements AutoCloseable {
     void healthChanged(boolean isHealthyNow) {
         if (isHealthy != isHealthyNow) {
             isHealthy = isHealthyNow;
-            happened(new CampaignEvent.ResignRequested(
+            handle(new CampaignEvent.ResignRequested(
                     isHealthyNow ? 0 : Deadline.nanos(ChronoUnit.FOREVER.getDuration())));
         }
     }
@@ -214,7 +214,7 @@ public final class Candidacy implements AutoCloseable {
      *     CandidacyEvent.Troubled} and this candidate continues to lead
      */
     public void stepAsideFor(String candidate) {
-        happen(new CampaignEvent.StepAsideRequested(Objects.requireNonNull(candidate, "candidate")));
+        submit(new CampaignEvent.StepAsideRequested(Objects.requireNonNull(candidate, "candidate")));
     }
 
     /**
@@ -238,7 +238,7 @@ public final class Candidacy implements AutoCloseable {
 
     /** Leaves the election without waiting. The future completes when the znode has been deleted or its session has ended. */
     public CompletableFuture<Void> closeAsync() {
-        if (!happen(new CampaignEvent.CloseRequested())) {
+        if (!submit(new CampaignEvent.CloseRequested())) {
             closed.complete(null); // the session is already closed
         }
         return closed;
@@ -255,13 +255,13 @@ public final class Candidacy implements AutoCloseable {
     }
 
     /** Submits an event from any thread. Returns false if the session is closed. */
-    private boolean happen(CampaignEvent event) {
-        return session.execute(() -> happened(event));
+    private boolean submit(CampaignEvent event) {
+        return session.execute(() -> handle(event));
     }
 
-    private void happened(CampaignEvent event) {
+    private void handle(CampaignEvent event) {
         try {
-            for (CampaignEffect effect : List.copyOf(campaign.step(SleepCountingClock.now(), event))) {
+            for (CampaignEffect effect : List.copyOf(campaign.step(SuspendAwareClock.now(), event))) {
                 effect.performOn(effects);
             }
         } finally {
@@ -277,12 +277,12 @@ public final class Candidacy implements AutoCloseable {
         long deadline = campaign.deadlineNanos();
         timer = deadline == Deadline.NEVER
                 ? null
-                : session.after(deadline - SleepCountingClock.now(), () -> happened(new CampaignEvent.TimePassed()));
+                : session.after(deadline - SuspendAwareClock.now(), () -> handle(new CampaignEvent.TimePassed()));
     }
 
     private void withdraw(CampaignEffect.Withdraw effect) {
         if (effect.isLast() && isSessionOwn) {
-            session.keeper().close(() -> happened(new CampaignEvent.Withdrawn(effect.generation(), Code.OK)));
+            session.keeper().close(() -> handle(new CampaignEvent.Withdrawn(effect.generation(), Code.OK)));
         } else if (session.keeper().hasClient()) {
             port.withdraw(effect);
         }
@@ -368,13 +368,13 @@ public final class Candidacy implements AutoCloseable {
         public void on(CampaignEffect.Yield effect) {
             listener.afterwardsOnSession(() -> {
                 if (session.keeper().hasClient()) {
-                    port.makeWay(effect);
+                    port.handOver(effect);
                 }
             });
         }
 
         @Override
-        public void on(CampaignEffect.Tell effect) {
+        public void on(CampaignEffect.Notify effect) {
             tell(effect.event());
         }
 
@@ -383,7 +383,7 @@ public final class Candidacy implements AutoCloseable {
             refused.complete(effect.why());
             if (effect.isDenial()) {
                 denied(effect.why());
-                session.complaints().denial(effect.why());
+                session.warnings().denial(effect.why());
             }
         }
 
@@ -398,17 +398,17 @@ public final class Candidacy implements AutoCloseable {
     private final class SessionEvents implements SessionKeeper.Follower {
         @Override
         public void connected(long sessionId, int millis) {
-            happened(new CampaignEvent.Connected(sessionId, millis));
+            handle(new CampaignEvent.Connected(sessionId, millis));
         }
 
         @Override
         public void disconnected() {
-            happened(new CampaignEvent.Disconnected());
+            handle(new CampaignEvent.Disconnected());
         }
 
         @Override
         public void expired() {
-            happened(new CampaignEvent.SessionExpired());
+            handle(new CampaignEvent.SessionExpired());
         }
 
         @Override
@@ -416,8 +416,8 @@ public final class Candidacy implements AutoCloseable {
             isSessionClosing = true;
             Lease leading = held;
             CompletableFuture<Void> hasStopped = new CompletableFuture<>();
-            happened(new CampaignEvent.SessionExpired());
-            happened(new CampaignEvent.CloseRequested());
+            handle(new CampaignEvent.SessionExpired());
+            handle(new CampaignEvent.CloseRequested());
             if (leading == null) {
                 hasStopped.complete(null);
             } else {

@@ -23,8 +23,8 @@ public final class CandidacyBuilder {
     private Layout layout = Layout.MATRIARCH;
     private int priority;
     private boolean isPreemptible;
-    private Aim aim = Aim.LEAD;
-    private Predicate<String> blocks = Settings.ALL;
+    private CampaignGoal aim = CampaignGoal.LEAD;
+    private Predicate<String> blocks = CampaignSettings.ALL;
     private byte[] content = new byte[0];
     private @Nullable List<ACL> acl;
     private @Nullable Consumer<CandidacyEvent> listener;
@@ -125,7 +125,7 @@ public final class CandidacyBuilder {
      * @throws IllegalArgumentException if the list is empty
      */
     public CandidacyBuilder acl(List<ACL> entries) {
-        acl = ClientTerms.checked(entries);
+        acl = ClientSettings.checked(entries);
         return this;
     }
 
@@ -155,9 +155,9 @@ public final class CandidacyBuilder {
         return this;
     }
 
-    CandidacyBuilder aim(Aim value, Predicate<String> whoBlocks) {
+    CandidacyBuilder aim(CampaignGoal value, Predicate<String> blockingNames) {
         aim = value;
-        blocks = whoBlocks;
+        blocks = blockingNames;
         return this;
     }
 
@@ -222,8 +222,8 @@ public final class CandidacyBuilder {
      * lead from now on: a quarter of the session timeout after the leadership ended. The last means, such as halting the
      * process. Runs on a thread of its own.
      */
-    public CandidacyBuilder overrun(Consumer<Leadership> lastMeans) {
-        this.overrun = Objects.requireNonNull(lastMeans, "lastMeans");
+    public CandidacyBuilder overrun(Consumer<Leadership> callback) {
+        this.overrun = Objects.requireNonNull(callback, "lastMeans");
         return this;
     }
 
@@ -264,13 +264,13 @@ public final class CandidacyBuilder {
     }
 
     /** Creates the port that sends a campaign's requests and passes the replies to {@code events}. */
-    ClientPort port(ElectionSession session, Publication publication, Consumer<CampaignEvent> events) {
+    CampaignClient port(ElectionSession session, ContentPublisher publication, Consumer<CampaignEvent> events) {
         List<ACL> own = acl;
-        return new ClientPort(session, path, publication, own == null ? session.acl() : own, events);
+        return new CampaignClient(session, path, publication, own == null ? session.acl() : own, events);
     }
 
-    Settings settings(ElectionSession session, boolean isSessionOwn) {
-        return new Settings(path, layout, priority, isPreemptible, aim, isSessionOwn, blocks, session.chroot());
+    CampaignSettings settings(ElectionSession session, boolean isSessionOwn) {
+        return new CampaignSettings(path, layout, priority, isPreemptible, aim, isSessionOwn, blocks, session.chroot());
     }
 
     /**
@@ -299,7 +299,7 @@ public final class CandidacyBuilder {
                     .start();
         }
         candidacy.start();
-        Rehearsal.begin(session);
+        FailoverWarmUp.begin(session);
         return candidacy;
     }
 }

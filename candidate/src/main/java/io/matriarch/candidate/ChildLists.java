@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Lists children without endangering the session. ZooKeeper's client closes its connection when a reply exceeds {@code jute.maxbuffer} and
  * reports only a connection loss, so a recipe that retries would disconnect every other recipe again and again. The protocol gives the
  * number of children but not the size of their names. A list that may be too large is therefore tried on a temporary session first, and
- * is answered with {@link Answers#LIST_TOO_LARGE} if it is. Thread-safe.
+ * is answered with {@link ResultCodes#LIST_TOO_LARGE} if it is. Thread-safe.
  */
 final class ChildLists {
     /** Names are assumed to be shorter than this until a list shows otherwise. */
@@ -105,10 +105,10 @@ final class ChildLists {
                     path,
                     false,
                     (code, p, context, stat) -> {
-                        if (Answers.codeOf(code) == Code.OK) {
+                        if (ResultCodes.codeOf(code) == Code.OK) {
                             counted(stat.getNumChildren());
                         } else {
-                            finish(Answers.codeOf(code), null);
+                            finish(ResultCodes.codeOf(code), null);
                         }
                     },
                     null);
@@ -131,7 +131,7 @@ final class ChildLists {
             boolean wasTooLarge = known != null && known.bytes == Integer.MAX_VALUE;
             if ((long) count * MIN_NAME_BYTES > limit
                     || (known != null && wasTooLarge && known.isRecent() && count >= known.count * 0.9)) {
-                then.accept(Answers.LIST_TOO_LARGE, List.of());
+                then.accept(ResultCodes.LIST_TOO_LARGE, List.of());
                 return true;
             }
             long estimate = known == null || known.count == 0 || wasTooLarge
@@ -155,7 +155,7 @@ final class ChildLists {
             }
             if (isTooLarge) {
                 remember(path, count, Integer.MAX_VALUE, 0);
-                then.accept(Answers.LIST_TOO_LARGE, List.of());
+                then.accept(ResultCodes.LIST_TOO_LARGE, List.of());
             } else {
                 send();
             }
@@ -189,7 +189,10 @@ final class ChildLists {
             };
             if (scope == null) {
                 client.getChildren(
-                        path, false, (code, p, context, names) -> answered.accept(Answers.codeOf(code), names), null);
+                        path,
+                        false,
+                        (code, p, context, names) -> answered.accept(ResultCodes.codeOf(code), names),
+                        null);
             } else {
                 scope.getChildren(client, path, answered);
             }

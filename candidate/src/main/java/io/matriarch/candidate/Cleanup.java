@@ -10,7 +10,7 @@ import org.apache.zookeeper.ZooKeeper;
  * too. A deletion is ordered after the requests that the caller has already sent. Thread-safe.
  */
 final class Cleanup {
-    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(Calls.PAUSE_MILLIS);
+    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(BlockingRequests.PAUSE_MILLIS);
 
     private final SessionKeeper keeper;
     private final SessionThread thread;
@@ -45,12 +45,15 @@ final class Cleanup {
         }
         // Without the sync, a lagging server could still show the znode that an earlier attempt deleted.
         AtomicBoolean isSynced = new AtomicBoolean();
-        client.sync(path, (code, p, context) -> isSynced.set(!Calls.isUnanswered(Answers.codeOf(code))), null);
+        client.sync(
+                path,
+                (code, p, context) -> isSynced.set(!BlockingRequests.isUnanswered(ResultCodes.codeOf(code))),
+                null);
         client.getData(
                 path,
                 false,
                 (code, p, context, content, stat) -> {
-                    if (!isSynced.get() || Calls.isUnanswered(Answers.codeOf(code))) {
+                    if (!isSynced.get() || BlockingRequests.isUnanswered(ResultCodes.codeOf(code))) {
                         thread.later(RETRY_NANOS, () -> deleteIfOwned(client, path, isOwnContent));
                     } else if (stat != null
                             && stat.getEphemeralOwner() == client.getSessionId()
@@ -66,7 +69,7 @@ final class Cleanup {
                 path,
                 -1,
                 (code, p, context) -> {
-                    if (Calls.isUnanswered(Answers.codeOf(code))) {
+                    if (BlockingRequests.isUnanswered(ResultCodes.codeOf(code))) {
                         thread.later(RETRY_NANOS, retry);
                     }
                 },

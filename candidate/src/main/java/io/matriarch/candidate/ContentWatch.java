@@ -81,10 +81,10 @@ public final class ContentWatch implements AutoCloseable, SessionKeeper.Follower
 
     /** A failed read says nothing about the content, so the last reported value stands until a retry succeeds. */
     private void retryLater(Code code) {
-        if (Answers.isLoss(code)) {
+        if (ResultCodes.isLoss(code)) {
             return; // connected() follows
         }
-        session.complaints().failure(code, "reading " + path + ": " + Answers.text(code));
+        session.warnings().failure(code, "reading " + path + ": " + ResultCodes.text(code));
         int asked = ++generation;
         session.later(RETRY_NANOS, () -> {
             if (asked == generation) {

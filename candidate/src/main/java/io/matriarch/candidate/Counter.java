@@ -10,12 +10,12 @@ import org.apache.zookeeper.Op;
  * counter. Each addition is applied exactly once, even if its reply is lost or the session expires. Thread-safe.
  */
 public final class Counter {
-    private final Calls calls;
+    private final BlockingRequests calls;
     private final Receipts receipts;
     private final String path;
 
     Counter(ElectionSession session, String path) {
-        this.calls = new Calls(session);
+        this.calls = new BlockingRequests(session);
         this.receipts = new Receipts(session, path);
         this.path = path;
     }
@@ -42,7 +42,7 @@ public final class Counter {
     public long add(long number) throws InterruptedException {
         try {
             while (true) {
-                Calls.Znode current = calls.read(path).orElse(null);
+                BlockingRequests.Znode current = calls.read(path).orElse(null);
                 if (current == null) {
                     calls.make(path, new byte[Long.BYTES]);
                     continue;
@@ -58,7 +58,7 @@ public final class Counter {
         }
     }
 
-    private long valueOf(Calls.Znode znode) {
+    private long valueOf(BlockingRequests.Znode znode) {
         byte[] content = znode.content();
         if (content.length != 0 && content.length != Long.BYTES) {
             throw new IllegalStateException(path + " contains " + content.length + " bytes; a counter must have 8");
@@ -67,6 +67,6 @@ public final class Counter {
     }
 
     private IllegalStateException refused(KeeperException e) {
-        return new IllegalStateException("accessing the counter at " + path + ": " + Answers.text(e.code()), e);
+        return new IllegalStateException("accessing the counter at " + path + ": " + ResultCodes.text(e.code()), e);
     }
 }

@@ -58,7 +58,7 @@ public final class DistributedLock {
         WriteLocks writeLocks = session.services().writeLocks();
         Optional<HeldLock> held = layout == Layout.READ ? writeLocks.shareWithReader(path) : Optional.empty();
         if (held.isEmpty()) {
-            held = enter(session.candidacy(path).layout(layout).aim(Aim.LEAD_ONCE, blocks()), session, limit);
+            held = enter(session.candidacy(path).layout(layout).aim(CampaignGoal.LEAD_ONCE, blocks()), session, limit);
         }
         if (layout == Layout.WRITE) {
             held.ifPresent(lock -> writeLocks.add(path, lock));
@@ -104,6 +104,6 @@ public final class DistributedLock {
     }
 
     private Predicate<String> blocks() {
-        return layout == Layout.READ ? Layout.WRITE::isNameOf : Settings.ALL;
+        return layout == Layout.READ ? Layout.WRITE::isNameOf : CampaignSettings.ALL;
     }
 }

@@ -81,7 +81,7 @@ public final class ElectionFollower implements AutoCloseable {
                 .runFor(client, () -> {
                     if (asked == generation) {
                         isSyncNeeded = synced.get() != Code.OK.intValue();
-                        listed(client, isSyncNeeded ? Answers.codeOf(synced.get()) : code, names);
+                        listed(client, isSyncNeeded ? ResultCodes.codeOf(synced.get()) : code, names);
                     }
                 }));
     }
@@ -110,8 +110,8 @@ public final class ElectionFollower implements AutoCloseable {
 
     /** A failed read says nothing about the leader, so the last reported one stands until a retry succeeds. */
     private void retryLater(Code code, String what) {
-        if (!Answers.isLoss(code)) {
-            session.complaints().failure(code, what + ": " + Answers.text(code));
+        if (!ResultCodes.isLoss(code)) {
+            session.warnings().failure(code, what + ": " + ResultCodes.text(code));
         }
         int asked = ++generation;
         session.later(TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS), () -> {
@@ -184,8 +184,7 @@ public final class ElectionFollower implements AutoCloseable {
             if (root == Code.OK) {
                 tell(Optional.empty());
             } else if (root == Code.NONODE) {
-                session.tellTrouble(
-                        "looking for " + path + ": " + Answers.rootMissing(session.chroot()) + "; retrying");
+                session.warn("looking for " + path + ": " + ResultCodes.rootMissing(session.chroot()) + "; retrying");
                 session.later(TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS), () -> {
                     if (asked == generation && !isClosed) {
                         lookForRoot(client, asked);

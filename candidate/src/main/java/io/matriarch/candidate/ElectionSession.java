@@ -39,19 +39,19 @@ public final class ElectionSession implements AutoCloseable {
     private final SessionKeeper keeper;
     private final int timeoutMillis;
     private final String chroot;
-    private final Complaints complaints;
+    private final WarningRouter warnings;
     private final WillKeeper will;
     private final List<ACL> acl;
     private final SessionServices services;
 
     private ElectionSession(Builder builder) {
-        ClientTerms client = builder.client;
+        ClientSettings client = builder.client;
         timeoutMillis = client.timeoutMillis();
         thread = new SessionThread("election session " + client.connectString());
         userThreads = new UserThreads("election listener " + client.connectString());
-        complaints = new Complaints(builder.troubled, builder.denied, userThreads);
+        warnings = new WarningRouter(builder.troubled, builder.denied, userThreads);
         acl = builder.acl;
-        Servers servers = client.servers();
+        ConnectString servers = client.servers();
         chroot = servers.chroot();
         keeper = new SessionKeeper(client::newClient, thread, userThreads, client.cause(servers));
         services = SessionServices.of(keeper, thread, userThreads, client);
@@ -219,13 +219,13 @@ public final class ElectionSession implements AutoCloseable {
         return acl;
     }
 
-    Complaints complaints() {
-        return complaints;
+    WarningRouter warnings() {
+        return warnings;
     }
 
     /** Reports a warning to {@link Builder#troubled}. */
-    void tellTrouble(String what) {
-        complaints.trouble(what);
+    void warn(String what) {
+        warnings.trouble(what);
     }
 
     boolean isThread() {
@@ -284,21 +284,21 @@ public final class ElectionSession implements AutoCloseable {
     }
 
     private void start() {
-        follow(complaints);
+        follow(warnings);
         follow(will);
         execute(keeper::open);
     }
 
     /** A builder for an {@link ElectionSession}. Not thread-safe. */
     public static final class Builder {
-        private final ClientTerms client;
+        private final ClientSettings client;
         private List<ACL> acl = ZooDefs.Ids.OPEN_ACL_UNSAFE;
-        private Consumer<String> troubled = Troubles.LOGGED;
-        private final WitnessChoice witness = new WitnessChoice();
+        private Consumer<String> troubled = WarningLimiter.LOGGED;
+        private final WitnessSelector witness = new WitnessSelector();
         private @Nullable Consumer<String> denied;
 
         private Builder(String connectString) {
-            client = new ClientTerms(Objects.requireNonNull(connectString, "connectString"));
+            client = new ClientSettings(Objects.requireNonNull(connectString, "connectString"));
         }
 
         /**
@@ -359,7 +359,7 @@ public final class ElectionSession implements AutoCloseable {
          * @throws IllegalArgumentException if the list is empty
          */
         public Builder acl(List<ACL> entries) {
-            acl = ClientTerms.checked(entries);
+            acl = ClientSettings.checked(entries);
             return this;
         }
 

@@ -27,7 +27,7 @@ public final class Group {
     public Candidacy join(byte[] content) {
         return session.candidacy(path)
                 .layout(Layout.MEMBER)
-                .aim(Aim.BE_THERE, name -> false)
+                .aim(CampaignGoal.BE_THERE, name -> false)
                 .content(content)
                 .start();
     }

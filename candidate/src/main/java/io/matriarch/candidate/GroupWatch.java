@@ -170,8 +170,8 @@ public final class GroupWatch implements AutoCloseable, SessionKeeper.Follower {
             if (root == Code.OK) {
                 take(List.of());
             } else if (root == Code.NONODE) {
-                String why = "looking for " + path + ": " + Answers.rootMissing(session.chroot());
-                session.tellTrouble(why + "; retrying");
+                String why = "looking for " + path + ": " + ResultCodes.rootMissing(session.chroot());
+                session.warn(why + "; retrying");
                 listener.refused(why);
                 session.later(RETRY_NANOS, () -> {
                     if (asked == generation && !isClosed) {
@@ -186,10 +186,10 @@ public final class GroupWatch implements AutoCloseable, SessionKeeper.Follower {
 
     /** A failed read says nothing about the members, so the last reported list stands until a retry succeeds. */
     private void failed(Code code, String what) {
-        if (!Answers.isLoss(code)) {
-            String why = what + ": " + Answers.text(code);
-            session.complaints().failure(code, why);
-            if (Answers.isRefusal(code)) {
+        if (!ResultCodes.isLoss(code)) {
+            String why = what + ": " + ResultCodes.text(code);
+            session.warnings().failure(code, why);
+            if (ResultCodes.isRefusal(code)) {
                 listener.refused(why);
             }
         }

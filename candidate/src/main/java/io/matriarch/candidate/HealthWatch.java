@@ -66,7 +66,7 @@ final class HealthWatch {
         try {
             return check.getAsBoolean();
         } catch (Throwable e) { // an Error in user code too
-            session.userThreads().execute(() -> UserThreads.tell(e));
+            session.userThreads().execute(() -> UserThreads.reportUncaught(e));
             return false;
         }
     }

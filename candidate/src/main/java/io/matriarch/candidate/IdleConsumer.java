@@ -26,7 +26,7 @@ final class IdleConsumer implements AutoCloseable {
     }
 
     /** Returns true if no consumer is ahead. Otherwise watches the predecessor. */
-    boolean advance(Calls calls, WatchScope scope) throws KeeperException, InterruptedException {
+    boolean advance(BlockingRequests calls, WatchScope scope) throws KeeperException, InterruptedException {
         while (!isFirst) {
             scope.release(predecessor);
             if (!isJoined && !join(calls)) {
@@ -48,7 +48,7 @@ final class IdleConsumer implements AutoCloseable {
     }
 
     /** Returns false if this client may not join, and has to watch the queue by itself. */
-    private boolean join(Calls calls) throws KeeperException, InterruptedException {
+    private boolean join(BlockingRequests calls) throws KeeperException, InterruptedException {
         try {
             calls.create(parent + "/" + name, new byte[0], CreateMode.EPHEMERAL);
             return true;

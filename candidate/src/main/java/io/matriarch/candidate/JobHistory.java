@@ -26,7 +26,7 @@ final class JobHistory {
     private static final int REMEMBERED = 50;
 
     private final ElectionSession session;
-    private final Calls calls;
+    private final BlockingRequests calls;
     private final String runsPath;
     private final String sincePath;
 
@@ -38,7 +38,7 @@ final class JobHistory {
 
     JobHistory(ElectionSession session, String path) {
         this.session = session;
-        this.calls = new Calls(session);
+        this.calls = new BlockingRequests(session);
         this.runsPath = path + "/runs";
         this.sincePath = path + "/since";
     }
@@ -69,7 +69,7 @@ final class JobHistory {
         for (String name : reports) {
             calls.read(runsPath + "/" + name).ifPresent(report -> reported.addAll(JobRun.parse(report.text())));
         }
-        Calls.Znode znode = calls.read(runsPath).orElse(new Calls.Znode(new byte[0], new Stat()));
+        BlockingRequests.Znode znode = calls.read(runsPath).orElse(new BlockingRequests.Znode(new byte[0], new Stat()));
         List<JobRun> runs = JobRun.parse(znode.text()).stream()
                 .map(run ->
                         reported.stream().filter(run::isSameAttempt).findFirst().orElse(run))
@@ -88,11 +88,13 @@ final class JobHistory {
         String text = JobRun.textOf(kept);
         List<Op> ops = List.of(leadership.guard(), Op.setData(runsPath, bytes(text), before.version));
 
-        Calls.Outcome outcome = calls.multi(ops);
+        BlockingRequests.Outcome outcome = calls.multi(ops);
         boolean isWritten = outcome.isOk(Code.NONODE, Code.BADVERSION)
                 || (outcome.wasRetried()
                         && outcome.code() == Code.BADVERSION
-                        && calls.read(runsPath).map(Calls.Znode::text).equals(Optional.of(text)));
+                        && calls.read(runsPath)
+                                .map(BlockingRequests.Znode::text)
+                                .equals(Optional.of(text)));
         if (!isWritten) {
             return Optional.empty();
         }
@@ -109,7 +111,7 @@ final class JobHistory {
         calls.make(report, bytes(line));
         // Read after the write, so that the server is up to date. The run may be unrecorded, or its outcome recorded
         // already.
-        String stored = calls.read(runsPath).map(Calls.Znode::text).orElse("");
+        String stored = calls.read(runsPath).map(BlockingRequests.Znode::text).orElse("");
         if (stored.contains(line) || JobRun.parse(stored).stream().noneMatch(run::isSameAttempt)) {
             session.services().cleanup().deleteUnique(report);
         }

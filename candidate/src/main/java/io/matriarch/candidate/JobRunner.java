@@ -71,7 +71,7 @@ final class JobRunner implements CandidacyBuilder.Task {
         try (ChangeSignal signal = new ChangeSignal(session)) {
             new Term(leadership, signal, leadingSince).run();
         } catch (KeeperException e) {
-            session.complaints().failure(e.code(), "running the job at " + path + ": " + Answers.text(e.code()));
+            session.warnings().failure(e.code(), "running the job at " + path + ": " + ResultCodes.text(e.code()));
         } catch (IllegalStateException e) {
             if (leadership.isCurrent()) { // else the session was closed
                 throw e;
@@ -134,7 +134,7 @@ final class JobRunner implements CandidacyBuilder.Task {
                     ? null
                     : stored.runs().get(stored.runs().size() - 1);
             if (last != null && runs.size() < stored.runs().size()) {
-                session.tellTrouble("The job at " + path + " has run for future times up to " + last.due()
+                session.warn("The job at " + path + " has run for future times up to " + last.due()
                         + ", because the clock of " + last.instance()
                         + " was ahead. These runs are forgotten, and their times will run again.");
                 if (runs.isEmpty()) {
@@ -142,7 +142,7 @@ final class JobRunner implements CandidacyBuilder.Task {
                     history.restart(now);
                 }
             } else if (last != null && last.due().isAfter(now.plus(JobPlanner.CLOCK_TOLERANCE))) {
-                session.tellTrouble("The job at " + path + " waits, because it has already run for " + last.due()
+                session.warn("The job at " + path + " waits, because it has already run for " + last.due()
                         + " and the clock of " + instance + " shows an earlier time. Check that clock.");
             }
             return runs;
@@ -197,7 +197,7 @@ final class JobRunner implements CandidacyBuilder.Task {
             } catch (Throwable e) { // an Error in user code too
                 // An interrupt often arrives wrapped in another exception.
                 if (!(e instanceof InterruptedException)) {
-                    session.userThreads().execute(() -> UserThreads.tell(e));
+                    session.userThreads().execute(() -> UserThreads.reportUncaught(e));
                 }
                 if (!leadership.isCurrent()) {
                     Thread.currentThread().interrupt();

@@ -19,7 +19,7 @@ public final class KeptZnode implements AutoCloseable, SessionKeeper.Follower {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final ElectionSession session;
-    private final Calls calls;
+    private final BlockingRequests calls;
     private final String path;
 
     /** Runs the blocking requests one at a time. */
@@ -36,7 +36,7 @@ public final class KeptZnode implements AutoCloseable, SessionKeeper.Follower {
 
     private KeptZnode(ElectionSession session, String path, byte[] content) {
         this.session = session;
-        this.calls = new Calls(session);
+        this.calls = new BlockingRequests(session);
         this.path = path;
         this.content = Limits.content(content, Limits.bytes(path));
         this.work = new SerialExecutor(session.userThreads());
@@ -81,8 +81,8 @@ public final class KeptZnode implements AutoCloseable, SessionKeeper.Follower {
             }
         } catch (KeeperException e) {
             written = null;
-            if (!Answers.isLoss(e.code())) { // else connected() follows
-                retryLater(e.code(), Answers.text(e.code()));
+            if (!ResultCodes.isLoss(e.code())) { // else connected() follows
+                retryLater(e.code(), ResultCodes.text(e.code()));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -93,12 +93,12 @@ public final class KeptZnode implements AutoCloseable, SessionKeeper.Follower {
 
     private void retryLater(Code code, String why) {
         // Dropped if the session is closed, and the znode with it.
-        session.execute(() -> session.complaints().failure(code, "keeping " + path + ": " + why));
+        session.execute(() -> session.warnings().failure(code, "keeping " + path + ": " + why));
         session.later(RETRY_NANOS, this::keepSoon);
     }
 
     private void keep(ZooKeeper client) throws KeeperException, InterruptedException {
-        Calls pinned = calls.on(client);
+        BlockingRequests pinned = calls.on(client);
         Stat stat = pinned.watch(path, watches) ? pinned.exists(path) : null;
         byte[] next = content;
         if (isClosed) {
@@ -109,7 +109,7 @@ public final class KeptZnode implements AutoCloseable, SessionKeeper.Follower {
             // The watch fires either way, and the next round checks the owner.
             written = pinned.create(path, next, CreateMode.EPHEMERAL) ? next : null;
         } else if (stat.getEphemeralOwner() != client.getSessionId()) {
-            session.tellTrouble(path + " belongs to "
+            session.warn(path + " belongs to "
                     + (stat.getEphemeralOwner() == 0
                             ? "no session: delete this persistent znode"
                             : "session 0x" + Long.toHexString(stat.getEphemeralOwner())

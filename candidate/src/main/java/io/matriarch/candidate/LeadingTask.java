@@ -49,7 +49,7 @@ final class LeadingTask {
             candidacy.resign(failure == null ? REST : REST_AFTER_FAILURE);
         }
         if (failure != null) {
-            UserThreads.tell(failure); // last, because the handler is user code too
+            UserThreads.reportUncaught(failure); // last, because the handler is user code too
         }
     }
 

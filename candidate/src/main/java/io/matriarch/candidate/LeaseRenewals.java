@@ -53,11 +53,11 @@ final class LeaseRenewals {
         batch.forEach(renewal -> checks.add(Op.check(renewal.path, -1)));
         batch.get(0)
                 .client
-                .multi(checks, (code, path, context, results) -> answered(batch, Answers.codeOf(code)), null);
+                .multi(checks, (code, path, context, results) -> answered(batch, ResultCodes.codeOf(code)), null);
     }
 
     private static void answered(List<Renewal> batch, Code code) {
-        if (code == Code.OK || Calls.isUnanswered(code) || batch.size() == 1) {
+        if (code == Code.OK || BlockingRequests.isUnanswered(code) || batch.size() == 1) {
             batch.forEach(renewal -> renewal.then.accept(code));
         } else {
             // One failed check aborts the transaction, and says nothing about the other leases.

@@ -30,7 +30,7 @@ final class ListenerCalls {
         this.overrun = builder.overrun();
         // A session of the candidacy's own leaves warnings to the listener, which is blocked during an overrun.
         this.warnings =
-                isSessionOwn ? new Troubles(Troubles.LOGGED, session.userThreads())::tell : session::tellTrouble;
+                isSessionOwn ? new WarningLimiter(WarningLimiter.LOGGED, session.userThreads())::tell : session::warn;
         // Without user code nothing runs there that could block the session's thread.
         this.executor = new SerialExecutor(
                 listener == null && work == null
@@ -53,13 +53,14 @@ final class ListenerCalls {
         executor.execute(() -> session.execute(action));
         if (listener != null || task != null) {
             session.later(
-                    Lease.graceNanos(session.requestedTimeoutMillis()), () -> executor.insist(session.userThreads()));
+                    Lease.graceNanos(session.requestedTimeoutMillis()),
+                    () -> executor.runIfStalled(session.userThreads()));
         }
     }
 
     void tell(CandidacyEvent event) {
         if (listener == null && event instanceof CandidacyEvent.Troubled troubled) {
-            session.tellTrouble(troubled.what());
+            session.warn(troubled.what());
         } else if (listener != null || (task != null && event instanceof CandidacyEvent.Leading)) {
             executor.execute(() -> listen(event));
         }
@@ -91,7 +92,7 @@ final class ListenerCalls {
 
     private void overran(Lease lease) {
         new SerialExecutor(session.userThreads()).execute(() -> overrun.accept(lease));
-        executor.insist(session.userThreads());
+        executor.runIfStalled(session.userThreads());
         String culprit = task != null && task.isRunning(lease)
                 ? "its task has ignored the interrupt"
                 : "its listener has not returned";
@@ -119,7 +120,7 @@ final class ListenerCalls {
             } else if (!(event instanceof CandidacyEvent.Troubled)) {
                 tellTrouble(what);
             }
-            UserThreads.tell(e);
+            UserThreads.reportUncaught(e);
         }
     }
 

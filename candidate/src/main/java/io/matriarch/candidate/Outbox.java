@@ -23,7 +23,7 @@ final class Outbox {
     }
 
     /** Adds a request tagged with a new generation number. */
-    void ask(IntFunction<CampaignEffect> question) {
+    void request(IntFunction<CampaignEffect> question) {
         effects.add(question.apply(++generation));
     }
 
@@ -33,7 +33,7 @@ final class Outbox {
     }
 
     /** Ignores the replies to all requests in flight. */
-    void voidAnswers() {
+    void ignorePendingReplies() {
         generation++;
     }
 
@@ -41,7 +41,7 @@ final class Outbox {
         effects.add(effect);
     }
 
-    void tell(CandidacyEvent event) {
-        effects.add(new CampaignEffect.Tell(event));
+    void notifyListener(CandidacyEvent event) {
+        effects.add(new CampaignEffect.Notify(event));
     }
 }

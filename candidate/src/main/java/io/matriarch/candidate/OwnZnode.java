@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * znode. Otherwise the candidate requests the ephemeral znodes of its session.
  */
 final class OwnZnode {
-    private final Settings settings;
-    private final Supplier<UUID> chance;
+    private final CampaignSettings settings;
+    private final Supplier<UUID> ids;
     private final Outbox outbox;
     private final ParentPath parents;
 
@@ -26,13 +26,13 @@ final class OwnZnode {
     private @Nullable String name;
     private boolean isSequenceWarned;
 
-    /** Creates the state for a znode that does not exist yet. {@code chance} supplies unique ids. */
-    OwnZnode(Settings settings, Supplier<UUID> chance, Outbox outbox) {
+    /** Creates the state for a znode that does not exist yet. {@code ids} supplies unique ids. */
+    OwnZnode(CampaignSettings settings, Supplier<UUID> ids, Outbox outbox) {
         this.settings = settings;
-        this.chance = chance;
+        this.ids = ids;
         this.outbox = outbox;
         this.parents = new ParentPath(settings.parent());
-        this.prefix = settings.layout().prefix(chance.get(), settings.priority());
+        this.prefix = settings.layout().prefix(ids.get(), settings.priority());
     }
 
     /** Whether the znode existed according to the last reply. */
@@ -74,7 +74,8 @@ final class OwnZnode {
     }
 
     private void createParent() {
-        outbox.ask(generation -> new CampaignEffect.CreateParent(generation, parents.current(), parents.isContainer()));
+        outbox.request(
+                generation -> new CampaignEffect.CreateParent(generation, parents.current(), parents.isContainer()));
     }
 
     String parent() {
@@ -111,7 +112,7 @@ final class OwnZnode {
 
     void create() {
         isCreateUncertain = true;
-        outbox.ask(generation -> new CampaignEffect.CreateNode(generation, pathPrefix()));
+        outbox.request(generation -> new CampaignEffect.CreateNode(generation, pathPrefix()));
     }
 
     /** Records the result of the create. {@code path} is set only for OK. */
@@ -129,9 +130,9 @@ final class OwnZnode {
      */
     void list(boolean isAfterSync) {
         if (isAfterSync && !settings.layout().isProtected()) {
-            outbox.ask(generation -> new CampaignEffect.FindOwn(generation, pathPrefix()));
+            outbox.request(generation -> new CampaignEffect.FindOwn(generation, pathPrefix()));
         } else {
-            outbox.ask(generation -> new CampaignEffect.ListCandidates(generation, isAfterSync));
+            outbox.request(generation -> new CampaignEffect.ListCandidates(generation, isAfterSync));
         }
     }
 
@@ -168,11 +169,13 @@ final class OwnZnode {
         }
         name = own;
         long sequence = SequenceNumber.of(own);
-        outbox.tell(new CandidacyEvent.Entered(path(), sequence, sessionId));
+        outbox.notifyListener(new CandidacyEvent.Entered(path(), sequence, sessionId));
         if (!isSequenceWarned && Math.abs(sequence) > SequenceNumber.WARNING) {
             isSequenceWarned = true;
-            outbox.tell(new CandidacyEvent.Troubled(settings.parent() + " has reached the sequence number " + sequence
-                    + " (other libraries fail at 2147483647); delete and recreate the path during maintenance"));
+            outbox.notifyListener(
+                    new CandidacyEvent.Troubled(
+                            settings.parent() + " has reached the sequence number " + sequence
+                                    + " (other libraries fail at 2147483647); delete and recreate the path during maintenance"));
         }
     }
 
@@ -185,6 +188,6 @@ final class OwnZnode {
     /** Records that the session has expired, and chooses a new id for the next znode. */
     void sessionEnded() {
         gone();
-        prefix = settings.layout().prefix(chance.get(), settings.priority());
+        prefix = settings.layout().prefix(ids.get(), settings.priority());
     }
 }

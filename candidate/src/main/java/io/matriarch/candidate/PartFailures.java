@@ -58,8 +58,8 @@ final class PartFailures {
             return;
         }
         if (counts.merge(part, 1, Integer::sum) >= FAILURES_TO_REPORT && failing.add(part)) {
-            session.tellTrouble("The work for part '" + part + "' of " + path + " keeps failing on this instance: "
-                    + cause + ". The part moves to another instance if there is one on which it has not failed.");
+            session.warn("The work for part '" + part + "' of " + path + " keeps failing on this instance: " + cause
+                    + ". The part moves to another instance if there is one on which it has not failed.");
             byte[] content = (instance + "\n" + String.join("\n", failing)).getBytes(StandardCharsets.UTF_8);
             if (report == null) {
                 report = group(session, path).join(content);

@@ -47,7 +47,7 @@ final class QueueBacklog {
     }
 
     /** The znode under which a new item belongs. It may be deleted before the caller writes. */
-    String parentFor(Calls calls, String prefix) throws KeeperException, InterruptedException {
+    String parentFor(BlockingRequests calls, String prefix) throws KeeperException, InterruptedException {
         try {
             return findParent(calls, prefix);
         } catch (KeeperException.NoAuthException e) {
@@ -58,7 +58,7 @@ final class QueueBacklog {
         }
     }
 
-    private boolean isHeadMissing(Calls calls) throws KeeperException, InterruptedException {
+    private boolean isHeadMissing(BlockingRequests calls) throws KeeperException, InterruptedException {
         try {
             return calls.exists(layout.items()) == null;
         } catch (KeeperException.NoAuthException e) {
@@ -66,7 +66,7 @@ final class QueueBacklog {
         }
     }
 
-    private String findParent(Calls calls, String prefix) throws KeeperException, InterruptedException {
+    private String findParent(BlockingRequests calls, String prefix) throws KeeperException, InterruptedException {
         int capacity = Math.max(1, Math.min(CAPACITY, LIST_BYTES / Limits.bytes(prefix)));
         while (true) {
             Stat backlog = calls.exists(layout.backlog());
@@ -106,7 +106,7 @@ final class QueueBacklog {
     }
 
     /** The paths of all buckets, oldest first. */
-    List<String> bucketPaths(Calls calls) throws KeeperException, InterruptedException {
+    List<String> bucketPaths(BlockingRequests calls) throws KeeperException, InterruptedException {
         return buckets(calls.children(layout.backlog())).stream()
                 .map(name -> layout.backlog() + "/" + name)
                 .toList();
@@ -119,7 +119,7 @@ final class QueueBacklog {
      * @param unclaimed how many of its items are available
      * @param scope watches the backlog for new items unless it is null
      */
-    boolean refillIfLow(Calls calls, List<String> head, int unclaimed, @Nullable WatchScope scope)
+    boolean refillIfLow(BlockingRequests calls, List<String> head, int unclaimed, @Nullable WatchScope scope)
             throws KeeperException, InterruptedException {
         if (!head.contains(QueueLayout.BACKLOG) || unclaimed >= CAPACITY / 2 || head.size() >= OVERFILL * CAPACITY) {
             return false;
@@ -161,13 +161,14 @@ final class QueueBacklog {
     }
 
     /** Returns true, because the znode is gone or a producer has just added to it. */
-    private static boolean deleteIfEmpty(Calls calls, String path) throws KeeperException, InterruptedException {
+    private static boolean deleteIfEmpty(BlockingRequests calls, String path)
+            throws KeeperException, InterruptedException {
         calls.multi(List.of(Op.delete(path, -1))).isOk(Code.NOTEMPTY, Code.NONODE);
         return true;
     }
 
     /** The operations that move the first items, at least one. Empty if one of them is gone. */
-    private List<Op> moves(Calls calls, String bucket, List<String> names, int maxBytes)
+    private List<Op> moves(BlockingRequests calls, String bucket, List<String> names, int maxBytes)
             throws KeeperException, InterruptedException {
         List<Op> ops = new ArrayList<>();
         int bytes = 0;
@@ -176,7 +177,7 @@ final class QueueBacklog {
                 from < names.size();
                 from += count, count = bytes / from > MOVE_BYTES / READ_ITEMS ? 1 : READ_ITEMS) {
             List<String> group = names.subList(from, Math.min(names.size(), from + count));
-            List<Calls.Copy> copies = calls.copy(
+            List<BlockingRequests.Copy> copies = calls.copy(
                             group.stream().map(name -> bucket + "/" + name).toList())
                     .orElse(null);
             if (copies == null) {
@@ -184,7 +185,7 @@ final class QueueBacklog {
             }
             for (int i = 0; i < group.size(); i++) {
                 String source = bucket + "/" + group.get(i);
-                Calls.Copy copy = copies.get(i);
+                BlockingRequests.Copy copy = copies.get(i);
                 bytes += copy.content().length + 2 * Limits.bytes(source) + OP_BYTES;
                 if (bytes > maxBytes && !ops.isEmpty()) {
                     return ops;
@@ -198,7 +199,7 @@ final class QueueBacklog {
     }
 
     /** An item keeps its ACL. Servers mask digests for a client without the ADMIN permission; the session's ACL is used then. */
-    private List<ACL> aclOf(Calls.Copy copy) {
+    private List<ACL> aclOf(BlockingRequests.Copy copy) {
         boolean isMasked = copy.acl().stream()
                 .map(ACL::getId)
                 .anyMatch(id -> id.getScheme().equals("digest") && id.getId().endsWith(":x"));
@@ -217,7 +218,7 @@ final class QueueBacklog {
     }
 
     private void drain() {
-        Calls calls = new Calls(session);
+        BlockingRequests calls = new BlockingRequests(session);
         try {
             while (calls.exists(layout.backlog()) != null) {
                 Stat stat = calls.exists(layout.items());

@@ -40,7 +40,8 @@ final class QueueClaim {
     }
 
     /** Empty if another consumer has the item, it is gone, or the session has expired. Leaves nothing behind unless it succeeds. */
-    static Optional<QueueClaim> tryClaim(ElectionSession session, Calls calls, QueueLayout layout, String name)
+    static Optional<QueueClaim> tryClaim(
+            ElectionSession session, BlockingRequests calls, QueueLayout layout, String name)
             throws KeeperException, InterruptedException {
         QueueClaim claim = new QueueClaim(session, calls.client(), layout, name);
         boolean isSettled = false;
@@ -64,14 +65,14 @@ final class QueueClaim {
         ORPHANED
     }
 
-    private Attempt acquire(Calls calls, QueueLayout layout) throws KeeperException, InterruptedException {
+    private Attempt acquire(BlockingRequests calls, QueueLayout layout) throws KeeperException, InterruptedException {
         // A child that is created and deleted at once counts the delivery in the item's cversion, without rewriting its
         // content.
         Op createMark = Op.create(mark, token, session.acl(), CreateMode.EPHEMERAL);
         String tick = item + "/delivery";
         List<Op> ops = List.of(
                 createMark, Op.create(tick, new byte[0], session.acl(), CreateMode.PERSISTENT), Op.delete(tick, -1));
-        Calls.Outcome outcome = calls.multi(ops);
+        BlockingRequests.Outcome outcome = calls.multi(ops);
         if (outcome.failedAt(0, Code.NONODE)) {
             calls.make(layout.taken(), new byte[0]);
             outcome = calls.multi(ops);
@@ -83,13 +84,13 @@ final class QueueClaim {
         if (!outcome.isOk(Code.NODEEXISTS, Code.NONODE) && !outcome.wasRetried()) {
             return Attempt.LOST;
         }
-        Calls.Znode read = calls.read(item).orElse(null);
+        BlockingRequests.Znode read = calls.read(item).orElse(null);
         if (read == null) {
             return Attempt.ORPHANED;
         }
         fencingToken = read.stat().getPzxid(); // the zxid of the claim
         if (outcome.wasRetried() || !isCounted) {
-            Calls.Znode found = calls.read(mark).orElse(null);
+            BlockingRequests.Znode found = calls.read(mark).orElse(null);
             if (found == null || !isToken(found.content())) {
                 return Attempt.LOST;
             }
@@ -128,8 +129,8 @@ final class QueueClaim {
         boolean wasAttempted = mayBeCompleted;
         mayBeCompleted = true;
         try {
-            Calls.Outcome outcome =
-                    new Calls(session).on(client).multi(List.of(Op.delete(mark, -1), Op.delete(item, -1)));
+            BlockingRequests.Outcome outcome =
+                    new BlockingRequests(session).on(client).multi(List.of(Op.delete(mark, -1), Op.delete(item, -1)));
             boolean isDone = outcome.isOk(Code.NONODE) || outcome.wasRetried() || wasAttempted;
             isOver.set(true);
             return isDone;

@@ -27,12 +27,12 @@ final class Receipts {
     private static final String PREFIX = "receipt-";
 
     private final ElectionSession session;
-    private final Calls calls;
+    private final BlockingRequests calls;
     private final String parent;
 
     Receipts(ElectionSession session, String parent) {
         this.session = session;
-        this.calls = new Calls(session);
+        this.calls = new BlockingRequests(session);
         this.parent = parent;
     }
 
@@ -51,7 +51,7 @@ final class Receipts {
         all.addAll(ops);
         boolean mayExist = true;
         try {
-            Calls.Outcome outcome = calls.multi(all);
+            BlockingRequests.Outcome outcome = calls.multi(all);
             while (outcome.failedAt(0, Code.NONODE)) {
                 calls.make(parent, new byte[0]);
                 outcome = calls.multi(all);

@@ -55,7 +55,7 @@ public final class ScheduledJob implements AutoCloseable {
     private ScheduledJob(Builder builder, FencedWork work) {
         session = builder.session;
         path = builder.path;
-        String instance = "process " + ProcessHandle.current().pid() + " on " + Servers.ownHost();
+        String instance = "process " + ProcessHandle.current().pid() + " on " + ConnectString.ownHost();
         runner = new JobRunner(
                 session,
                 path,
@@ -79,7 +79,7 @@ public final class ScheduledJob implements AutoCloseable {
         try {
             return new JobHistory(session, path).read(null).runs();
         } catch (KeeperException e) {
-            throw new IllegalStateException("reading " + path + "/runs: " + Answers.text(e.code()), e);
+            throw new IllegalStateException("reading " + path + "/runs: " + ResultCodes.text(e.code()), e);
         }
     }
 

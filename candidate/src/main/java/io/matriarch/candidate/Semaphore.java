@@ -55,12 +55,14 @@ public final class Semaphore {
     /** No other permit blocks this one, because there was room. */
     private Optional<HeldLock> take(TimeLimit limit) throws InterruptedException {
         return DistributedLock.enter(
-                session.candidacy(path).layout(Layout.WRITE).aim(Aim.LEAD_ONCE, name -> false), session, limit);
+                session.candidacy(path).layout(Layout.WRITE).aim(CampaignGoal.LEAD_ONCE, name -> false),
+                session,
+                limit);
     }
 
     /** Waits until a permit is free. */
     private boolean awaitRoom(TimeLimit limit) throws InterruptedException {
-        Calls calls = new Calls(session).within(limit);
+        BlockingRequests calls = new BlockingRequests(session).within(limit);
         try (ChangeSignal signal = new ChangeSignal(session)) {
             // The first look sets no watch, because there usually is room.
             WatchScope scope = null;
@@ -77,7 +79,7 @@ public final class Semaphore {
         } catch (KeeperException.RequestTimeoutException e) {
             return false;
         } catch (KeeperException e) {
-            throw new IllegalStateException("listing " + path + ": " + Answers.text(e.code()), e);
+            throw new IllegalStateException("listing " + path + ": " + ResultCodes.text(e.code()), e);
         }
     }
 }

@@ -52,7 +52,7 @@ final class SerialExecutor {
     }
 
     /** Runs the waiting tasks on {@code other} if the target executor accepted but never started them, for example after a shutdown. */
-    void insist(Executor other) {
+    void runIfStalled(Executor other) {
         Runnable run;
         synchronized (waiting) {
             run = handedOver;
@@ -66,7 +66,7 @@ final class SerialExecutor {
             try {
                 task.run();
             } catch (Throwable e) { // an Error in one listener must not stop the process's elections
-                UserThreads.tell(e);
+                UserThreads.reportUncaught(e);
             } finally {
                 CURRENT.remove();
             }

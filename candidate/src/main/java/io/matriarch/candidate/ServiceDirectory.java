@@ -105,7 +105,7 @@ public final class ServiceDirectory {
             known.put(znode, instance.get());
         } else {
             known.remove(znode);
-            session.tellTrouble("Ignoring " + znode + ": its content is not a valid service instance.");
+            session.warn("Ignoring " + znode + ": its content is not a valid service instance.");
         }
     }
 

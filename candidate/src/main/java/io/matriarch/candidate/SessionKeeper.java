@@ -56,8 +56,8 @@ final class SessionKeeper {
 
     private final ClientFactory clients;
     private final SessionThread thread;
-    private final UserThreads others;
-    private final Outage outage;
+    private final UserThreads blockingExecutor;
+    private final OutageReporter outage;
     private final Set<Follower> followers = new LinkedHashSet<>();
 
     private volatile @Nullable Session session;
@@ -74,14 +74,14 @@ final class SessionKeeper {
      * Creates a keeper that has no session yet.
      *
      * @param thread runs all followers
-     * @param others runs tasks that may block
+     * @param blockingExecutor runs tasks that may block
      * @param cause finds out why no server is reachable; may block
      */
-    SessionKeeper(ClientFactory clients, SessionThread thread, UserThreads others, Supplier<String> cause) {
+    SessionKeeper(ClientFactory clients, SessionThread thread, UserThreads blockingExecutor, Supplier<String> cause) {
         this.clients = clients;
         this.thread = thread;
-        this.others = others;
-        this.outage = new Outage(thread, others, cause, this::tellTrouble);
+        this.blockingExecutor = blockingExecutor;
+        this.outage = new OutageReporter(thread, blockingExecutor, cause, this::tellTrouble);
     }
 
     /** Adds a follower. It is notified immediately if the session is connected or already closed. */
@@ -109,7 +109,7 @@ final class SessionKeeper {
         Session opened = new Session();
         session = opened;
         // The factory and the host provider are user code, which may block or throw an Error.
-        others.execute(() -> {
+        blockingExecutor.execute(() -> {
             try {
                 opened.client.complete(clients.newClient(opened));
             } catch (Throwable e) {
@@ -138,7 +138,7 @@ final class SessionKeeper {
                 event.accept(follower);
             } catch (RuntimeException e) {
                 // A defect in one recipe must not keep the event from the others.
-                others.execute(() -> UserThreads.tell(e));
+                blockingExecutor.execute(() -> UserThreads.reportUncaught(e));
             }
         }
     }
@@ -183,10 +183,10 @@ final class SessionKeeper {
         if (ending == null) {
             then.run();
         } else if (client == null || client.getSessionId() == 0) {
-            others.execute(ending::close);
+            blockingExecutor.execute(ending::close);
             then.run();
         } else {
-            others.execute(() -> {
+            blockingExecutor.execute(() -> {
                 ending.close();
                 thread.run(then);
             });
@@ -237,7 +237,7 @@ final class SessionKeeper {
         client.exists(
                 "/",
                 false,
-                (code, path, context, stat) -> runFor(client, () -> then.accept(Answers.codeOf(code))),
+                (code, path, context, stat) -> runFor(client, () -> then.accept(ResultCodes.codeOf(code))),
                 null);
     }
 

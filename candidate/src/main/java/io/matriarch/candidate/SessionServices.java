@@ -17,7 +17,8 @@ record SessionServices(
         Cleanup cleanup,
         WriteLocks writeLocks,
         Set<String> drainingQueues) {
-    static SessionServices of(SessionKeeper keeper, SessionThread thread, Executor userThreads, ClientTerms clients) {
+    static SessionServices of(
+            SessionKeeper keeper, SessionThread thread, Executor userThreads, ClientSettings clients) {
         return new SessionServices(
                 new Watches(),
                 new ChildLists(clients::newTemporaryClient, userThreads),

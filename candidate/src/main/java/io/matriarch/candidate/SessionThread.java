@@ -58,7 +58,7 @@ final class SessionThread extends ScheduledThreadPoolExecutor {
             try {
                 future.get();
             } catch (ExecutionException e) {
-                UserThreads.tell(e.getCause() == null ? e : e.getCause());
+                UserThreads.reportUncaught(e.getCause() == null ? e : e.getCause());
             } catch (CancellationException e) {
                 // The task was canceled.
             } catch (InterruptedException e) {

@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
 /** The task of the instance that assigns the parts of {@link Shares}. Writes a new plan whenever an instance joins, leaves or fails. */
 final class SharePlanner implements CandidacyBuilder.Task {
     private final ElectionSession session;
-    private final Calls calls;
+    private final BlockingRequests calls;
     private final String path;
     private final List<String> parts;
 
     SharePlanner(ElectionSession session, String path, List<String> parts) {
         this.session = session;
-        this.calls = new Calls(session);
+        this.calls = new BlockingRequests(session);
         this.path = path;
         this.parts = parts;
     }
@@ -49,7 +49,7 @@ final class SharePlanner implements CandidacyBuilder.Task {
                 }
             }
         } catch (KeeperException e) {
-            session.complaints().failure(e.code(), "writing " + planPath(path) + ": " + Answers.text(e.code()));
+            session.warnings().failure(e.code(), "writing " + planPath(path) + ": " + ResultCodes.text(e.code()));
         } catch (IllegalStateException e) {
             if (leadership.isCurrent()) { // else the session was closed
                 throw e;
@@ -72,7 +72,7 @@ final class SharePlanner implements CandidacyBuilder.Task {
                 .map(member -> new String(member.content(), StandardCharsets.UTF_8))
                 .toList();
         while (true) {
-            Calls.Znode before = calls.read(planPath(path)).orElse(null);
+            BlockingRequests.Znode before = calls.read(planPath(path)).orElse(null);
             if (before == null) {
                 return false;
             }
@@ -85,7 +85,7 @@ final class SharePlanner implements CandidacyBuilder.Task {
                     planPath(path),
                     next.getBytes(StandardCharsets.UTF_8),
                     before.stat().getVersion());
-            Calls.Outcome outcome = calls.multi(List.of(leadership.guard(), set));
+            BlockingRequests.Outcome outcome = calls.multi(List.of(leadership.guard(), set));
             if (outcome.code() != Code.BADVERSION) { // else an attempt whose reply was lost has been applied
                 return outcome.isOk(Code.NONODE);
             }

@@ -124,7 +124,7 @@ public final class Shares implements AutoCloseable {
             });
         }
         if (!next.isEmpty() && !next.keySet().equals(parts)) {
-            session.tellTrouble("The instances at " + path + " disagree on the list of parts. Only in the plan: "
+            session.warn("The instances at " + path + " disagree on the list of parts. Only in the plan: "
                     + onlyIn(next.keySet(), parts) + ". Only on this instance, and not running: "
                     + onlyIn(parts, next.keySet())
                     + ". The planning instance's list applies. Give all instances the same list.");

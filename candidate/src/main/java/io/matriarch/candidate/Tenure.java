@@ -111,8 +111,8 @@ final class Tenure {
 
     /** Requests a confirmation, unless a recent one is in flight. */
     void confirm(long now, String path, int timeoutMillis) {
-        boolean isUnderWay = isAsked && askedPath.equals(path);
-        if (isUnderWay && (lease != null || now - sentNanos < Lease.renewalNanos(timeoutMillis))) {
+        boolean isInFlight = isAsked && askedPath.equals(path);
+        if (isInFlight && (lease != null || now - sentNanos < Lease.renewalNanos(timeoutMillis))) {
             return;
         }
         isAsked = true;
@@ -173,7 +173,7 @@ final class Tenure {
         lease = granted;
         hasLed = true;
         isPreparing = false;
-        outbox.tell(new CandidacyEvent.Leading(granted));
+        outbox.notifyListener(new CandidacyEvent.Leading(granted));
     }
 
     /** Ends the lease if it has expired, and returns whether it did. */
@@ -195,7 +195,7 @@ final class Tenure {
             askAtNanos = Deadline.NEVER;
             // A candidate that has stepped down needs a new confirmation to lead again.
             confirmedPath = "";
-            outbox.tell(new CandidacyEvent.SteppedDown(current, reason));
+            outbox.notifyListener(new CandidacyEvent.SteppedDown(current, reason));
         }
     }
 

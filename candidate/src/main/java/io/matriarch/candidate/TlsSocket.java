@@ -89,16 +89,16 @@ public final class TlsSocket {
     /**
      * As {@link #whyNot(Socket, String, ZKClientConfig)}, with a timeout.
      *
-     * @param patienceMillis the timeout for each read during the handshake
+     * @param timeoutMillis the timeout for each read during the handshake
      */
-    public static @Nullable String whyNot(Socket connected, String host, ZKClientConfig settings, int patienceMillis) {
+    public static @Nullable String whyNot(Socket connected, String host, ZKClientConfig settings, int timeoutMillis) {
         try {
-            connected.setSoTimeout(patienceMillis);
+            connected.setSoTimeout(timeoutMillis);
             try (SSLSocket socket = over(connected, host, settings)) {
                 return refusal(socket);
             }
         } catch (SocketTimeoutException e) {
-            return "no response to the TLS handshake within " + patienceMillis + " ms";
+            return "no response to the TLS handshake within " + timeoutMillis + " ms";
         } catch (SSLException e) {
             return why(e);
         } catch (IOException e) {

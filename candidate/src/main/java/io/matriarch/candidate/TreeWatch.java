@@ -158,7 +158,7 @@ public final class TreeWatch implements AutoCloseable, SessionKeeper.Follower {
                         scan(root);
                     } else if (code == Code.UNIMPLEMENTED) {
                         // Such a server also closes the connection, so a retry would disturb the other recipes.
-                        session.tellTrouble("Cannot watch the tree at " + root
+                        session.warn("Cannot watch the tree at " + root
                                 + ": the server is older than 3.6. This TreeWatch is closed.");
                         close();
                     } else {
@@ -198,7 +198,7 @@ public final class TreeWatch implements AutoCloseable, SessionKeeper.Follower {
                     path,
                     false,
                     (code, p, context, content, stat) ->
-                            ifCurrent.execute(() -> answered(client, path, Answers.codeOf(code), content, stat)),
+                            ifCurrent.execute(() -> answered(client, path, ResultCodes.codeOf(code), content, stat)),
                     null);
         }
     }
@@ -237,8 +237,8 @@ public final class TreeWatch implements AutoCloseable, SessionKeeper.Follower {
                         count,
                         (code, names) -> ifCurrent.execute(() -> {
                             listsInFlight--;
-                            if (code == Answers.LIST_TOO_LARGE) {
-                                session.tellTrouble("listing " + path + ": " + Answers.text(code));
+                            if (code == ResultCodes.LIST_TOO_LARGE) {
+                                session.warn("listing " + path + ": " + ResultCodes.text(code));
                                 unlisted.add(path);
                                 recheckLater();
                             } else if (code == Code.NOAUTH && !path.equals(root)) {
@@ -255,7 +255,7 @@ public final class TreeWatch implements AutoCloseable, SessionKeeper.Follower {
     private void skipUnreadable(String path) {
         model.remove(path);
         if (unreadable.isEmpty()) {
-            session.tellTrouble("The tree cache of " + root + " leaves out " + path + ": " + Answers.text(Code.NOAUTH)
+            session.warn("The tree cache of " + root + " leaves out " + path + ": " + ResultCodes.text(Code.NOAUTH)
                     + ". TreeWatch.unreadable() lists all such znodes.");
         }
         unreadable.add(path);
@@ -291,8 +291,8 @@ public final class TreeWatch implements AutoCloseable, SessionKeeper.Follower {
     }
 
     private void failed(Code code, String what) {
-        if (!Answers.isLoss(code)) {
-            session.complaints().failure(code, what + ": " + Answers.text(code));
+        if (!ResultCodes.isLoss(code)) {
+            session.warnings().failure(code, what + ": " + ResultCodes.text(code));
         }
         stop();
         int asked = generation;

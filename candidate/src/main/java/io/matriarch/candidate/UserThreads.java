@@ -30,7 +30,7 @@ final class UserThreads implements Executor {
         try {
             threads.execute(task);
         } catch (OutOfMemoryError e) {
-            tell(e);
+            reportUncaught(e);
             task.run();
         }
     }
@@ -63,7 +63,7 @@ final class UserThreads implements Executor {
     }
 
     /** Passes an exception from user code to the current thread's uncaught exception handler. */
-    static void tell(Throwable thrown) {
+    static void reportUncaught(Throwable thrown) {
         Thread thread = Thread.currentThread();
         try {
             thread.getUncaughtExceptionHandler().uncaughtException(thread, thrown);

@@ -110,7 +110,7 @@ final class WatchScope implements AutoCloseable {
     }
 
     private static Code answered(Watches.@Nullable Watch watch, int number, boolean watchesMissingZnode) {
-        Code code = Answers.codeOf(number);
+        Code code = ResultCodes.codeOf(number);
         if (watch != null) {
             watch.answered(code == Code.OK || (watchesMissingZnode && code == Code.NONODE));
         }

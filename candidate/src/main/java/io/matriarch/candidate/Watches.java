@@ -166,7 +166,7 @@ final class Watches {
                 type,
                 true,
                 (code, path, context) -> {
-                    if (Answers.codeOf(code) == Code.UNIMPLEMENTED) {
+                    if (ResultCodes.codeOf(code) == Code.UNIMPLEMENTED) {
                         canRemove = false;
                     }
                 },

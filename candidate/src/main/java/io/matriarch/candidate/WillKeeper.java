@@ -199,8 +199,7 @@ final class WillKeeper implements SessionKeeper.Follower {
         String problem = String.join("; ", problems.stream().distinct().toList());
         if (owner == client && !problem.isEmpty() && !problem.equals(lastProblem)) {
             lastProblem = problem;
-            session.tellTrouble(
-                    "no last will is left, so the session may outlive this process by its timeout: " + problem);
+            session.warn("no last will is left, so the session may outlive this process by its timeout: " + problem);
         }
     }
 

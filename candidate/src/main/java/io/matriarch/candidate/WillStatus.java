@@ -82,7 +82,7 @@ final class WillStatus {
         try {
             listener.accept(value);
         } catch (Throwable e) { // Application code may also throw an Error.
-            UserThreads.tell(e);
+            UserThreads.reportUncaught(e);
         }
     }
 

@@ -55,7 +55,7 @@ final class WitnessCalls {
         try {
             await(submit(new Call<>("Witness.close()", close, late -> {})));
         } catch (IOException e) {
-            UserThreads.tell(e);
+            UserThreads.reportUncaught(e);
         }
     }
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * A connection to a witness over a pipe or socket. The witness replies to each line, and sees the connection close when this process dies.
  */
 final class WitnessLink implements Witness {
-    private static final long PATIENCE_SECONDS = 5;
+    private static final long TIMEOUT_SECONDS = 5;
 
     /** Queued after the last reply. */
     private static final String END = "";
@@ -62,9 +62,9 @@ final class WitnessLink implements Witness {
     private String ask(String text) throws IOException {
         line.send(text.getBytes(StandardCharsets.US_ASCII));
         try {
-            @Nullable String answer = answers.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            @Nullable String answer = answers.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             if (answer == null) {
-                throw new IOException("the witness did not reply within " + PATIENCE_SECONDS + " s");
+                throw new IOException("the witness did not reply within " + TIMEOUT_SECONDS + " s");
             }
             return answer;
         } catch (InterruptedException e) {

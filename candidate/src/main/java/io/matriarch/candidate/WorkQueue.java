@@ -33,7 +33,7 @@ public final class WorkQueue {
 
     private final ElectionSession session;
     private final QueueLayout layout;
-    private final Calls calls;
+    private final BlockingRequests calls;
     private final Receipts receipts;
     private final QueueBacklog backlog;
 
@@ -45,7 +45,7 @@ public final class WorkQueue {
     WorkQueue(ElectionSession session, String path) {
         this.session = session;
         this.layout = new QueueLayout(path);
-        this.calls = new Calls(session);
+        this.calls = new BlockingRequests(session);
         this.receipts = new Receipts(session, layout.receipts());
         this.backlog = new QueueBacklog(session, layout);
     }
@@ -151,7 +151,7 @@ public final class WorkQueue {
         } catch (KeeperException.NoAuthException e) {
             // Layout version 1 required only the permission to create items.
             boolean isCreated = calls.multi(List.of(item)).isOk(Code.NONODE);
-            session.tellTrouble("This client may not create znodes under " + layout.receipts()
+            session.warn("This client may not create znodes under " + layout.receipts()
                     + ", so a lost reply can add an item twice. Grant it the permissions CREATE and DELETE there.");
             return isCreated;
         }
@@ -229,7 +229,7 @@ public final class WorkQueue {
      */
     public Optional<Item> take(Duration timeout) throws InterruptedException {
         TimeLimit limit = new TimeLimit(session, timeout);
-        Calls limited = calls.within(limit);
+        BlockingRequests limited = calls.within(limit);
         try {
             Optional<Item> item = claimNext(limited, null);
             return item.isPresent() || limit.isOver() ? item : await(limited, limit);
@@ -240,7 +240,8 @@ public final class WorkQueue {
         }
     }
 
-    private Optional<Item> await(Calls limited, TimeLimit limit) throws KeeperException, InterruptedException {
+    private Optional<Item> await(BlockingRequests limited, TimeLimit limit)
+            throws KeeperException, InterruptedException {
         try (IdleConsumer place = new IdleConsumer(session, layout);
                 ChangeSignal signal = new ChangeSignal(session)) {
             boolean isFirst = false;
@@ -261,7 +262,7 @@ public final class WorkQueue {
     }
 
     /** Claims the oldest available item. If there is none, {@code scope} watches for one. */
-    private Optional<Item> claimNext(Calls limited, @Nullable WatchScope scope)
+    private Optional<Item> claimNext(BlockingRequests limited, @Nullable WatchScope scope)
             throws KeeperException, InterruptedException {
         String name = nextAvailable();
         while (true) {
@@ -281,7 +282,8 @@ public final class WorkQueue {
         }
     }
 
-    private List<String> list(Calls limited, @Nullable WatchScope scope) throws KeeperException, InterruptedException {
+    private List<String> list(BlockingRequests limited, @Nullable WatchScope scope)
+            throws KeeperException, InterruptedException {
         while (true) {
             Optional<List<String>> head = limited.children(layout.items(), scope);
             if (head.isEmpty()) {
@@ -314,7 +316,7 @@ public final class WorkQueue {
     }
 
     private IllegalStateException refused(KeeperException e) {
-        String where = e.code() == Answers.LIST_TOO_LARGE ? e.getPath() : layout.items();
-        return new IllegalStateException("the queue at " + where + ": " + Answers.text(e.code()), e);
+        String where = e.code() == ResultCodes.LIST_TOO_LARGE ? e.getPath() : layout.items();
+        return new IllegalStateException("the queue at " + where + ": " + ResultCodes.text(e.code()), e);
     }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Clients that authenticate have znodes of their own, and those that cannot are told soon. */
 @Timeout(120)
 class AuthenticationTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @TempDir
     private Path directory;
@@ -53,12 +53,12 @@ class AuthenticationTest {
         try (ElectionSession session = ofBilling().start();
                 ElectionSession another = ofBilling().start()) {
             Candidacy candidacy = session.candidacy("/race").start();
-            assertThat(candidacy.awaitLeadership(PATIENCE)).isPresent();
+            assertThat(candidacy.awaitLeadership(TIMEOUT)).isPresent();
             candidacy.close();
             try (HeldLock held = another.lock("/locks/a").acquire()) {
                 assertThat(held.isHeld()).isTrue();
             }
-            assertThat(session.barrier("/barrier", 1).enter(PATIENCE)).isTrue();
+            assertThat(session.barrier("/barrier", 1).enter(TIMEOUT)).isTrue();
             ZooKeeper stranger = server.client();
             for (String path : List.of("/race", "/locks/a", "/barrier")) {
                 assertThatThrownBy(() -> stranger.getChildren(path, false))
@@ -72,11 +72,11 @@ class AuthenticationTest {
     void wrongPassword_endsTheWaitingWithTheReason() throws Exception {
         try (ElectionSession session = ofBilling().start();
                 Candidacy first = session.candidacy("/race").start()) {
-            assertThat(first.awaitLeadership(PATIENCE)).isPresent();
+            assertThat(first.awaitLeadership(TIMEOUT)).isPresent();
             try (ElectionSession wrong =
                             session().addAuth("digest", "billing:wrong").start();
                     Candidacy candidacy = wrong.candidacy("/race").start()) {
-                assertThatThrownBy(() -> candidacy.awaitLeadership(PATIENCE))
+                assertThatThrownBy(() -> candidacy.awaitLeadership(TIMEOUT))
                         .isInstanceOf(IllegalStateException.class)
                         .hasMessageContaining("/race: no permission");
                 assertThat(denials.poll(30, TimeUnit.SECONDS)).contains("/race: no permission");
@@ -90,8 +90,8 @@ class AuthenticationTest {
             for (org.assertj.core.api.ThrowableAssert.ThrowingCallable use :
                     List.<org.assertj.core.api.ThrowableAssert.ThrowingCallable>of(
                             () -> session.lock("/locks/a").acquire(),
-                            () -> session.barrier("/barrier", 1).enter(PATIENCE),
-                            () -> session.candidacy("/race").start().awaitLeadership(PATIENCE))) {
+                            () -> session.barrier("/barrier", 1).enter(TIMEOUT),
+                            () -> session.candidacy("/race").start().awaitLeadership(TIMEOUT))) {
                 assertThatThrownBy(use)
                         .isInstanceOf(IllegalStateException.class)
                         .hasMessageContaining("rejected the client's credentials");
@@ -121,12 +121,12 @@ class AuthenticationTest {
                 .addAuth("digest", "billing:secret")
                 .acl(ZooDefs.Ids.CREATOR_ALL_ACL)
                 .start()) {
-            Leadership first = candidacy.awaitLeadership(PATIENCE).orElseThrow();
+            Leadership first = candidacy.awaitLeadership(TIMEOUT).orElseThrow();
             server.expire(first.sessionId());
             while (first.isCurrent()) {
                 Thread.onSpinWait();
             }
-            assertThat(candidacy.awaitLeadership(PATIENCE)).isPresent();
+            assertThat(candidacy.awaitLeadership(TIMEOUT)).isPresent();
             assertThat(made).hasValue(2);
         }
         assertThatThrownBy(() -> Candidacy.builder(server.address(), "/race")

@@ -22,7 +22,8 @@ class CampaignLeavingTest extends CampaignSteps {
 
     @Test
     void closedOnASharedSessionWhileACreateIsUncertain_looksForTheZnodeFirst() {
-        Campaign shared = campaign(new Settings("/race", Layout.MATRIARCH, 0, false, Aim.LEAD, false, Settings.ALL));
+        Campaign shared = campaign(new CampaignSettings(
+                "/race", Layout.MATRIARCH, 0, false, CampaignGoal.LEAD, false, CampaignSettings.ALL));
         step(shared, new CampaignEvent.Connected(SESSION, TIMEOUT));
         step(shared, new CampaignEvent.Listed(generation, Code.OK, List.of()));
         step(shared, new CampaignEvent.NodeCreated(generation, Code.CONNECTIONLOSS, null));
@@ -37,7 +38,8 @@ class CampaignLeavingTest extends CampaignSteps {
 
     @Test
     void closedBeforeAnythingWasCreated_endsAtOnce_alsoWhereItMayNotList() {
-        Campaign shared = campaign(new Settings("/race", Layout.MATRIARCH, 0, false, Aim.LEAD, false, Settings.ALL));
+        Campaign shared = campaign(new CampaignSettings(
+                "/race", Layout.MATRIARCH, 0, false, CampaignGoal.LEAD, false, CampaignSettings.ALL));
         step(shared, new CampaignEvent.Connected(SESSION, TIMEOUT));
         step(shared, new CampaignEvent.Listed(generation, Code.NOAUTH, List.of()));
         assertThat(step(shared, new CampaignEvent.CloseRequested()))
@@ -114,7 +116,8 @@ class CampaignLeavingTest extends CampaignSteps {
         listed(OWN, "_c_y-p5-candidate-0000000009");
         assertThat(lease.isCurrent()).isTrue();
 
-        Campaign preemptible = campaign(new Settings("/race", Layout.MATRIARCH, 1, true, Aim.LEAD, true, Settings.ALL));
+        Campaign preemptible = campaign(new CampaignSettings(
+                "/race", Layout.MATRIARCH, 1, true, CampaignGoal.LEAD, true, CampaignSettings.ALL));
         String own = "_c_00000000-0000-0000-0000-000000000002-p1-candidate-0000000003";
         step(preemptible, new CampaignEvent.Connected(SESSION, TIMEOUT));
         step(preemptible, new CampaignEvent.Listed(generation, Code.OK, List.of(own)));
@@ -131,7 +134,8 @@ class CampaignLeavingTest extends CampaignSteps {
 
     @Test
     void campaignForOneLeadership_endsWithIt() {
-        Campaign once = campaign(new Settings("/race", Layout.WRITE, 0, false, Aim.LEAD_ONCE, false, Settings.ALL));
+        Campaign once = campaign(new CampaignSettings(
+                "/race", Layout.WRITE, 0, false, CampaignGoal.LEAD_ONCE, false, CampaignSettings.ALL));
         String own = "_c_00000000-0000-0000-0000-000000000002-write-0000000003";
         step(once, new CampaignEvent.Connected(SESSION, TIMEOUT));
         step(once, new CampaignEvent.Listed(generation, Code.OK, List.of(own)));

@@ -16,7 +16,7 @@ class CampaignSteps {
 
     int uuids;
     long nowNanos = 1;
-    final Campaign campaign = campaign(Settings.election("/race"));
+    final Campaign campaign = campaign(CampaignSettings.election("/race"));
 
     /** Generation of the last question. */
     int generation;
@@ -24,7 +24,7 @@ class CampaignSteps {
     /** Generation of the last confirmation. */
     int confirmation;
 
-    Campaign campaign(Settings settings) {
+    Campaign campaign(CampaignSettings settings) {
         return new Campaign(settings, () -> new UUID(0, ++uuids), () -> nowNanos);
     }
 
@@ -37,7 +37,7 @@ class CampaignSteps {
         for (CampaignEffect effect : effects) {
             if (effect instanceof CampaignEffect.Confirm e) {
                 confirmation = e.generation();
-            } else if (effect instanceof CampaignEffect.Question e) {
+            } else if (effect instanceof CampaignEffect.Request e) {
                 generation = e.generation();
             }
         }
@@ -69,8 +69,8 @@ class CampaignSteps {
         return step(new CampaignEvent.Confirmed(confirmation, Code.OK));
     }
 
-    static CampaignEffect.Tell told(CandidacyEvent event) {
-        return new CampaignEffect.Tell(event);
+    static CampaignEffect.Notify told(CandidacyEvent event) {
+        return new CampaignEffect.Notify(event);
     }
 
     Lease lead() {
@@ -83,14 +83,14 @@ class CampaignSteps {
 
     static String reason(List<CampaignEffect> effects) {
         return effects.stream()
-                .filter(e -> e instanceof CampaignEffect.Tell t && t.event() instanceof CandidacyEvent.SteppedDown)
-                .map(e -> ((CandidacyEvent.SteppedDown) ((CampaignEffect.Tell) e).event()).reason())
+                .filter(e -> e instanceof CampaignEffect.Notify t && t.event() instanceof CandidacyEvent.SteppedDown)
+                .map(e -> ((CandidacyEvent.SteppedDown) ((CampaignEffect.Notify) e).event()).reason())
                 .findFirst()
                 .orElse("");
     }
 
     static boolean isLeading(List<CampaignEffect> effects) {
         return effects.stream()
-                .anyMatch(e -> e instanceof CampaignEffect.Tell t && t.event() instanceof CandidacyEvent.Leading);
+                .anyMatch(e -> e instanceof CampaignEffect.Notify t && t.event() instanceof CandidacyEvent.Leading);
     }
 }

@@ -25,7 +25,7 @@ class CampaignTest extends CampaignSteps {
 
     @Test
     void parentsMissing_areMadeAsContainers_andNothingIsAskedOfThoseThatExist() {
-        Campaign deep = campaign(Settings.election("/a/b/c"));
+        Campaign deep = campaign(CampaignSettings.election("/a/b/c"));
         step(deep, new CampaignEvent.Connected(SESSION, TIMEOUT));
         assertThat(step(deep, new CampaignEvent.Listed(1, Code.NONODE, List.of())))
                 .containsExactly(new CampaignEffect.CreateParent(2, "/a/b/c", true));
@@ -40,8 +40,8 @@ class CampaignTest extends CampaignSteps {
 
     @Test
     void rootMissing_isToldWithTheChroot() {
-        Campaign lost =
-                campaign(new Settings("/race", Layout.MATRIARCH, 0, false, Aim.LEAD, true, Settings.ALL, "/no/such"));
+        Campaign lost = campaign(new CampaignSettings(
+                "/race", Layout.MATRIARCH, 0, false, CampaignGoal.LEAD, true, CampaignSettings.ALL, "/no/such"));
         step(lost, new CampaignEvent.Connected(SESSION, TIMEOUT));
         step(lost, new CampaignEvent.Listed(generation, Code.NONODE, List.of()));
         String why = "creating /race: the chroot of the connect string does not exist: create /no/such first";
@@ -180,7 +180,8 @@ class CampaignTest extends CampaignSteps {
 
     @Test
     void lostCreateReplyOfANameThatAllShare_isAskedForByItsSession() {
-        Campaign mesos = campaign(new Settings("/mesos", Layout.MESOS, 0, false, Aim.LEAD, true, Settings.ALL));
+        Campaign mesos = campaign(
+                new CampaignSettings("/mesos", Layout.MESOS, 0, false, CampaignGoal.LEAD, true, CampaignSettings.ALL));
         step(mesos, new CampaignEvent.Connected(SESSION, TIMEOUT));
         step(mesos, new CampaignEvent.Listed(generation, Code.OK, List.of("json.info_0000000001")));
         step(mesos, new CampaignEvent.NodeCreated(generation, Code.CONNECTIONLOSS, null));
@@ -230,7 +231,7 @@ class CampaignTest extends CampaignSteps {
         connected();
         List<CampaignEffect> effects = listed(OWN_PREFIX + "1073741830");
         assertThat(effects)
-                .anyMatch(e -> e instanceof CampaignEffect.Tell t
+                .anyMatch(e -> e instanceof CampaignEffect.Notify t
                         && t.event() instanceof CandidacyEvent.Troubled trouble
                         && trouble.what().contains("1073741830"));
     }

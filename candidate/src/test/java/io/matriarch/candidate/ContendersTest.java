@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** Names in the field, CLIENT-20.4, and their order. */
 class ContendersTest {
     private static String before(List<String> names, String name) {
-        return Contenders.of(names).before(name, Settings.ALL);
+        return Contenders.of(names).before(name, CampaignSettings.ALL);
     }
 
     @Test

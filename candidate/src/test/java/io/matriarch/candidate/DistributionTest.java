@@ -33,18 +33,18 @@ class DistributionTest {
 
     @Test
     void instancesThatComeAndGo_moveAsFewPartsAsPossible() {
-        Random chance = new Random(7);
+        Random random = new Random(7);
         List<String> instances = new ArrayList<>(List.of("instance0"));
         Map<String, String> distribution = Distribution.of(PARTS, instances, Map.of());
         for (int i = 1; i <= 500; i++) {
             Map<String, String> before = distribution;
-            if (instances.size() < 2 || (instances.size() < 12 && chance.nextBoolean())) {
+            if (instances.size() < 2 || (instances.size() < 12 && random.nextBoolean())) {
                 instances.add("instance" + i);
                 distribution = Distribution.of(PARTS, instances, before);
                 // The new one gets its share, and nothing else moves.
                 assertThat(moves(before, distribution)).isEqualTo(PARTS.size() / instances.size());
             } else {
-                String gone = instances.remove(chance.nextInt(instances.size()));
+                String gone = instances.remove(random.nextInt(instances.size()));
                 distribution = Distribution.of(PARTS, instances, before);
                 assertThat(moves(before, distribution))
                         .isEqualTo(before.values().stream().filter(gone::equals).count());

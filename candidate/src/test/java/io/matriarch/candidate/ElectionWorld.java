@@ -130,7 +130,7 @@ final class ElectionWorld {
     private final class Candidate {
         private final int number;
         private Campaign campaign;
-        private final Deque<Request> underWay = new ArrayDeque<>();
+        private final Deque<Request> inFlight = new ArrayDeque<>();
 
         /** What the client would deliver next; a paused process takes nothing. */
         private final Deque<CampaignEvent> arrived = new ArrayDeque<>();
@@ -152,14 +152,14 @@ final class ElectionWorld {
 
         private Campaign newCampaign() {
             return new Campaign(
-                    new Settings(
+                    new CampaignSettings(
                             "/race",
                             Layout.MATRIARCH,
                             isMakingWay ? number : 0,
                             number == 1,
-                            Aim.LEAD,
+                            CampaignGoal.LEAD,
                             false,
-                            Settings.ALL),
+                            CampaignSettings.ALL),
                     () -> new UUID(number, ++uuids),
                     () -> nowNanos);
         }
@@ -179,18 +179,18 @@ final class ElectionWorld {
             if (!isConnected && !isExpiryUnheard) {
                 moves.add(new Move(number + " connects", 10, this::connect));
             } else if (isConnected) {
-                if (!underWay.isEmpty() && !isCoarse) {
+                if (!inFlight.isEmpty() && !isCoarse) {
                     moves.add(new Move(number + "'s request is carried out", 15, this::carryOut));
                 }
                 moves.add(new Move(number + " is cut off", 1, this::cutOff));
-                if (!underWay.isEmpty()) {
+                if (!inFlight.isEmpty()) {
                     moves.add(new Move(number + " is cut off behind its request", 1, () -> {
                         carryOut();
                         cutOff();
                     }));
                 }
             }
-            if (isCoarse && !isPaused && (!arrived.isEmpty() || !underWay.isEmpty() || isDue())) {
+            if (isCoarse && !isPaused && (!arrived.isEmpty() || !inFlight.isEmpty() || isDue())) {
                 moves.add(new Move(number + " gets on", 1, this::getOn));
             } else if (!isPaused && (!arrived.isEmpty() || isDue())) {
                 moves.add(new Move(number + " goes on", 15, this::goOn));
@@ -225,8 +225,8 @@ final class ElectionWorld {
         }
 
         private void getOn() {
-            while (!arrived.isEmpty() || !underWay.isEmpty() || isDue()) {
-                if (!underWay.isEmpty()) {
+            while (!arrived.isEmpty() || !inFlight.isEmpty() || isDue()) {
+                if (!inFlight.isEmpty()) {
                     carryOut();
                 } else {
                     goOn();
@@ -246,13 +246,13 @@ final class ElectionWorld {
 
         private void cutOff() {
             isConnected = false;
-            for (Request request : underWay) {
+            for (Request request : inFlight) {
                 CampaignEvent lost = answer(request.effect(), Code.CONNECTIONLOSS);
                 if (lost != null) {
                     arrived.add(lost);
                 }
             }
-            underWay.clear();
+            inFlight.clear();
             arrived.add(new CampaignEvent.Disconnected());
         }
 
@@ -275,7 +275,7 @@ final class ElectionWorld {
 
         /** Some of what it sent may still arrive; then its witness closes the session, and it is started again. */
         private void die() {
-            if (!underWay.isEmpty()) {
+            if (!inFlight.isEmpty()) {
                 carryOut();
             }
             if (session != 0) {
@@ -284,7 +284,7 @@ final class ElectionWorld {
             isConnected = false;
             isPaused = false;
             isExpiryUnheard = false;
-            underWay.clear();
+            inFlight.clear();
             arrived.clear();
             campaign = newCampaign();
         }
@@ -299,7 +299,7 @@ final class ElectionWorld {
 
         private void step(CampaignEvent event) {
             for (CampaignEffect effect : List.copyOf(campaign.step(nowNanos, event))) {
-                if (effect instanceof CampaignEffect.Tell tell) {
+                if (effect instanceof CampaignEffect.Notify tell) {
                     if (tell.event() instanceof CandidacyEvent.Leading leading) {
                         granted(leading.leadership());
                         readyGrants += event instanceof CampaignEvent.Confirmed ? 0 : 1;
@@ -320,7 +320,7 @@ final class ElectionWorld {
 
         private void ask(CampaignEffect effect) {
             if (isConnected) {
-                underWay.add(new Request(effect));
+                inFlight.add(new Request(effect));
                 return;
             }
             CampaignEvent lost = answer(effect, Code.CONNECTIONLOSS);
@@ -331,7 +331,7 @@ final class ElectionWorld {
 
         /** The first request under way reaches the ensemble, and its answer the client. */
         private void carryOut() {
-            CampaignEffect effect = underWay.remove().effect();
+            CampaignEffect effect = inFlight.remove().effect();
             if (session != 0) {
                 lastSignNanos = nowNanos;
             }

@@ -9,7 +9,7 @@ import org.apache.zookeeper.ZooDefs.OpCode;
 import org.jspecify.annotations.Nullable;
 
 /** Counts the requests and callbacks of the victim in a {@link FaultTrial}, and injects the planned faults. */
-final class FaultInjector implements CuttingCable.Interceptor {
+final class FaultInjector implements FaultProxy.Interceptor {
     private final ApacheServer server;
     private final String root;
     private final List<Fault> plan;
@@ -53,16 +53,16 @@ final class FaultInjector implements CuttingCable.Interceptor {
     }
 
     @Override
-    public CuttingCable.Cut on(CuttingCable.Request request) {
+    public FaultProxy.Cut on(FaultProxy.Request request) {
         // Losing the client's own re-registration of watches is the same as losing the request before it again.
         if (!request.text().contains(root)
                 || request.operation() == OpCode.setWatches
                 || request.operation() == OpCode.setWatches2) {
-            return CuttingCable.Cut.NONE;
+            return FaultProxy.Cut.NONE;
         }
         Fault fault = planned(requests.incrementAndGet(), false);
         if (fault == null || (fault.kind() == Fault.Kind.INTERRUPT && !interruptCaller())) {
-            return CuttingCable.Cut.NONE;
+            return FaultProxy.Cut.NONE;
         }
         injected.add(fault);
         if (fault.kind() == Fault.Kind.EXPIRE_BEFORE || fault.kind() == Fault.Kind.EXPIRE_AFTER) {
@@ -70,9 +70,9 @@ final class FaultInjector implements CuttingCable.Interceptor {
             expiring.add(request.sessionId());
         }
         return switch (fault.kind()) {
-            case LOSE_REQUEST, EXPIRE_BEFORE -> CuttingCable.Cut.REQUEST;
-            case LOSE_REPLY, EXPIRE_AFTER -> CuttingCable.Cut.REPLY;
-            default -> CuttingCable.Cut.NONE;
+            case LOSE_REQUEST, EXPIRE_BEFORE -> FaultProxy.Cut.REQUEST;
+            case LOSE_REPLY, EXPIRE_AFTER -> FaultProxy.Cut.REPLY;
+            default -> FaultProxy.Cut.NONE;
         };
     }
 

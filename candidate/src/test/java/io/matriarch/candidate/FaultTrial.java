@@ -46,7 +46,7 @@ final class FaultTrial {
 
     private final String unrelated = root.replace("-root", "-unrelated");
     private final ApacheServer server;
-    private final CuttingCable cable;
+    private final FaultProxy cable;
     private final AtomicReference<InspectedClient> client = new AtomicReference<>();
     private final List<Throwable> violations = new CopyOnWriteArrayList<>();
     private final List<String> troubles = new CopyOnWriteArrayList<>();
@@ -58,7 +58,7 @@ final class FaultTrial {
         this.server = server;
         this.observer = observer;
         faults = new FaultInjector(server, root, plan);
-        cable = new CuttingCable(server.port());
+        cable = new FaultProxy(server.port());
         cable.intercept(faults);
         // The names of a session's threads contain its connect string.
         victim = ElectionSession.builder("victim" + root.replace('/', '-') + ":1")

@@ -32,7 +32,7 @@ class KeptZnodeTest {
     private Path directory;
 
     private ApacheServer server;
-    private CuttingCable cable;
+    private FaultProxy cable;
     private ElectionSession keeping;
     private ElectionSession looking;
     private ZooKeeper other;
@@ -42,7 +42,7 @@ class KeptZnodeTest {
     @BeforeEach
     void start() throws Exception {
         server = ApacheServer.start(directory);
-        cable = new CuttingCable(server.port());
+        cable = new FaultProxy(server.port());
         keeping =
                 ElectionSession.builder(cable.address()).troubled(troubles::add).start();
         looking = ElectionSession.builder(server.address()).start();

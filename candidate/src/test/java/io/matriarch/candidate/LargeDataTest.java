@@ -38,12 +38,12 @@ class LargeDataTest extends TwoSessions {
     private void countRequests() {
         cable.intercept(request -> {
             requests.addAndGet(request.operation() == OpCode.ping ? 0 : 1);
-            return CuttingCable.Cut.NONE;
+            return FaultProxy.Cut.NONE;
         });
     }
 
     private void fill(String parent, int count, String prefix) throws Exception {
-        Calls calls = new Calls(two);
+        BlockingRequests calls = new BlockingRequests(two);
         calls.make(parent, new byte[0]);
         for (int from = 0; from < count; from += 500) {
             calls.multi(IntStream.range(from, Math.min(count, from + 500))
@@ -66,7 +66,7 @@ class LargeDataTest extends TwoSessions {
         }
         assertThat(producer.remove("id1500")).isEqualTo(1);
         assertThat(producer.size()).isEqualTo(count - 1);
-        assertThat(new Calls(two).children("/q/items")).hasSize(QueueBacklog.CAPACITY + 1);
+        assertThat(new BlockingRequests(two).children("/q/items")).hasSize(QueueBacklog.CAPACITY + 1);
         two.close(); // the consumer must refill the head by itself
 
         countRequests();
@@ -79,7 +79,7 @@ class LargeDataTest extends TwoSessions {
         }
         assertThat(requests.get() / count).as("requests per item").isLessThan(8);
         assertThat(consumer.take(Duration.ZERO)).isEmpty();
-        assertThat(new Calls(one).children("/q/items"))
+        assertThat(new BlockingRequests(one).children("/q/items"))
                 .as("the backlog is gone")
                 .isEmpty();
     }
@@ -96,7 +96,7 @@ class LargeDataTest extends TwoSessions {
             });
         }
         await().atMost(TIMEOUT)
-                .until(() -> new Calls(two).children("/q/waiting").size() == consumers);
+                .until(() -> new BlockingRequests(two).children("/q/waiting").size() == consumers);
         countRequests();
         for (int i = 0; i < consumers; i++) {
             two.queue("/q").add("id" + i, new byte[0]);
@@ -115,7 +115,7 @@ class LargeDataTest extends TwoSessions {
                     && parts.stream().allMatch(part -> request.text().contains("/s/parts/" + part + "/"))) {
                 renewedTogether.complete(null);
             }
-            return CuttingCable.Cut.NONE;
+            return FaultProxy.Cut.NONE;
         });
         Shares shares = one.share("/s", parts, (part, leadership) -> new CountDownLatch(1).await());
         await().atMost(TIMEOUT).until(() -> shares.parts().size() == parts.size());
@@ -184,7 +184,7 @@ class LargeDataTest extends TwoSessions {
                     .hasMessageContaining("jute.maxbuffer");
             assertThat(tree.awaitComplete(Duration.ZERO)).isFalse();
 
-            new Calls(two)
+            new BlockingRequests(two)
                     .multi(IntStream.range(0, 2000)
                             .mapToObj(i -> Op.delete("/big/items/" + longName + i, -1))
                             .toList())
@@ -241,17 +241,21 @@ class LargeDataTest extends TwoSessions {
         cable.intercept(request -> {
             dataWatches.addAndGet(
                     request.operation() == OpCode.getData && request.text().endsWith("\1") ? 1 : 0);
-            return CuttingCable.Cut.NONE;
+            return FaultProxy.Cut.NONE;
         });
         one.watchContent("/t", content -> lengths.add(content.orElseThrow().length));
         assertThat(lengths.take()).isZero();
-        new Calls(two).multi(List.of(Op.setData("/t", new byte[1], -1))).isOk();
+        new BlockingRequests(two)
+                .multi(List.of(Op.setData("/t", new byte[1], -1)))
+                .isOk();
         assertThat(lengths.take()).isEqualTo(1);
         assertThat(dataWatches).hasValue(0);
 
         tree.close();
         await().atMost(TIMEOUT).until(() -> dataWatches.get() == 1);
-        new Calls(two).multi(List.of(Op.setData("/t", new byte[2], -1))).isOk();
+        new BlockingRequests(two)
+                .multi(List.of(Op.setData("/t", new byte[2], -1)))
+                .isOk();
         assertThat(lengths.take()).isEqualTo(2);
     }
 }

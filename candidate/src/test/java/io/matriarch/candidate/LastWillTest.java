@@ -45,7 +45,7 @@ class LastWillTest {
     private static final String RACE = "/race";
     private static final String MINE = "/mine";
     private static final String BASH = "/bin/bash";
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TempDir
     private Path directory;
@@ -130,7 +130,7 @@ class LastWillTest {
     private void awaitEnd(String znode) throws Exception {
         CompletableFuture<Void> gone = new CompletableFuture<>();
         if (looker.exists(znode, event -> gone.complete(null)) != null) {
-            assertThat(gone).succeedsWithin(PATIENCE);
+            assertThat(gone).succeedsWithin(TIMEOUT);
         }
     }
 
@@ -144,7 +144,7 @@ class LastWillTest {
         try (Candidacy next = Candidacy.builder(server.address(), RACE).start()) {
             assertThat(next.awaitLeadership(Duration.ofMillis(300))).isEmpty();
             leader.destroyForcibly();
-            assertThat(next.awaitLeadership(PATIENCE)).isPresent();
+            assertThat(next.awaitLeadership(TIMEOUT)).isPresent();
         }
     }
 
@@ -266,7 +266,7 @@ class LastWillTest {
         ProcessHandle witness = witnessOf(leader, -1);
         leader.getOutputStream().write('\n');
         leader.getOutputStream().flush();
-        assertThat(witness.onExit()).succeedsWithin(PATIENCE);
+        assertThat(witness.onExit()).succeedsWithin(TIMEOUT);
     }
 
     /** Starts a candidate in a new PID namespace whose PID 1 is {@code script}. Its output includes its warnings. */
@@ -377,7 +377,7 @@ class LastWillTest {
         ZooKeeper owner = owner();
         Process program = program(owner, owner.getSessionPasswd(), "sleep 100 & echo $!; kill -KILL $$");
         ProcessHandle child = handle(program.inputReader().readLine());
-        assertThat(program.onExit()).succeedsWithin(PATIENCE);
+        assertThat(program.onExit()).succeedsWithin(TIMEOUT);
         assertThat(witnesses.get(program).isAlive()).isTrue();
         assertThat(looker.exists(MINE, false)).isNotNull();
         child.destroyForcibly();
@@ -388,7 +388,7 @@ class LastWillTest {
     void passwordThatDoesNotFit_closesNothing() throws Exception {
         ZooKeeper owner = owner();
         Process program = program(owner, new byte[16], "kill -KILL $$");
-        assertThat(witnesses.get(program).onExit()).succeedsWithin(PATIENCE);
+        assertThat(witnesses.get(program).onExit()).succeedsWithin(TIMEOUT);
         assertThat(looker.exists(MINE, false)).isNotNull();
     }
 
@@ -425,6 +425,6 @@ class LastWillTest {
                 new LastWill(owner.getSessionId(), owner.getSessionPasswd(), TIMEOUT_MILLIS, servers, false),
                 "kill -KILL $$");
         awaitEnd(MINE);
-        assertThat(witnesses.get(program).onExit()).succeedsWithin(PATIENCE);
+        assertThat(witnesses.get(program).onExit()).succeedsWithin(TIMEOUT);
     }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class LeadingTaskTest {
     private static final String RACE = "/race";
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @TempDir
     private Path directory;
@@ -44,7 +44,7 @@ class LeadingTaskTest {
     }
 
     private String next() throws InterruptedException {
-        return said.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        return said.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 
     /** Says that it leads, and that it ends once it was interrupted and a little later. */

@@ -25,14 +25,14 @@ class LeaseOverlapTest {
             ElectionWorld.Witnesses witnesses,
             int[] grants) {
         for (int seed = 1; seed <= seeds; seed++) {
-            Random chance = new Random(seed);
+            Random random = new Random(seed);
             ElectionWorld world = new ElectionWorld(
                     candidates, shortestLifeMillis, ElectionWorld.TIMEOUT_MILLIS / 16, false, isMakingWay, witnesses);
             List<String> story = new ArrayList<>();
             try {
                 for (int i = 0; i < 250; i++) {
                     List<ElectionWorld.Move> moves = world.moves();
-                    ElectionWorld.Move move = choose(moves, chance);
+                    ElectionWorld.Move move = choose(moves, random);
                     story.add(move.name());
                     move.run().run();
                     world.check();
@@ -46,8 +46,8 @@ class LeaseOverlapTest {
         }
     }
 
-    private static ElectionWorld.Move choose(List<ElectionWorld.Move> moves, Random chance) {
-        int left = chance.nextInt(
+    private static ElectionWorld.Move choose(List<ElectionWorld.Move> moves, Random random) {
+        int left = random.nextInt(
                 moves.stream().mapToInt(ElectionWorld.Move::weight).sum());
         for (ElectionWorld.Move move : moves) {
             left -= move.weight();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Whatever a user's listener or executor throws, loses or holds up: it is told, and leadership passes on. */
 @Timeout(120)
 class ListenerFailureTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
     @TempDir
     private Path directory;
@@ -56,14 +56,14 @@ class ListenerFailureTest {
     }
 
     private static <T> T next(BlockingQueue<T> queue) throws InterruptedException {
-        T next = queue.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        T next = queue.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         assertThat(next).isNotNull();
         return next;
     }
 
     private void assertAnotherLeads() throws InterruptedException {
         Candidacy next = other.candidacy("/race").start();
-        assertThat(next.awaitLeadership(PATIENCE)).isPresent();
+        assertThat(next.awaitLeadership(TIMEOUT)).isPresent();
         next.close();
     }
 
@@ -77,8 +77,8 @@ class ListenerFailureTest {
                     }
                 })
                 .start();
-        assertThat(first.awaitLeadership(PATIENCE)).isPresent();
-        assertThat(first.closeAsync()).succeedsWithin(PATIENCE);
+        assertThat(first.awaitLeadership(TIMEOUT)).isPresent();
+        assertThat(first.closeAsync()).succeedsWithin(TIMEOUT);
         assertAnotherLeads();
         assertThat(seen).anyMatch(event -> event instanceof CandidacyEvent.Closed);
     }
@@ -107,7 +107,7 @@ class ListenerFailureTest {
         };
         Candidacy first =
                 candidate(event -> seen.add(event.getClass())).executor(full).start();
-        assertThat(first.awaitLeadership(PATIENCE)).isPresent();
+        assertThat(first.awaitLeadership(TIMEOUT)).isPresent();
         first.close();
         assertThat(seen).contains(CandidacyEvent.Leading.class, CandidacyEvent.SteppedDown.class);
         assertAnotherLeads();
@@ -119,7 +119,7 @@ class ListenerFailureTest {
         ExecutorService busy = Executors.newSingleThreadExecutor();
         Candidacy first =
                 candidate(event -> seen.add(event.getClass())).executor(busy).start();
-        assertThat(first.awaitLeadership(PATIENCE)).isPresent();
+        assertThat(first.awaitLeadership(TIMEOUT)).isPresent();
         // In the line before the first one leaves it: else that would be there again, and first.
         CountDownLatch waits = new CountDownLatch(1);
         Candidacy next = other.candidacy("/race")
@@ -129,7 +129,7 @@ class ListenerFailureTest {
                     }
                 })
                 .start();
-        assertThat(waits.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+        assertThat(waits.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
         CountDownLatch release = new CountDownLatch(1);
         busy.execute(() -> awaitUninterruptibly(release));
         first.resign();
@@ -137,7 +137,7 @@ class ListenerFailureTest {
             Thread.onSpinWait();
         }
         busy.shutdownNow(); // forgets what it took
-        assertThat(next.awaitLeadership(PATIENCE)).isPresent();
+        assertThat(next.awaitLeadership(TIMEOUT)).isPresent();
         next.close();
         assertThat(seen).contains(CandidacyEvent.SteppedDown.class);
         release.countDown();
@@ -176,7 +176,7 @@ class ListenerFailureTest {
         CompletableFuture<Void> closed = first.closeAsync();
         assertThat(next(overrun)).isSameAs(leadership);
         release.countDown();
-        assertThat(closed).succeedsWithin(PATIENCE);
+        assertThat(closed).succeedsWithin(TIMEOUT);
     }
 
     private static void awaitRenewal(Leadership leadership) {

@@ -69,7 +69,7 @@ class LockTest extends TwoSessions {
     void deletedZnode_endsOnlyItsOwnLease() throws Exception {
         CompletableFuture<Code> present = new CompletableFuture<>();
         CompletableFuture<Code> missing = new CompletableFuture<>();
-        ZooKeeper client = new Calls(one).client();
+        ZooKeeper client = new BlockingRequests(one).client();
         one.execute(() -> {
             one.services().renewals().confirm(client, "/missing", missing::complete);
             one.services().renewals().confirm(client, "/zookeeper", present::complete);

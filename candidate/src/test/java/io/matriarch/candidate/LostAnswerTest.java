@@ -19,20 +19,20 @@ import org.junit.jupiter.api.io.TempDir;
 /** A connection that breaks while something is asked for says nothing about it. */
 @Timeout(120)
 class LostAnswerTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @TempDir
     private Path directory;
 
     private ApacheServer server;
-    private CuttingCable cable;
+    private FaultProxy cable;
     private ElectionSession near;
     private ElectionSession far;
 
     @BeforeEach
     void start() throws Exception {
         server = ApacheServer.start(directory);
-        cable = new CuttingCable(server.port());
+        cable = new FaultProxy(server.port());
         near = session(server.address());
         far = session(cable.address());
     }
@@ -52,7 +52,7 @@ class LostAnswerTest {
     }
 
     private static int next(BlockingQueue<Integer> queue) throws InterruptedException {
-        Integer next = queue.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        Integer next = queue.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         assertThat(next).isNotNull();
         return next;
     }
@@ -77,8 +77,8 @@ class LostAnswerTest {
         Barrier staying = near.barrier("/barrier", 2);
         Barrier going = far.barrier("/barrier", 2);
         CompletableFuture<Boolean> other = CompletableFuture.supplyAsync(() -> enter(staying));
-        assertThat(going.enter(PATIENCE)).isTrue();
-        assertThat(other).succeedsWithin(PATIENCE).isEqualTo(true);
+        assertThat(going.enter(TIMEOUT)).isTrue();
+        assertThat(other).succeedsWithin(TIMEOUT).isEqualTo(true);
         cable.cutAt(ZooDefs.OpCode.getChildren);
         assertThat(going.leave(Duration.ofSeconds(4)))
                 .as("the other one is still there")
@@ -89,7 +89,7 @@ class LostAnswerTest {
 
     private static boolean enter(Barrier barrier) {
         try {
-            return barrier.enter(PATIENCE);
+            return barrier.enter(TIMEOUT);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
@@ -104,7 +104,7 @@ class LostAnswerTest {
                 CompletableFuture.supplyAsync(() -> manyRounds(one)),
                 CompletableFuture.supplyAsync(() -> manyRounds(two)));
         for (CompletableFuture<Boolean> each : all) {
-            assertThat(each).succeedsWithin(PATIENCE).isEqualTo(true);
+            assertThat(each).succeedsWithin(TIMEOUT).isEqualTo(true);
         }
     }
 
@@ -112,7 +112,7 @@ class LostAnswerTest {
         try {
             boolean isWell = true;
             for (int round = 0; round < 30 && isWell; round++) {
-                isWell = barrier.enter(PATIENCE) && barrier.leave(PATIENCE);
+                isWell = barrier.enter(TIMEOUT) && barrier.leave(TIMEOUT);
             }
             return isWell;
         } catch (InterruptedException e) {

@@ -14,19 +14,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Semaphores and several locks at once, on Apache's real server, with the connection cut at each kind of request. */
 @Timeout(120)
 class PermitsTest extends TwoSessions {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration SHORT = Duration.ofMillis(300);
 
     @Test
     void semaphore_givesOutNoMoreThanItsPermits_andTheNextOneWhenOneComesBack() throws Exception {
         Semaphore mine = one.semaphore("/pool", 2);
         Semaphore theirs = two.semaphore("/pool", 2);
-        HeldLock first = mine.tryAcquire(PATIENCE).orElseThrow();
-        HeldLock second = theirs.tryAcquire(PATIENCE).orElseThrow();
+        HeldLock first = mine.tryAcquire(TIMEOUT).orElseThrow();
+        HeldLock second = theirs.tryAcquire(TIMEOUT).orElseThrow();
         assertThat(mine.tryAcquire(SHORT)).isEmpty();
         assertThat(first.isHeld() && second.isHeld()).isTrue();
         first.close();
-        HeldLock third = theirs.tryAcquire(PATIENCE).orElseThrow();
+        HeldLock third = theirs.tryAcquire(TIMEOUT).orElseThrow();
         assertThat(third.fencingToken()).isGreaterThan(second.fencingToken());
         assertThat(mine.tryAcquire(SHORT)).isEmpty();
         second.close();
@@ -45,11 +45,11 @@ class PermitsTest extends TwoSessions {
     void semaphoreWhoseConnectionIsCutAtARequest_givesOutExactlyItsPermits(int operation) throws Exception {
         Semaphore mine = one.semaphore("/pool", 1);
         cable.cutAt(operation);
-        HeldLock held = mine.tryAcquire(PATIENCE).orElseThrow();
+        HeldLock held = mine.tryAcquire(TIMEOUT).orElseThrow();
         assertThat(two.semaphore("/pool", 1).tryAcquire(SHORT)).isEmpty();
         held.close();
         assertThat(cable.isWhole()).as("nothing was cut").isFalse();
-        two.semaphore("/pool", 1).tryAcquire(PATIENCE).orElseThrow().close();
+        two.semaphore("/pool", 1).tryAcquire(TIMEOUT).orElseThrow().close();
     }
 
     @Test
@@ -57,13 +57,13 @@ class PermitsTest extends TwoSessions {
         HeldLock b = two.lock("/locks/b").acquire();
         MultiLock both = one.multiLock(List.of("/locks/b", "/locks/a"));
         assertThat(both.tryAcquire(SHORT)).isEmpty();
-        two.lock("/locks/a").tryAcquire(PATIENCE).orElseThrow().close();
+        two.lock("/locks/a").tryAcquire(TIMEOUT).orElseThrow().close();
         b.close();
-        Optional<HeldLocks> held = both.tryAcquire(PATIENCE);
+        Optional<HeldLocks> held = both.tryAcquire(TIMEOUT);
         assertThat(held.orElseThrow().isHeld()).isTrue();
         assertThat(held.orElseThrow().guards()).hasSize(2);
         assertThat(two.lock("/locks/a").tryAcquire(SHORT)).isEmpty();
         held.orElseThrow().close();
-        two.lock("/locks/b").tryAcquire(PATIENCE).orElseThrow().close();
+        two.lock("/locks/b").tryAcquire(TIMEOUT).orElseThrow().close();
     }
 }

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What servers refuse is told with its reason, and is never taken for an answer. */
 @Timeout(120)
 class RefusalTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final List<ACL> ADMIN = Collections.singletonList(
             new ACL(ZooDefs.Perms.ALL, new Id("digest", "admin:bjkZ9W+M82HUZ9xb8/Oy4cmJGfg=")));
 
@@ -65,7 +65,7 @@ class RefusalTest {
     }
 
     private static <T> T next(BlockingQueue<T> queue) throws InterruptedException {
-        T next = queue.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        T next = queue.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         assertThat(next).isNotNull();
         return next;
     }
@@ -94,7 +94,7 @@ class RefusalTest {
         assertThatThrownBy(() -> session.lock("/closed").acquire())
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("listing /closed: no permission");
-        assertThatThrownBy(() -> session.barrier("/closed", 2).enter(PATIENCE))
+        assertThatThrownBy(() -> session.barrier("/closed", 2).enter(TIMEOUT))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("no permission");
     }
@@ -102,7 +102,7 @@ class RefusalTest {
     @Test
     void lockBelowAChrootThatIsMissing_saysWhatToCreate() {
         try (ElectionSession lost = session(server.address() + "/no/such")) {
-            assertThatThrownBy(() -> lost.lock("/locks/a").tryAcquire(PATIENCE))
+            assertThatThrownBy(() -> lost.lock("/locks/a").tryAcquire(TIMEOUT))
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessageContaining("create /no/such");
         }
@@ -136,14 +136,14 @@ class RefusalTest {
         for (org.assertj.core.api.ThrowableAssert.ThrowingCallable use :
                 List.<org.assertj.core.api.ThrowableAssert.ThrowingCallable>of(
                         lock::acquire,
-                        () -> barrier.enter(PATIENCE),
+                        () -> barrier.enter(TIMEOUT),
                         () -> session.candidacy("/race").start(),
                         () -> session.group("/race").watch(members -> {}),
                         () -> session.follow("/race").start(),
-                        () -> candidacy.awaitLeadership(PATIENCE))) {
+                        () -> candidacy.awaitLeadership(TIMEOUT))) {
             assertThatThrownBy(use).isInstanceOf(IllegalStateException.class).hasMessageContaining("closed");
         }
-        assertThat(candidacy.closeAsync()).succeedsWithin(PATIENCE);
+        assertThat(candidacy.closeAsync()).succeedsWithin(TIMEOUT);
     }
 
     @Test
@@ -154,8 +154,8 @@ class RefusalTest {
                     .start();
             Candidacy candidacy = waiting.candidacy("/race").start();
             try (Socket unanswered = silent.accept()) {
-                assertThat(CompletableFuture.runAsync(waiting::close)).succeedsWithin(PATIENCE);
-                assertThat(candidacy.whenClosed()).succeedsWithin(PATIENCE);
+                assertThat(CompletableFuture.runAsync(waiting::close)).succeedsWithin(TIMEOUT);
+                assertThat(candidacy.whenClosed()).succeedsWithin(TIMEOUT);
                 assertThat(unanswered.isClosed()).isFalse();
             }
         }
@@ -174,7 +174,7 @@ class RefusalTest {
             awaitChildren("/barriers/a", 1);
             session.close();
             for (CompletableFuture<Throwable> each : List.of(lock, barrier)) {
-                assertThat(each.get(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+                assertThat(each.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
                         .isInstanceOf(IllegalStateException.class)
                         .hasMessageContaining("closed");
             }
@@ -198,7 +198,7 @@ class RefusalTest {
         outside.create("/tenant", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         outside.setACL("/", ADMIN, -1);
         Candidacy candidacy = session.candidacy("/tenant/services/billing").start();
-        assertThat(candidacy.awaitLeadership(PATIENCE)).isPresent();
+        assertThat(candidacy.awaitLeadership(TIMEOUT)).isPresent();
         candidacy.close();
     }
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class RestoredLeaderTest {
     private static final String RACE = "/race";
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TempDir
     private Path directory;
@@ -91,7 +91,7 @@ class RestoredLeaderTest {
     }
 
     private void await(String line) throws Exception {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (!Files.readAllLines(said).contains(line)) {
             assertThat(System.nanoTime() - end)
                     .as("waiting for \"%s\" behind %s", line, Files.readAllLines(said))
@@ -135,7 +135,7 @@ class RestoredLeaderTest {
             assertThat(next.awaitLeadership(Duration.ofSeconds(1))).isEmpty();
             assertThat(looker.getChildren(RACE, false)).contains(leader);
             ProcessHandle.of(pid).orElseThrow().destroyForcibly();
-            assertThat(next.awaitLeadership(PATIENCE)).isPresent();
+            assertThat(next.awaitLeadership(TIMEOUT)).isPresent();
         } finally {
             looker.close();
         }
@@ -147,7 +147,7 @@ class RestoredLeaderTest {
         startLeader(4000);
         try (Candidacy next = Candidacy.builder(server.address(), RACE).start()) {
             writeToFiles();
-            assertThat(next.awaitLeadership(PATIENCE)).isPresent();
+            assertThat(next.awaitLeadership(TIMEOUT)).isPresent();
             restore();
             await("woke");
             assertThat(next.leadership()).isPresent();

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Clients that log in by SASL, each with a section of its own in the JAAS configuration. */
 @Timeout(120)
 class SaslTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private static final String SECTIONS = """
             Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_billing="secret"; };
@@ -91,7 +91,7 @@ class SaslTest {
     })
     void sectionThatLetsNobodyIn_endsTheWaitingWithTheReason(String section, String reason) {
         try (ElectionSession session = sessionAs(section)) {
-            assertThatThrownBy(() -> session.lock("/locks/a").tryAcquire(PATIENCE))
+            assertThatThrownBy(() -> session.lock("/locks/a").tryAcquire(TIMEOUT))
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessageContaining(reason);
         }

@@ -33,7 +33,7 @@ class ScheduledJobTest {
     private Path directory;
 
     private ApacheServer server;
-    private CuttingCable cable;
+    private FaultProxy cable;
     private ElectionSession one;
     private ElectionSession two;
     private final BlockingQueue<Instant> runs = new LinkedBlockingQueue<>();
@@ -41,7 +41,7 @@ class ScheduledJobTest {
     @BeforeEach
     void start() throws Exception {
         server = ApacheServer.start(directory);
-        cable = new CuttingCable(server.port());
+        cable = new FaultProxy(server.port());
         one = ElectionSession.builder(cable.address()).start();
         two = ElectionSession.builder(server.address()).start();
     }
@@ -148,7 +148,8 @@ class ScheduledJobTest {
         job.complete(one.job(PATH, SCHEDULE, due -> job.get().close()));
         await().atMost(Duration.ofMinutes(1)).until(() -> outcomes(job.get()).equals(List.of(JobRun.Outcome.DONE)));
         await().atMost(Duration.ofMinutes(1))
-                .until(() -> new Calls(two).children(PATH + "/instances").isEmpty());
+                .until(() ->
+                        new BlockingRequests(two).children(PATH + "/instances").isEmpty());
         assertThat(job.get().runs()).hasSize(1);
     }
 

@@ -60,9 +60,9 @@ class SerialExecutorTest {
         List<Runnable> forgotten = new ArrayList<>();
         SerialExecutor serial = new SerialExecutor(forgotten::add);
         serial.execute(() -> ran.add(1));
-        serial.insist(Runnable::run);
+        serial.runIfStalled(Runnable::run);
         assertThat(ran).containsExactly(1);
-        serial.insist(Runnable::run);
+        serial.runIfStalled(Runnable::run);
         forgotten.get(0).run();
         assertThat(ran).as("not again").containsExactly(1);
         serial.execute(() -> ran.add(2));

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Locks, groups, barriers, followers and candidacies that share sessions, over the real client on Apache's real server. */
 @Timeout(120)
 class SharedSessionTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @TempDir
     private Path directory;
@@ -72,7 +72,7 @@ class SharedSessionTest {
     }
 
     private static <T> T next(BlockingQueue<T> queue) throws InterruptedException {
-        T next = queue.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        T next = queue.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         assertThat(next).isNotNull();
         return next;
     }
@@ -84,7 +84,7 @@ class SharedSessionTest {
         assertThat(first.isHeld()).isTrue();
         first.close();
         assertThat(first.isHeld()).isFalse();
-        HeldLock second = two.lock("/locks/a").tryAcquire(PATIENCE).orElseThrow();
+        HeldLock second = two.lock("/locks/a").tryAcquire(TIMEOUT).orElseThrow();
         assertThat(second.fencingToken()).isGreaterThan(first.fencingToken());
         second.close();
     }
@@ -95,7 +95,7 @@ class SharedSessionTest {
         ZooKeeper client = new ZooKeeper(address(), 5000, event -> {});
         long owner = client.exists(pathOf(client, "/locks/b"), false).getEphemeralOwner();
         server.closeSession(owner); // as when its timeout has passed
-        assertThat(held.whenReleased()).succeedsWithin(PATIENCE);
+        assertThat(held.whenReleased()).succeedsWithin(TIMEOUT);
         assertThat(held.isHeld()).isFalse();
         client.close();
     }
@@ -109,14 +109,14 @@ class SharedSessionTest {
         ReadWriteLock ofOne = one.readWriteLock("/locks/rw");
         ReadWriteLock ofTwo = two.readWriteLock("/locks/rw");
         HeldLock firstReader = ofOne.reading().acquire();
-        HeldLock secondReader = ofTwo.reading().tryAcquire(PATIENCE).orElseThrow();
+        HeldLock secondReader = ofTwo.reading().tryAcquire(TIMEOUT).orElseThrow();
         assertThat(ofOne.writing().tryAcquire(Duration.ofMillis(200))).isEmpty();
         firstReader.close();
         secondReader.close();
-        HeldLock writer = ofOne.writing().tryAcquire(PATIENCE).orElseThrow();
+        HeldLock writer = ofOne.writing().tryAcquire(TIMEOUT).orElseThrow();
         assertThat(ofTwo.reading().tryAcquire(Duration.ofMillis(200))).isEmpty();
         writer.close();
-        ofTwo.reading().tryAcquire(PATIENCE).orElseThrow().close();
+        ofTwo.reading().tryAcquire(TIMEOUT).orElseThrow().close();
     }
 
     @Test
@@ -158,15 +158,15 @@ class SharedSessionTest {
         assertThat(mine.enter(Duration.ofMillis(200))).isFalse();
         for (int round = 0; round < 3; round++) {
             CompletableFuture<Boolean> other = CompletableFuture.supplyAsync(() -> inAndOut(theirs));
-            assertThat(mine.enter(PATIENCE)).isTrue();
-            assertThat(mine.leave(PATIENCE)).isTrue();
-            assertThat(other).succeedsWithin(PATIENCE).isEqualTo(true);
+            assertThat(mine.enter(TIMEOUT)).isTrue();
+            assertThat(mine.leave(TIMEOUT)).isTrue();
+            assertThat(other).succeedsWithin(TIMEOUT).isEqualTo(true);
         }
     }
 
     private static boolean inAndOut(Barrier barrier) {
         try {
-            return barrier.enter(PATIENCE) && barrier.leave(PATIENCE);
+            return barrier.enter(TIMEOUT) && barrier.leave(TIMEOUT);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
@@ -194,7 +194,7 @@ class SharedSessionTest {
                 .start();
         assertThat(next(leaders)).isEmpty();
         Candidacy a = one.candidacy("/race").content("a").start();
-        Leadership first = a.awaitLeadership(PATIENCE).orElseThrow();
+        Leadership first = a.awaitLeadership(TIMEOUT).orElseThrow();
         Member seen = next(leaders).orElseThrow();
         assertThat(seen.path()).isEqualTo(first.path());
         assertThat(seen.czxid()).isEqualTo(first.fencingToken());
@@ -202,7 +202,7 @@ class SharedSessionTest {
         Candidacy b = startWaiting(two.candidacy("/race").content("b"));
         a.close();
         assertThat(next(leaders).orElseThrow().czxid())
-                .isEqualTo(b.awaitLeadership(PATIENCE).orElseThrow().fencingToken());
+                .isEqualTo(b.awaitLeadership(TIMEOUT).orElseThrow().fencingToken());
         b.close();
         assertThat(next(leaders)).isEmpty();
         follower.close();
@@ -211,21 +211,21 @@ class SharedSessionTest {
     @Test
     void resigningLeader_letsTheNextLead_andComesAfterIt() throws Exception {
         Candidacy a = one.candidacy("/race").start();
-        Leadership first = a.awaitLeadership(PATIENCE).orElseThrow();
+        Leadership first = a.awaitLeadership(TIMEOUT).orElseThrow();
         Candidacy b = startWaiting(two.candidacy("/race"));
         a.resign();
-        Leadership second = b.awaitLeadership(PATIENCE).orElseThrow();
+        Leadership second = b.awaitLeadership(TIMEOUT).orElseThrow();
         assertThat(second.fencingToken()).isGreaterThan(first.fencingToken());
         assertThat(first.isCurrent()).isFalse();
         b.close();
-        assertThat(a.awaitLeadership(PATIENCE).orElseThrow().fencingToken()).isGreaterThan(second.fencingToken());
+        assertThat(a.awaitLeadership(TIMEOUT).orElseThrow().fencingToken()).isGreaterThan(second.fencingToken());
         a.close();
     }
 
     @Test
     void leaderThatStepsAside_isFollowedByTheOneItNamed() throws Exception {
         Candidacy a = one.candidacy("/race").start();
-        assertThat(a.awaitLeadership(PATIENCE)).isPresent();
+        assertThat(a.awaitLeadership(TIMEOUT)).isPresent();
         List<Candidacy> others = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
             others.add(startWaiting(two.candidacy("/race")));
@@ -234,7 +234,7 @@ class SharedSessionTest {
         ZooKeeper client = new ZooKeeper(address(), 5000, event -> {});
         String named = Contenders.of(client.getChildren("/race", false)).names().get(3);
         a.stepAsideFor(named);
-        assertThat(last.awaitLeadership(PATIENCE).orElseThrow().path()).isEqualTo("/race/" + named);
+        assertThat(last.awaitLeadership(TIMEOUT).orElseThrow().path()).isEqualTo("/race/" + named);
         assertThat(others.get(0).leadership()).isEmpty();
         client.close();
         others.forEach(Candidacy::close);
@@ -244,24 +244,24 @@ class SharedSessionTest {
     @Test
     void higherPriority_goesFirstWhenThePlaceIsFree() throws Exception {
         Candidacy a = one.candidacy("/race").start();
-        assertThat(a.awaitLeadership(PATIENCE)).isPresent();
+        assertThat(a.awaitLeadership(TIMEOUT)).isPresent();
         Candidacy low = startWaiting(two.candidacy("/race"));
         Candidacy high = startWaiting(one.candidacy("/race").priority(5));
         a.close();
-        assertThat(high.awaitLeadership(PATIENCE)).isPresent();
+        assertThat(high.awaitLeadership(TIMEOUT)).isPresent();
         assertThat(low.leadership()).isEmpty();
         high.close();
-        assertThat(low.awaitLeadership(PATIENCE)).isPresent();
+        assertThat(low.awaitLeadership(TIMEOUT)).isPresent();
         low.close();
     }
 
     @Test
     void closedSession_endsEverythingOnIt() throws Exception {
         Candidacy a = one.candidacy("/race").start();
-        Leadership leadership = a.awaitLeadership(PATIENCE).orElseThrow();
+        Leadership leadership = a.awaitLeadership(TIMEOUT).orElseThrow();
         one.close();
         assertThat(leadership.isCurrent()).isFalse();
-        assertThat(a.whenClosed()).succeedsWithin(PATIENCE);
+        assertThat(a.whenClosed()).succeedsWithin(TIMEOUT);
     }
 
     @Test
@@ -275,17 +275,17 @@ class SharedSessionTest {
                     }
                 })
                 .start();
-        assertThat(a.awaitLeadership(PATIENCE)).isPresent();
+        assertThat(a.awaitLeadership(TIMEOUT)).isPresent();
         Candidacy b = startWaiting(two.candidacy("/race"));
         second.complete(b);
         one.close();
         assertThat(next(isAnotherLeading)).isFalse();
-        assertThat(b.awaitLeadership(PATIENCE)).isPresent();
+        assertThat(b.awaitLeadership(TIMEOUT)).isPresent();
     }
 
-    private static boolean leadsWithin(Candidacy candidacy, Duration patience) {
+    private static boolean leadsWithin(Candidacy candidacy, Duration timeout) {
         try {
-            return candidacy.awaitLeadership(patience).isPresent();
+            return candidacy.awaitLeadership(timeout).isPresent();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
@@ -296,11 +296,11 @@ class SharedSessionTest {
     void sessionWhoseListenersThreadIsGone_isClosedAllTheSame() throws Exception {
         ExecutorService listeners = Executors.newSingleThreadExecutor();
         Candidacy a = one.candidacy("/race").executor(listeners).start();
-        Leadership leadership = a.awaitLeadership(PATIENCE).orElseThrow();
+        Leadership leadership = a.awaitLeadership(TIMEOUT).orElseThrow();
         listeners.shutdown();
         assertThat(listeners.awaitTermination(30, TimeUnit.SECONDS)).isTrue();
-        assertThat(CompletableFuture.runAsync(one::close)).succeedsWithin(PATIENCE);
+        assertThat(CompletableFuture.runAsync(one::close)).succeedsWithin(TIMEOUT);
         assertThat(leadership.isCurrent()).isFalse();
-        assertThat(a.whenClosed()).succeedsWithin(PATIENCE);
+        assertThat(a.whenClosed()).succeedsWithin(TIMEOUT);
     }
 }

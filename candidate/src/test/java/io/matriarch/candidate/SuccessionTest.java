@@ -20,7 +20,7 @@ class SuccessionTest {
     private int uuids;
     private long nowNanos = 1;
     private final Campaign campaign =
-            new Campaign(Settings.election("/race"), () -> new UUID(0, ++uuids), () -> nowNanos);
+            new Campaign(CampaignSettings.election("/race"), () -> new UUID(0, ++uuids), () -> nowNanos);
 
     /** Generation of the last question. */
     private int generation;
@@ -33,7 +33,7 @@ class SuccessionTest {
         for (CampaignEffect effect : effects) {
             if (effect instanceof CampaignEffect.Confirm e) {
                 confirmation = e.generation();
-            } else if (effect instanceof CampaignEffect.Question e) {
+            } else if (effect instanceof CampaignEffect.Request e) {
                 generation = e.generation();
             }
         }
@@ -67,7 +67,7 @@ class SuccessionTest {
 
     private static boolean isLeading(List<CampaignEffect> effects) {
         return effects.stream()
-                .anyMatch(e -> e instanceof CampaignEffect.Tell t && t.event() instanceof CandidacyEvent.Leading);
+                .anyMatch(e -> e instanceof CampaignEffect.Notify t && t.event() instanceof CandidacyEvent.Leading);
     }
 
     @Test

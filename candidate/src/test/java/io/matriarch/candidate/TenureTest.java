@@ -118,7 +118,7 @@ class TenureTest {
         assertThat(tenure.endIfLapsed(stepped)).isTrue();
         assertThat(tenure.endIfLapsed(stepped)).isFalse();
         assertThat(outbox.effects())
-                .isEqualTo(List.of(new CampaignEffect.Tell(new CandidacyEvent.SteppedDown(
+                .isEqualTo(List.of(new CampaignEffect.Notify(new CandidacyEvent.SteppedDown(
                         lease, "the lease was not renewed for half of the session timeout"))));
     }
 

@@ -32,7 +32,7 @@ class TreeWatchTest {
     private Path directory;
 
     private ApacheServer server;
-    private CuttingCable cable;
+    private FaultProxy cable;
     private ElectionSession session;
     private ZooKeeper client;
     private final BlockingQueue<TreeEvent> told = new LinkedBlockingQueue<>();
@@ -43,7 +43,7 @@ class TreeWatchTest {
     @BeforeEach
     void start() throws Exception {
         server = ApacheServer.start(directory);
-        cable = new CuttingCable(server.port());
+        cable = new FaultProxy(server.port());
         session = ElectionSession.builder(cable.address()).start();
         client = server.client();
     }
@@ -112,12 +112,12 @@ class TreeWatchTest {
         make(ROOT, "r");
         TreeWatch watch = session.watchTree(ROOT, told::add);
         readTo(TreeEvent.Complete.class, ROOT);
-        Random chance = new Random(21);
+        Random random = new Random(21);
         Map<String, String> tree = new TreeMap<>(Map.of(ROOT, "r"));
         for (int i = 0; i < CHANGES; i++) {
-            change(tree, chance, Integer.toString(i));
+            change(tree, random, Integer.toString(i));
             if (i % 50 == 10) {
-                cable.cutAt(chance.nextBoolean() ? ZooDefs.OpCode.getData : ZooDefs.OpCode.getChildren);
+                cable.cutAt(random.nextBoolean() ? ZooDefs.OpCode.getData : ZooDefs.OpCode.getChildren);
             }
         }
         make(ROOT + "/last", "");
@@ -155,11 +155,11 @@ class TreeWatchTest {
         watch[0].close();
     }
 
-    private void change(Map<String, String> tree, Random chance, String content) throws Exception {
+    private void change(Map<String, String> tree, Random random, String content) throws Exception {
         List<String> paths = new ArrayList<>(tree.keySet());
-        String path = paths.get(chance.nextInt(paths.size()));
+        String path = paths.get(random.nextInt(paths.size()));
         boolean isLeaf = tree.keySet().stream().noneMatch(other -> other.startsWith(path + "/"));
-        switch (chance.nextInt(3)) {
+        switch (random.nextInt(3)) {
             case 0 -> {
                 client.setData(path, content.getBytes(StandardCharsets.UTF_8), -1);
                 tree.put(path, content);
@@ -171,7 +171,7 @@ class TreeWatchTest {
                 }
             }
             default -> {
-                String child = path + "/" + chance.nextInt(3);
+                String child = path + "/" + random.nextInt(3);
                 if (path.length() < 16 && !tree.containsKey(child)) {
                     make(child, content);
                     tree.put(child, content);

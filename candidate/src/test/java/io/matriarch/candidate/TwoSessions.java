@@ -11,14 +11,14 @@ abstract class TwoSessions {
     private Path directory;
 
     ApacheServer server;
-    CuttingCable cable;
+    FaultProxy cable;
     ElectionSession one;
     ElectionSession two;
 
     @BeforeEach
     final void start() throws Exception {
         server = ApacheServer.start(directory);
-        cable = new CuttingCable(server.port());
+        cable = new FaultProxy(server.port());
         one = ElectionSession.builder(cable.address()).start();
         two = ElectionSession.builder(server.address()).start();
     }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 /** What is added once is done once, in order, on Apache's real server. */
 @Timeout(60)
 class WorkQueueTest extends TwoSessions {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
@@ -64,14 +64,14 @@ class WorkQueueTest extends TwoSessions {
     void whatIsGivenBack_orLeftByAnInstanceThatEnds_goesToAnother() throws Exception {
         WorkQueue queue = two.queue("/work");
         queue.add("a", bytes("1"));
-        WorkQueue.Item first = one.queue("/work").take(PATIENCE).orElseThrow();
+        WorkQueue.Item first = one.queue("/work").take(TIMEOUT).orElseThrow();
         assertThat(queue.take(Duration.ZERO)).isEmpty();
         first.close();
-        WorkQueue.Item second = one.queue("/work").take(PATIENCE).orElseThrow();
+        WorkQueue.Item second = one.queue("/work").take(TIMEOUT).orElseThrow();
         assertThat(second.fencingToken()).isGreaterThan(first.fencingToken());
         CompletableFuture<WorkQueue.Item> waiting = CompletableFuture.supplyAsync(() -> {
             try {
-                return queue.take(PATIENCE).orElseThrow();
+                return queue.take(TIMEOUT).orElseThrow();
             } catch (InterruptedException e) {
                 throw new CompletionException(e);
             }
@@ -89,7 +89,7 @@ class WorkQueueTest extends TwoSessions {
         WorkQueue queue = one.queue("/work");
         queue.add("a", bytes(""));
         queue.add("b", bytes(""));
-        WorkQueue.Item begun = queue.take(PATIENCE).orElseThrow();
+        WorkQueue.Item begun = queue.take(TIMEOUT).orElseThrow();
         assertThat(queue.remove("a")).isZero();
         assertThat(queue.remove("b")).isEqualTo(1);
         assertThat(begun.done()).isTrue();
@@ -130,14 +130,14 @@ class WorkQueueTest extends TwoSessions {
         queue.add("bad", bytes(""));
         queue.add("good", bytes(""));
         int deliveries = 0;
-        for (WorkQueue.Item item = queue.take(PATIENCE).orElseThrow();
+        for (WorkQueue.Item item = queue.take(TIMEOUT).orElseThrow();
                 item.id().equals("bad");
-                item = queue.take(PATIENCE).orElseThrow()) {
+                item = queue.take(TIMEOUT).orElseThrow()) {
             assertThat(item.deliveries()).isEqualTo(++deliveries).isLessThan(10);
             item.close();
             assertThat(item.done()).as("after close").isFalse();
         }
-        WorkQueue.Item again = two.queue("/work").take(PATIENCE).orElseThrow();
+        WorkQueue.Item again = two.queue("/work").take(TIMEOUT).orElseThrow();
         assertThat(again.deliveries()).as("counted across consumers").isEqualTo(deliveries + 1);
         again.retryAfter(Duration.ofHours(1));
         assertThat(queue.take(Duration.ZERO)).isEmpty();
@@ -165,7 +165,7 @@ class WorkQueueTest extends TwoSessions {
 
     @Test
     void abandonedReceipt_isSweptAfterAWeek() throws Exception {
-        Calls calls = new Calls(two);
+        BlockingRequests calls = new BlockingRequests(two);
         calls.make("/work/receipts/receipt-of-a-crashed-process", new byte[0]);
         Receipts receipts = new Receipts(two, "/work/receipts");
         receipts.sweep(Instant.now().plus(Duration.ofDays(2)));
@@ -187,10 +187,10 @@ class WorkQueueTest extends TwoSessions {
                 producer.queue("/work").add(id + i, large);
             }
         }
-        Calls calls = new Calls(two);
+        BlockingRequests calls = new BlockingRequests(two);
         assertThat(calls.children("/work/items/backlog")).hasSize(2);
         for (int i = 0; i < 5; i++) {
-            WorkQueue.Item item = two.queue("/work").take(PATIENCE).orElseThrow();
+            WorkQueue.Item item = two.queue("/work").take(TIMEOUT).orElseThrow();
             String path = "/work/items/" + calls.children("/work/taken").get(0);
             assertThat(item.id().substring(id.length())).isEqualTo("" + i);
             assertThat(Arrays.equals(item.content(), large)).isTrue();
@@ -201,7 +201,7 @@ class WorkQueueTest extends TwoSessions {
 
     @Test
     void producerThatMayOnlyCreateItems_stillWorks_andIsWarned() throws Exception {
-        new Calls(two).make("/work/items", new byte[0]);
+        new BlockingRequests(two).make("/work/items", new byte[0]);
         ZooKeeper admin = server.client();
         admin.setACL("/work/items", Arrays.asList(new ACL(ZooDefs.Perms.CREATE, ZooDefs.Ids.ANYONE_ID_UNSAFE)), -1);
         admin.setACL("/work", ZooDefs.Ids.READ_ACL_UNSAFE, -1);
@@ -221,10 +221,10 @@ class WorkQueueTest extends TwoSessions {
     void foreignZnodeInTheBacklog_andAHeadOfClaimedItems_blockNothing() throws Exception {
         String id = "x".repeat(50_000);
         WorkQueue queue = one.queue("/work");
-        new Calls(two).make("/work/items/backlog/0000000000/foreign", new byte[0]);
+        new BlockingRequests(two).make("/work/items/backlog/0000000000/foreign", new byte[0]);
         for (int i = 0; i < 6; i++) {
             queue.add(id + i, bytes(""));
-            assertThat(two.queue("/work").take(PATIENCE).orElseThrow().id().substring(id.length()))
+            assertThat(two.queue("/work").take(TIMEOUT).orElseThrow().id().substring(id.length()))
                     .isEqualTo("" + i);
         }
     }

@@ -45,9 +45,9 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
     }
 
     static void configureInCode(LoggerContext context) {
-        List<String> wishes =
+        List<String> rootSettings =
                 List.of(System.getProperty(ROOT_PROPERTY, "").trim().split("\\s*,\\s*"));
-        Level level = Level.toLevel(System.getProperty(LEVEL_PROPERTY, wishes.get(0)), Level.INFO);
+        Level level = Level.toLevel(System.getProperty(LEVEL_PROPERTY, rootSettings.get(0)), Level.INFO);
         Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         root.setLevel(level);
         if (level == Level.OFF) {
@@ -56,11 +56,11 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
         String name = System.getProperty("zookeeper.log.dir", ".") + "/"
                 + System.getProperty("zookeeper.log.file", "zookeeper.log");
         // Logback treats a percent sign in a file name as a pattern and has no way to escape it.
-        OutputStreamAppender<ILoggingEvent> file = wishes.contains("ROLLINGFILE") && !name.contains("%")
+        OutputStreamAppender<ILoggingEvent> file = rootSettings.contains("ROLLINGFILE") && !name.contains("%")
                 ? started(rollingFile(name, MAX_FILE_SIZE, MAX_OLD_FILES, context), new LineEncoder(), "file", context)
                 : null;
         // Fall back to the console if the file cannot be opened.
-        if (file == null || !file.isStarted() || wishes.contains("CONSOLE")) {
+        if (file == null || !file.isStarted() || rootSettings.contains("CONSOLE")) {
             root.addAppender(started(new ConsoleAppender<>(), new LineEncoder(), "console", context));
         }
         if (file != null && file.isStarted()) {

@@ -65,16 +65,16 @@ final class LogbackXml {
 
     /** Polls the file for changes until the process exits. */
     void follow() {
-        Thread thread = new Thread(this::lookAgainAndAgain, "logback.xml");
+        Thread thread = new Thread(this::pollForChanges, "logback.xml");
         thread.setDaemon(true);
         thread.start();
     }
 
-    private void lookAgainAndAgain() {
+    private void pollForChanges() {
         try {
             while (true) {
                 Thread.sleep(LOOK_AGAIN_MILLIS);
-                lookAgain();
+                reloadIfChanged();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -82,7 +82,7 @@ final class LogbackXml {
     }
 
     /** Reloads the configuration if the file has changed since the last check. */
-    void lookAgain() {
+    void reloadIfChanged() {
         FileTime now = lastChange();
         // With scan="true", Logback reloads the file itself.
         if (Objects.equals(now, changedAt)
@@ -115,20 +115,20 @@ final class LogbackXml {
             configurator.registerSafeConfiguration(model);
         } catch (JoranException e) {
             // The cause includes the line number.
-            complain(String.valueOf(e.getCause() == null ? e.getMessage() : e.getCause()));
+            printError(String.valueOf(e.getCause() == null ? e.getMessage() : e.getCause()));
             return false;
         } catch (IOException e) {
-            complain(e.toString());
+            printError(e.toString());
             return false;
         }
         context.getStatusManager().getCopyOfStatusList().stream()
                 .filter(status -> status.getLevel() == Status.ERROR && status.getTimestamp() >= begin)
-                .forEach(status -> complain(status.getMessage()));
+                .forEach(status -> printError(status.getMessage()));
         return true;
     }
 
     /** Prints to standard error, because the logging configuration itself is broken. */
-    private void complain(String what) {
+    private void printError(String what) {
         System.err.println(file + ": " + what);
     }
 

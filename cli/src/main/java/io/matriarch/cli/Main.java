@@ -65,9 +65,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
             WitnessCommand.class,
             PurgeCommand.class,
             AdoptCommand.class,
-            Main.BenchDoor.class,
-            Main.SoakDoor.class,
-            Main.BuildDoor.class,
+            Main.BenchPlaceholder.class,
+            Main.SoakPlaceholder.class,
+            Main.BuildPlaceholder.class,
             HelpCommand.class,
             Main.VersionCommand.class
         })
@@ -93,7 +93,7 @@ public final class Main implements Callable<Integer> {
                 .setUsageHelpWidth(Columns.ofTerminal())
                 .setAbbreviatedOptionsAllowed(true)
                 .setCaseInsensitiveEnumValuesAllowed(true)
-                .setParameterExceptionHandler(Main::explain);
+                .setParameterExceptionHandler(Main::printUsageError);
     }
 
     @Override
@@ -102,7 +102,7 @@ public final class Main implements Callable<Integer> {
     }
 
     /** Prints the usage error, spelling suggestions and a pointer to --help, without the full usage text. */
-    private static int explain(ParameterException wrong, String[] args) {
+    private static int printUsageError(ParameterException wrong, String[] args) {
         CommandLine command = wrong.getCommandLine();
         String name = command.getCommandSpec().qualifiedName();
         String what = wrong instanceof UnmatchedArgumentException unmatched
@@ -118,7 +118,7 @@ public final class Main implements Callable<Integer> {
     @Command(
             name = "bench",
             description = "Benchmark Matriarch against Apache ZooKeeper 3.9: writes, reads, failover, cold start.")
-    static final class BenchDoor implements Callable<Integer> {
+    static final class BenchPlaceholder implements Callable<Integer> {
         @Spec
         private CommandSpec spec;
 
@@ -128,11 +128,11 @@ public final class Main implements Callable<Integer> {
         }
     }
 
-    /** A placeholder for the command list, like {@link BenchDoor}. */
+    /** A placeholder for the command list, like {@link BenchPlaceholder}. */
     @Command(
             name = "soak",
             description = "Inject faults into servers and 100 candidates, and check that there are never two leaders.")
-    static final class SoakDoor implements Callable<Integer> {
+    static final class SoakPlaceholder implements Callable<Integer> {
         @Spec
         private CommandSpec spec;
 
@@ -142,11 +142,11 @@ public final class Main implements Callable<Integer> {
         }
     }
 
-    /** A placeholder for the command list, like {@link BenchDoor}. */
+    /** A placeholder for the command list, like {@link BenchPlaceholder}. */
     @Command(
             name = "build",
             description = "Rebuild if the sources have changed. A server restart never triggers a" + " build.")
-    static final class BuildDoor implements Callable<Integer> {
+    static final class BuildPlaceholder implements Callable<Integer> {
         @Spec
         private CommandSpec spec;
 

@@ -107,7 +107,7 @@ final class SimulateCommand implements Callable<Integer> {
         if (isTerminal) {
             out.print("\r\u001b[K");
         }
-        tellFailures(out, report);
+        printNewFailures(out, report);
         out.println();
         out.println(Wrapping.atTerminal(report.reached().toString()));
         out.println("seeds " + options.firstSeed() + " to " + (options.firstSeed() + report.seedsRun() - 1));
@@ -117,7 +117,7 @@ final class SimulateCommand implements Callable<Integer> {
     }
 
     /** Prints new failures immediately, so that the results of a long run survive if the process is killed. */
-    private void tellFailures(PrintWriter out, SimulationReport soFar) {
+    private void printNewFailures(PrintWriter out, SimulationReport soFar) {
         for (SeedFailure failure : soFar.failures()) {
             if (!told.add(failure.seed())) {
                 continue;
@@ -132,7 +132,7 @@ final class SimulateCommand implements Callable<Integer> {
     }
 
     private void progress(PrintWriter out, SimulationReport soFar, int count) {
-        tellFailures(out, soFar);
+        printNewFailures(out, soFar);
         long now = System.nanoTime();
         long every = isTerminal ? REDRAW_EVERY_NANOS : REPORT_EVERY_NANOS;
         if (now - lastLineNanos < every || isTraced) {

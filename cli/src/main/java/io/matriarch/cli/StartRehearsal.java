@@ -67,7 +67,7 @@ final class StartRehearsal {
                 .map(server -> "127.0.0.1:" + server.clientPort())
                 .toList();
         try {
-            return ClientRehearsal.run(ports, time) > 0;
+            return WarmUpLoad.run(ports, time) > 0;
         } catch (KeeperException e) {
             return false;
         }

@@ -62,13 +62,13 @@ class LogbackXmlTest {
         LogbackXml file = configured();
         assertThat(level()).isEqualTo(Level.INFO);
         write("<configuration><root level=\"DEBUG\"/></configuration>");
-        file.lookAgain();
+        file.reloadIfChanged();
         assertThat(level()).isEqualTo(Level.DEBUG);
         write("<configuration><root level=\"WARN\"/></configuration>");
-        file.lookAgain();
+        file.reloadIfChanged();
         assertThat(level()).isEqualTo(Level.WARN);
         Files.delete(conf.resolve("logback.xml"));
-        file.lookAgain();
+        file.reloadIfChanged();
         assertThat(level()).isEqualTo(Level.INFO);
         assertThat(context.getLogger(Logger.ROOT_LOGGER_NAME).getAppender("console"))
                 .isNotNull();
@@ -79,7 +79,7 @@ class LogbackXmlTest {
         write("<configuration><root level=\"WARN\"/></configuration>");
         LogbackXml file = configured();
         write("<configuration><root level=");
-        file.lookAgain();
+        file.reloadIfChanged();
         assertThat(level()).isEqualTo(Level.WARN);
     }
 }

@@ -2,7 +2,7 @@ package io.matriarch.compat;
 
 import static org.awaitility.Awaitility.await;
 
-import io.matriarch.bench.candidates.Cable;
+import io.matriarch.bench.candidates.FaultyProxy;
 import io.matriarch.bench.ensemble.EnsembleProcess;
 import io.matriarch.bench.ensemble.ServerProcess;
 import io.matriarch.bench.ensemble.ServerStatus;
@@ -23,7 +23,7 @@ final class HostedEnsemble implements AutoCloseable {
     private final EnsembleProcess ensemble;
     private final NetworkHosts hosts;
     private final VoteRelay votes = new VoteRelay();
-    private final List<Cable> cables = new ArrayList<>();
+    private final List<FaultyProxy> cables = new ArrayList<>();
 
     /** Gives the servers of {@code ensemble}, none of which runs, their hosts. */
     HostedEnsemble(EnsembleProcess ensemble) throws IOException {
@@ -44,7 +44,7 @@ final class HostedEnsemble implements AutoCloseable {
         int sid = server.sid();
         String host = hosts.address(sid);
         int clientPort = server.clientAddress().getPort();
-        cables.add(new Cable(server.clientAddress(), new InetSocketAddress(host, clientPort)));
+        cables.add(new FaultyProxy(server.clientAddress(), new InetSocketAddress(host, clientPort)));
         ConfigLines config = new ConfigLines(server);
         config.remove("server.");
         config.remove("clientPortAddress=");
@@ -74,7 +74,7 @@ final class HostedEnsemble implements AutoCloseable {
 
     void start(int... sids) {
         for (int sid : sids) {
-            ensemble.server(sid).startBehind(hosts.behind(sid));
+            ensemble.server(sid).startWithWrapper(hosts.behind(sid));
         }
     }
 
@@ -92,7 +92,7 @@ final class HostedEnsemble implements AutoCloseable {
     public void close() throws IOException {
         ensemble.close();
         votes.close();
-        cables.forEach(Cable::close);
+        cables.forEach(FaultyProxy::close);
         hosts.close();
     }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Timeout(900)
 class Release34HostsMatrix {
     /** Of fault g: servers of 3.4 alone may need minutes, or never come to an end. */
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     /** Lost, doubled or late. */
     private static final int HARMED_PERCENT = 20;
@@ -50,7 +50,7 @@ class Release34HostsMatrix {
             ServerProcess lost = servers.leader();
             lost.kill();
             System.out.println("with electionAlg=2 and without " + lost + " there is "
-                    + (isServedWithin(servers) ? "a" : "no") + " leader within " + PATIENCE.toSeconds() + " s");
+                    + (isServedWithin(servers) ? "a" : "no") + " leader within " + TIMEOUT.toSeconds() + " s");
             servers.running().forEach(ServerProcess::kill);
             hosted.start(1, 2, 3);
             long beganNanos = System.nanoTime();
@@ -63,7 +63,7 @@ class Release34HostsMatrix {
 
     private static boolean isServedWithin(EnsembleProcess servers) {
         try {
-            servers.awaitServing(PATIENCE);
+            servers.awaitServing(TIMEOUT);
             return true;
         } catch (IllegalStateException nobodyLeads) {
             return false;

@@ -64,7 +64,7 @@ record Lambda(Type self, Type factoryType, Method interfaceMethod, Type dynamicM
     }
 
     /** Returns the instruction that replaces the invokedynamic, with the same stack effect. A non-capturing lambda is a singleton. */
-    AbstractInsnNode making() {
+    AbstractInsnNode replacementInstruction() {
         return captured().length == 0
                 ? new FieldInsnNode(
                         GETSTATIC,
@@ -82,7 +82,7 @@ record Lambda(Type self, Type factoryType, Method interfaceMethod, Type dynamicM
         out.visit(version, access, self.getInternalName(), null, Conversions.OBJECT.getInternalName(), interfaces);
         out.visitNestHost(nestHost);
         writeConstructor(out);
-        writeMaking(out);
+        writeFactory(out);
         writeCall(out);
         out.visitEnd();
         return out.toByteArray();
@@ -103,7 +103,7 @@ record Lambda(Type self, Type factoryType, Method interfaceMethod, Type dynamicM
         code.endMethod();
     }
 
-    private void writeMaking(ClassWriter out) {
+    private void writeFactory(ClassWriter out) {
         boolean isMadeOnce = captured().length == 0;
         Method maker = isMadeOnce ? new Method("<clinit>", "()V") : new Method(FACTORY, factoryType.getDescriptor());
         GeneratorAdapter code = new GeneratorAdapter(ACC_STATIC, maker, null, null, out);

@@ -55,7 +55,7 @@ final class LambdaClasses {
                         : Optional.empty();
                 if (lambda.isPresent()) {
                     count++;
-                    method.instructions.set(instruction, lambda.get().making());
+                    method.instructions.set(instruction, lambda.get().replacementInstruction());
                     add(lambda.get(), caller);
                 }
             }

@@ -16,7 +16,7 @@ import java.util.zip.ZipOutputStream;
 
 /** Copies a jar and replaces Matriarch's lambdas with generated classes. Third-party classes are not modified. */
 public final class LambdaJar {
-    private static final String OURS = "io/matriarch/";
+    private static final String MATRIARCH_PREFIX = "io/matriarch/";
     private static final String CLASS = ".class";
 
     private LambdaJar() {}
@@ -27,12 +27,12 @@ public final class LambdaJar {
             throw new IllegalArgumentException("usage: LambdaJar FROM.jar TO.jar");
         }
         Map<String, byte[]> entries = read(Path.of(arguments[0]));
-        List<byte[]> ours = entries.entrySet().stream()
-                .filter(entry ->
-                        entry.getKey().startsWith(OURS) && entry.getKey().endsWith(CLASS))
+        List<byte[]> matriarchClasses = entries.entrySet().stream()
+                .filter(entry -> entry.getKey().startsWith(MATRIARCH_PREFIX)
+                        && entry.getKey().endsWith(CLASS))
                 .map(Map.Entry::getValue)
                 .toList();
-        LambdaClasses.of(ours).forEach((name, classFile) -> entries.put(name + CLASS, classFile));
+        LambdaClasses.of(matriarchClasses).forEach((name, classFile) -> entries.put(name + CLASS, classFile));
         write(entries, Path.of(arguments[1]));
     }
 

@@ -1,6 +1,6 @@
 package io.matriarch.server;
 
-import io.matriarch.core.request.ThrottleFigures;
+import io.matriarch.core.request.ThrottleMetrics;
 import io.matriarch.server.client.ServerFigures;
 import io.matriarch.server.client.ServerVersion;
 import io.matriarch.server.metrics.Family;
@@ -17,15 +17,15 @@ final class CoreGauges {
     private CoreGauges() {}
 
     /** Returns the fields that are not metrics: the version, the server state and, if known, the peer state and observer master. */
-    static Map<String, Object> facts(ServerFigures figures) {
+    static Map<String, Object> facts(ServerFigures stats) {
         Map<String, Object> facts = new LinkedHashMap<>();
         facts.put("version", ServerVersion.text());
-        facts.put("server_state", figures.mode());
-        if (figures.peerState() != null) {
-            facts.put("peer_state", figures.peerState());
+        facts.put("server_state", stats.mode());
+        if (stats.peerState() != null) {
+            facts.put("peer_state", stats.peerState());
         }
-        if (figures.observerMaster() != null) {
-            facts.put("observer_master_id", figures.observerMaster());
+        if (stats.observerMaster() != null) {
+            facts.put("observer_master_id", stats.observerMaster());
         }
         return facts;
     }
@@ -40,16 +40,16 @@ final class CoreGauges {
     }
 
     /** Returns the metrics of a server that is serving clients. */
-    static List<Family> of(ServerFigures figures) {
+    static List<Family> of(ServerFigures stats) {
         CoreGauges gauges = new CoreGauges();
-        gauges.traffic(figures.traffic());
-        gauges.throttled(figures.traffic().throttled());
-        gauges.database(figures);
-        if (figures.leader() != null) {
-            gauges.leader(figures.leader());
+        gauges.traffic(stats.traffic());
+        gauges.throttled(stats.traffic().throttled());
+        gauges.database(stats);
+        if (stats.leader() != null) {
+            gauges.leader(stats.leader());
         }
-        if (figures.syncedObservers() != null) {
-            gauges.add("synced_observers", "observers that are in sync with this server", figures.syncedObservers());
+        if (stats.syncedObservers() != null) {
+            gauges.add("synced_observers", "observers that are in sync with this server", stats.syncedObservers());
         }
         return gauges.families;
     }
@@ -71,36 +71,33 @@ final class CoreGauges {
         families.add(Family.counter(name, help, value));
     }
 
-    private void throttled(ThrottleFigures figures) {
+    private void throttled(ThrottleMetrics stats) {
         count(
                 "matriarch_paused_connections",
                 "times that reads from a client were paused by globalOutstandingLimit",
-                figures.pauses());
-        count("request_throttle_wait_count", "writes delayed by request_throttle_max_requests", figures.waits());
-        count("throttled_ops", "requests rejected because of throttled_op_wait_time", figures.refused());
-        count("stale_requests_dropped", "stale requests dropped before processing", figures.stale());
-        count("large_requests_rejected", "connections closed because of largeRequestMaxBytes", figures.largeRefused());
+                stats.pauses());
+        count("request_throttle_wait_count", "writes delayed by request_throttle_max_requests", stats.waits());
+        count("throttled_ops", "requests rejected because of throttled_op_wait_time", stats.refused());
+        count("stale_requests_dropped", "stale requests dropped before processing", stats.stale());
+        count("large_requests_rejected", "connections closed because of largeRequestMaxBytes", stats.largeRefused());
     }
 
-    private void database(ServerFigures figures) {
-        add("znode_count", "number of znodes plus one, as ZooKeeper counts them", figures.nodeCount());
-        add("watch_count", "watches registered on this server", figures.watchCount());
-        add("ephemerals_count", "ephemeral znodes", figures.ephemeralCount());
-        add(
-                "approximate_data_size",
-                "total size of all znode paths and data, in bytes",
-                figures.approximateDataBytes());
-        add("global_sessions", "sessions replicated to all servers", figures.sessionCount());
-        add("local_sessions", "local sessions on this server", figures.localSessionCount());
+    private void database(ServerFigures stats) {
+        add("znode_count", "number of znodes plus one, as ZooKeeper counts them", stats.nodeCount());
+        add("watch_count", "watches registered on this server", stats.watchCount());
+        add("ephemerals_count", "ephemeral znodes", stats.ephemeralCount());
+        add("approximate_data_size", "total size of all znode paths and data, in bytes", stats.approximateDataBytes());
+        add("global_sessions", "sessions replicated to all servers", stats.sessionCount());
+        add("local_sessions", "local sessions on this server", stats.localSessionCount());
         families.add(Family.counter(
                 "digest_mismatches_count",
                 "transactions after which the tree digest differed from the leader's",
-                figures.digestMismatches()));
+                stats.digestMismatches()));
         // Compat: mntr has this metric in 3.4. Later releases report it only over HTTP.
         families.add(Family.counter(
                 "fsync_threshold_exceed_count",
                 "transaction log fsyncs that took longer than fsync.warningthresholdms",
-                figures.slowForces()));
+                stats.slowForces()));
     }
 
     private void leader(ServerFigures.Leader leader) {

@@ -91,7 +91,7 @@ final class CoreLoop implements EventQueue {
     /** Completes {@code waiting} when the server is serving clients. */
     void awaitService(CompletableFuture<Void> waiting) {
         awaitingService.add(waiting);
-        tellServing();
+        notifyIfServing();
     }
 
     @Nullable
@@ -182,7 +182,7 @@ final class CoreLoop implements EventQueue {
         if (!isStopped) {
             arm(stepped.deadlineNanos());
         }
-        tellServing();
+        notifyIfServing();
     }
 
     /** Submits the writes before the sockets are flushed, so that logging and sending overlap. */
@@ -208,7 +208,7 @@ final class CoreLoop implements EventQueue {
         touched.clear();
     }
 
-    private void tellServing() {
+    private void notifyIfServing() {
         PeerStatus status = awaitingService.isEmpty() ? null : status();
         if (status != null && status.isServing()) {
             awaitingService.forEach(waiting -> waiting.complete(null));
@@ -234,10 +234,10 @@ final class CoreLoop implements EventQueue {
             alarm.cancel(false);
         }
         alarmNanos = deadlineNanos;
-        alarm = loop.schedule(this::ring, Math.max(0, deadlineNanos - System.nanoTime()), TimeUnit.NANOSECONDS);
+        alarm = loop.schedule(this::onTimer, Math.max(0, deadlineNanos - System.nanoTime()), TimeUnit.NANOSECONDS);
     }
 
-    private void ring() {
+    private void onTimer() {
         alarm = null;
         if (peer == null || isStopped) {
             return;

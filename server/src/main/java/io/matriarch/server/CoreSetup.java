@@ -3,7 +3,7 @@ package io.matriarch.server;
 import io.matriarch.core.peer.PeerConfig;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.quorum.ReconfigRules;
-import io.matriarch.core.request.ClientBounds;
+import io.matriarch.core.request.ClientQueueLimits;
 import io.matriarch.core.request.ClientServiceConfig;
 import io.matriarch.core.session.LocalSessions;
 import io.matriarch.core.session.SessionRules;
@@ -46,7 +46,7 @@ final class CoreSetup {
                         config.maxSessionTimeoutMillis())
                 .withRules(config.clientAccess().rules(), config.znodes())
                 .withAudit(config.isAudited())
-                .withBounds(ClientBounds.within(config.memory().heapBytes())
+                .withBounds(ClientQueueLimits.within(config.memory().heapBytes())
                         .withThrottle(
                                 config.floods()
                                         .outstandingRequests(

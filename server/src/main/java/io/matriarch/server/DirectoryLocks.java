@@ -73,7 +73,7 @@ public final class DirectoryLocks implements AutoCloseable {
                     return directory;
                 }
             }
-            refuseBesideApache(dataDir);
+            rejectRunningZooKeeper(dataDir);
             return null;
         } catch (ServerStartException e) {
             close();
@@ -85,7 +85,7 @@ public final class DirectoryLocks implements AutoCloseable {
      * Detects a running ZooKeeper server by its PID file, because ZooKeeper takes no lock. Ignores a PID that another program has reused,
      * and the PID of this process, which the same script may have started.
      */
-    private static void refuseBesideApache(Path dataDir) {
+    private static void rejectRunningZooKeeper(Path dataDir) {
         Path file = dataDir.resolve(APACHE_PID_FILE);
         String text;
         try (InputStream in = Files.newInputStream(file)) {

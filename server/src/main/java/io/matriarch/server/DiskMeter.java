@@ -114,7 +114,7 @@ final class DiskMeter {
      * @param forceNanos when the fsync started
      * @param doneNanos when the fsync completed
      */
-    void forced(int count, long submittedNanos, long begunNanos, long forceNanos, long doneNanos) {
+    void fsyncCompleted(int count, long submittedNanos, long begunNanos, long forceNanos, long doneNanos) {
         forces.addNanos(doneNanos - forceNanos);
         if (count == 0) {
             return;

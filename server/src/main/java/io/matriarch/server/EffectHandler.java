@@ -39,7 +39,7 @@ final class EffectHandler implements Effect.Handler {
     private JuteWriter scratch = new JuteWriter(SCRATCH_BYTES);
 
     /** The pending leadership transfers and the audit log. */
-    record Operators(TransferWishes wishes, AuditLog audit) {}
+    record Operators(PendingTransfers requests, AuditLog audit) {}
 
     /** The components that only an ensemble member has: peer ports, the optional oracle, the journal and replication metrics. */
     record Ensemble(
@@ -211,7 +211,7 @@ final class EffectHandler implements Effect.Handler {
     }
 
     @Override
-    public void on(Effect.AskMachine effect) {
+    public void on(Effect.ProbeHost effect) {
         if (ensemble != null && links.get(effect.link()) instanceof QuorumLink leader) {
             ensemble.quorumPort().askMachine(effect.link(), leader);
         }
@@ -274,7 +274,7 @@ final class EffectHandler implements Effect.Handler {
 
     @Override
     public void on(Effect.TransferAnswered effect) {
-        operators.wishes().answered(effect);
+        operators.requests().answered(effect);
     }
 
     // --- tracing and halting ---------------------------------------------------------------------------------------

@@ -19,7 +19,7 @@ record HostMeters(
         MetricsSettings settings,
         Metrics metrics,
         DiskMeter disk,
-        DiskRoom room,
+        DiskSpaceMonitor room,
         ServerWarnings warnings,
         @Nullable ReplicationMeter replication) {
 
@@ -33,7 +33,7 @@ record HostMeters(
         loop.scheduleWithFixedDelay(metrics::nextPeriod, PERIOD_MINUTES, PERIOD_MINUTES, TimeUnit.MINUTES);
         ProcessGauges.measure(metrics);
         PauseMeter.measure(metrics, loop);
-        DiskRoom room = DiskRoom.monitor(config, metrics, loop);
+        DiskSpaceMonitor room = DiskSpaceMonitor.monitor(config, metrics, loop);
         ServerWarnings warnings = new ServerWarnings();
         warnings.register(room::warnings);
         traces.addListener(new SnapshotMeter(metrics));

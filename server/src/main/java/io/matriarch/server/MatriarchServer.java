@@ -57,18 +57,18 @@ public final class MatriarchServer implements AutoCloseable {
     private final ServerConfig config;
     private final TraceLog traces;
     private final ServerHost host;
-    private final Standstill standstill;
-    private final OperatorPorts ports;
+    private final EventLoopPauser standstill;
+    private final HttpPorts ports;
     /** Completes when the server has stopped completely. */
     private final CompletableFuture<HaltReason> halted;
 
     private ClientPorts clientPorts = ClientPorts.NONE;
 
-    private MatriarchServer(ServerConfig config, ServerHost host, TraceLog traces, OperatorPorts ports) {
+    private MatriarchServer(ServerConfig config, ServerHost host, TraceLog traces, HttpPorts ports) {
         this.config = config;
         this.host = host;
         this.traces = traces;
-        this.standstill = new Standstill(host);
+        this.standstill = new EventLoopPauser(host);
         this.ports = ports;
         this.halted = host.halted().thenApply(reason -> {
             ports.close();
@@ -110,14 +110,14 @@ public final class MatriarchServer implements AutoCloseable {
         List.of(listeners).forEach(traces::addListener);
         DirectoryLocks locks = DirectoryLocks.take(config.dataDir(), config.dataLogDir());
         AuditLog audit = new AuditLog(config.isAudited(), traces);
-        OperatorPorts ports = OperatorPorts.open(config);
+        HttpPorts ports = HttpPorts.open(config);
         try {
             DatabaseLoader loader = new DatabaseLoader(config.replication().isDigesting());
             SlowFsyncReporter files =
-                    new SlowFsyncReporter(config.forcesLog() ? disk : new UnforcedFileSystem(disk), System::nanoTime);
+                    new SlowFsyncReporter(config.forcesLog() ? disk : new NoFsyncFileSystem(disk), System::nanoTime);
             LoadTimes times = new LoadTimes(loader);
             StorageLane lane;
-            try (SideBySideLoader beside = new SideBySideLoader(times)) {
+            try (ParallelLoader beside = new ParallelLoader(times)) {
                 lane = openLane(config, files, beside, locks);
             }
             lane.notices().forEach(notice -> LOG.warn("server {}: {}", config.self(), notice));
@@ -148,13 +148,13 @@ public final class MatriarchServer implements AutoCloseable {
                 bound.completeExceptionally(e);
             }
         });
-        HostAdmin admin = host.admin();
+        AdminServerAdapter admin = host.admin();
         traces.addListener(admin::traced);
-        ports.tellOf(admin);
+        ports.attach(admin);
         clientPorts = await(bound);
         AutoPurge.begin(config, host);
         Scrubber.begin(config, host);
-        HostBeans.begin(config, host, traces);
+        JmxRegistration.begin(config, host, traces);
     }
 
     private static StorageLane openLane(
@@ -223,24 +223,24 @@ public final class MatriarchServer implements AutoCloseable {
             }
             return bound.join();
         } catch (ExecutionException e) {
-            giveUp();
+            abortStart();
             if (e.getCause() instanceof ServerStartException refused) {
                 throw refused;
             }
             throw new ServerStartException(
                     "the server failed during startup: " + e.getCause(), HaltReason.EXIT_UNEXPECTED, e.getCause());
         } catch (TimeoutException e) {
-            giveUp();
+            abortStart();
             throw new ServerStartException(
                     "the client port could not be bound within " + START_SECONDS + " s", HaltReason.EXIT_UNEXPECTED, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            giveUp();
+            abortStart();
             throw new ServerStartException("interrupted while starting", HaltReason.EXIT_UNEXPECTED, e);
         }
     }
 
-    private void giveUp() {
+    private void abortStart() {
         host.post(() -> host.halt(HaltReason.stopped("startup failed")));
         host.halted().join();
     }
@@ -326,15 +326,15 @@ public final class MatriarchServer implements AutoCloseable {
 
     /** Returns the current digest of the tree (DISK-9). */
     long treeDigest() {
-        return asked(host::treeDigest);
+        return queryEventLoop(host::treeDigest);
     }
 
     /** Returns the largest send backlog, in bytes, of any connected peer since the previous call. */
     long mostWaitingForPeer() {
-        return asked(host::mostWaitingForPeer);
+        return queryEventLoop(host::mostWaitingForPeer);
     }
 
-    private long asked(LongSupplier question) {
+    private long queryEventLoop(LongSupplier question) {
         CompletableFuture<Long> answer = new CompletableFuture<>();
         host.post(() -> answer.complete(question.getAsLong()));
         return answer.join();

@@ -13,7 +13,7 @@ final class MetricsPort implements HttpHandler {
     private volatile @Nullable MeasuredServer server;
 
     /** Starts serving the metrics of {@code measured}. */
-    void tellOf(MeasuredServer measured) {
+    void attach(MeasuredServer measured) {
         server = measured;
     }
 

@@ -57,10 +57,10 @@ final class ReplicationMeter implements TraceListener {
     /** The last committed zxid. It must belong to the current epoch, because differences between zxids are used as counts. */
     private long lastCommitted;
 
-    private Part part = Part.NONE;
+    private BroadcastRole part = BroadcastRole.NONE;
 
     /** The role in the broadcast phase. Packets during synchronization carry old transactions and are not measured. */
-    private enum Part {
+    private enum BroadcastRole {
         NONE,
         LEADER,
         LEARNER
@@ -93,15 +93,15 @@ final class ReplicationMeter implements TraceListener {
     @Override
     public void traced(TraceEvent event) {
         if (event instanceof TraceEvent.RoleChanged) {
-            part = Part.NONE;
+            part = BroadcastRole.NONE;
         } else if (event instanceof TraceEvent.LeaderEstablished established) {
-            part = Part.LEADER;
+            part = BroadcastRole.LEADER;
             lastCommitted = Zxid.of(established.epoch(), 0).value();
         } else if (event instanceof TraceEvent.EpochRolledOver rolled) {
             lastCommitted = Zxid.of(rolled.epoch(), 0).value();
         } else if (event instanceof TraceEvent.PhaseEntered entered
                 && entered.phase().equals("broadcast")) {
-            part = Part.LEARNER;
+            part = BroadcastRole.LEARNER;
             lastCommitted = 0;
         }
     }
@@ -110,7 +110,7 @@ final class ReplicationMeter implements TraceListener {
 
     /** Records an append to the log. On the leader, this is the moment of the proposal. */
     void appended(long nowNanos, Zxid zxid) {
-        if (part == Part.LEADER) {
+        if (part == BroadcastRole.LEADER) {
             proposals.increment();
             time(zxid.value(), nowNanos);
         }
@@ -118,7 +118,7 @@ final class ReplicationMeter implements TraceListener {
 
     /** Records an outgoing packet. The leader sends each commit to every learner in turn, and only the first copy counts. */
     void sent(long nowNanos, QuorumPacket packet) {
-        if (part == Part.LEADER && isCommit(packet.type()) && packet.zxid() > lastCommitted) {
+        if (part == BroadcastRole.LEADER && isCommit(packet.type()) && packet.zxid() > lastCommitted) {
             commits.add(packet.zxid() - lastCommitted);
             // One COMMIT may cover many proposals.
             for (long zxid = Math.max(lastCommitted, packet.zxid() - TIMED) + 1; zxid <= packet.zxid(); zxid++) {
@@ -163,25 +163,25 @@ final class ReplicationMeter implements TraceListener {
         switch (packet.type()) {
             case PacketType.FOLLOWERINFO, PacketType.OBSERVERINFO -> introduced(link, packet.data());
             case PacketType.REVALIDATE -> {
-                if (part == Part.LEADER) {
+                if (part == BroadcastRole.LEADER) {
                     revalidations.increment();
                 }
             }
             case PacketType.ACK -> {
-                if (part == Part.LEADER) {
+                if (part == BroadcastRole.LEADER) {
                     acknowledged(now.nanos(), link, packet.zxid());
                 }
             }
             default -> {
-                if (part == Part.LEARNER) {
-                    told(now.wallMillis(), packet);
+                if (part == BroadcastRole.LEARNER) {
+                    receivedFromLeader(now.wallMillis(), packet);
                 }
             }
         }
     }
 
     /** Records a packet that this learner received from the leader. */
-    private void told(long wallMillis, QuorumPacket packet) {
+    private void receivedFromLeader(long wallMillis, QuorumPacket packet) {
         Bytes txn = packet.data();
         boolean hasTxn = packet.type() == PacketType.PROPOSAL || packet.type() == PacketType.INFORM;
         if (hasTxn && txn != null && txn.length() >= TxnHeader.SIZE_BYTES) {

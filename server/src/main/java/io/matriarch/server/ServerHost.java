@@ -59,12 +59,12 @@ final class ServerHost implements CoreLoop.Owner {
     private final StorageThread storage;
     private final DirectoryLocks locks;
     private final TraceLog traces;
-    private final TransferWishes wishes;
+    private final PendingTransfers requests;
     private final AuditLog audit;
     private final HostMeters meters;
     private final LinkTable links = new LinkTable();
     private final ClientPort clientPort;
-    private final HostAnswers answers;
+    private final FourLetterWordSource answers;
     private final AddressBook book;
     private final @Nullable PeerTls peerTls;
     private final PeerGates gates;
@@ -98,7 +98,7 @@ final class ServerHost implements CoreLoop.Owner {
         this.transport = new Transport(name, route);
         this.names = new NameLookup(transport.loop());
         this.coreLoop = new CoreLoop(transport.loop(), traces);
-        this.wishes = new TransferWishes(coreLoop);
+        this.requests = new PendingTransfers(coreLoop);
         this.audit = new AuditLog(config.isAudited(), traces);
         this.meters = HostMeters.of(config, traces, transport.loop());
         this.storage = new StorageThread(
@@ -108,7 +108,8 @@ final class ServerHost implements CoreLoop.Owner {
                 meters.disk(),
                 event -> post(() -> stored(event)));
         this.journal = config.isStandalone() ? null : electionJournal(traces);
-        this.answers = new HostAnswers(config, coreLoop, storage.forceTimes(), wishes, journal, meters, this::post);
+        this.answers =
+                new FourLetterWordSource(config, coreLoop, storage.forceTimes(), requests, journal, meters, this::post);
         this.clientPort = new ClientPort(transport, coreLoop, links, coreLoop::touch, config, keys.clients(), answers);
         this.book = new AddressBook(config.self(), config.members());
         RepeatedWarnings warnings = new RepeatedWarnings(coreLoop);
@@ -126,7 +127,7 @@ final class ServerHost implements CoreLoop.Owner {
         this.oracle = config.oracleFile()
                 .map(file -> new OracleFile(config.self(), file, transport.loop()))
                 .orElse(null);
-        DiskAlarm.begin(transport.loop(), storage.forceTimes(), config.dataLogDir(), coreLoop::trace);
+        FsyncWatchdog.begin(transport.loop(), storage.forceTimes(), config.dataLogDir(), coreLoop::trace);
         this.waiting = quorumPort == null || election == null ? null : waitWatch(quorumPort, election);
         IntegrityMeter.register(meters, transport.loop(), coreLoop::status);
         traces.begin();
@@ -206,9 +207,9 @@ final class ServerHost implements CoreLoop.Owner {
                 quorumPort == null || election == null || journal == null || meters.replication() == null
                         ? null
                         : new EffectHandler.Ensemble(quorumPort, election, oracle, journal, meters.replication());
-        EffectHandler.Operators operators = new EffectHandler.Operators(wishes, audit);
+        EffectHandler.Operators operators = new EffectHandler.Operators(requests, audit);
         EffectHandler handler =
-                new EffectHandler(links, coreLoop, this::haltAsCoreSays, this::membersChanged, operators, ensemble);
+                new EffectHandler(links, coreLoop, this::onHaltEffect, this::membersChanged, operators, ensemble);
         coreLoop.begin(peer, handler, storage, this);
         if (waiting != null) {
             waiting.begin();
@@ -361,7 +362,7 @@ final class ServerHost implements CoreLoop.Owner {
         return configuration.members().values().stream().map(MemberConfig::of).toList();
     }
 
-    private void haltAsCoreSays(Effect.Halt effect) {
+    private void onHaltEffect(Effect.Halt effect) {
         int exitCode = hasStorageFailed || effect.isOfDamage() ? HaltReason.EXIT_STORAGE : HaltReason.EXIT_UNEXPECTED;
         halt(effect.isClean() ? HaltReason.stopped(effect.reason()) : HaltReason.failed(effect.reason(), exitCode));
     }
@@ -404,8 +405,8 @@ final class ServerHost implements CoreLoop.Owner {
     }
 
     /** Returns the admin port's view of this server, which any thread may use. */
-    HostAdmin admin() {
-        return new HostAdmin(
+    AdminServerAdapter admin() {
+        return new AdminServerAdapter(
                 config, coreLoop, answers, clientPort, new ObserverConnections(links), waiting, this::post);
     }
 

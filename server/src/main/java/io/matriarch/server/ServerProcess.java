@@ -42,14 +42,14 @@ public final class ServerProcess {
             return e.exitCode();
         }
         closeWithProcess(server);
-        tellStarted(System.getenv(STARTED_FILE));
+        createStartedFile(System.getenv(STARTED_FILE));
         if (!server.config().isStandalone()) {
             ElectionRehearsal.begin();
         }
         return server.awaitHalt().exitCode();
     }
 
-    private static void tellStarted(@Nullable String file) {
+    private static void createStartedFile(@Nullable String file) {
         if (file == null) {
             return;
         }

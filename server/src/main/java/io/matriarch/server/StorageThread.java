@@ -33,12 +33,12 @@ final class StorageThread {
     private final Thread thread;
     private final Object lock = new Object();
     private final AtomicLong pendingBytes = new AtomicLong();
-    private final Deque<Effect> beside = new ArrayDeque<>();
+    private final Deque<Effect> background = new ArrayDeque<>();
     private final Deque<Runnable> chores = new ArrayDeque<>();
     private final ServerId self;
     private final boolean checksDigests;
     private final int slowForceMillis;
-    private final ForceTimes forceTimes;
+    private final FsyncLatencies forceTimes;
     private final DiskMeter meter;
     private List<Effect> incoming = new ArrayList<>();
     /** When the oldest effect in {@link #incoming} was submitted. */
@@ -62,7 +62,7 @@ final class StorageThread {
     StorageThread(StorageLane lane, ServerId self, int slowForceMillis, DiskMeter meter, Consumer<Event> reports) {
         this.meter = meter;
         this.slowForceMillis = slowForceMillis;
-        this.forceTimes = new ForceTimes(slowForceMillis);
+        this.forceTimes = new FsyncLatencies(slowForceMillis);
         this.lane = lane;
         this.checksDigests = lane.options().writesTrailers();
         lane.takeNotices(); // the startup code has already logged these
@@ -101,7 +101,7 @@ final class StorageThread {
     }
 
     /** Returns the recent fsync latencies. */
-    ForceTimes forceTimes() {
+    FsyncLatencies forceTimes() {
         return forceTimes;
     }
 
@@ -143,10 +143,10 @@ final class StorageThread {
             List<Effect> group = take();
             while (!isAbandoned && (!group.isEmpty() || hasMore())) {
                 performGroup(group);
-                if (!beside.isEmpty() && !isAbandoned) {
-                    performBeside(beside.remove());
+                if (!background.isEmpty() && !isAbandoned) {
+                    performBackground(background.remove());
                 }
-                doChore();
+                runMaintenanceTask();
                 group = take();
             }
         } catch (StorageException e) {
@@ -157,7 +157,7 @@ final class StorageThread {
         closeFiles();
     }
 
-    private void doChore() {
+    private void runMaintenanceTask() {
         Runnable chore;
         synchronized (lock) {
             chore = chores.poll();
@@ -189,7 +189,7 @@ final class StorageThread {
     /** Takes all submitted effects. Blocks while there is no work. The result is empty if there is only other work, or at shutdown. */
     private List<Effect> take() {
         synchronized (lock) {
-            while (incoming.isEmpty() && beside.isEmpty() && chores.isEmpty() && !isStopping) {
+            while (incoming.isEmpty() && background.isEmpty() && chores.isEmpty() && !isStopping) {
                 try {
                     lock.wait();
                 } catch (InterruptedException e) {
@@ -209,7 +209,7 @@ final class StorageThread {
     /** Returns whether there is work other than log writes. Chores do not delay a shutdown. */
     private boolean hasMore() {
         synchronized (lock) {
-            return !beside.isEmpty() || (!chores.isEmpty() && !isStopping);
+            return !background.isEmpty() || (!chores.isEmpty() && !isStopping);
         }
     }
 
@@ -220,7 +220,7 @@ final class StorageThread {
         for (Effect effect : group) {
             if (effect instanceof Effect.StorageEffect write) {
                 if (replacesHistory(write)) {
-                    performAllBeside();
+                    performAllBackground();
                 }
                 boolean isLong = replacesHistory(write);
                 if (!isLong) {
@@ -242,7 +242,7 @@ final class StorageThread {
                 hasUnforced = false;
                 bytes = 0;
             } else {
-                beside.add(effect);
+                background.add(effect);
             }
         }
         if (hasUnforced) {
@@ -261,11 +261,11 @@ final class StorageThread {
             forceTimes.begin(began);
             long ticket = lane.force();
             long done = System.nanoTime();
-            meter.forced(appended, groupNanos, groupBegunNanos, began, done);
+            meter.fsyncCompleted(appended, groupNanos, groupBegunNanos, began, done);
             appended = 0;
             long tookNanos = done - began;
-            if (forceTimes.took(tookNanos)) {
-                tellOfSlowForce(TimeUnit.NANOSECONDS.toMillis(tookNanos));
+            if (forceTimes.record(tookNanos)) {
+                warnOfSlowFsync(TimeUnit.NANOSECONDS.toMillis(tookNanos));
             }
             if (isAbandoned) {
                 return;
@@ -277,7 +277,7 @@ final class StorageThread {
     }
 
     /** No write is acknowledged during an fsync. After several ticks, the server loses its leader or its followers. */
-    private void tellOfSlowForce(long millis) {
+    private void warnOfSlowFsync(long millis) {
         warn("forcing the log took " + millis + " ms, more than fsync.warningthresholdms=" + slowForceMillis
                 + ": fsync is slow, and every write waits for it; put dataLogDir on a dedicated disk");
     }
@@ -287,7 +287,7 @@ final class StorageThread {
     }
 
     private void reload(long bytes) {
-        performAllBeside();
+        performAllBackground();
         force(bytes);
         DatabaseLoader loader = new DatabaseLoader(checksDigests);
         lane.reload(loader);
@@ -295,13 +295,13 @@ final class StorageThread {
         reports.accept(new Event.Reloaded(loader.recovered()));
     }
 
-    private void performAllBeside() {
-        while (!beside.isEmpty()) {
-            performBeside(beside.remove());
+    private void performAllBackground() {
+        while (!background.isEmpty()) {
+            performBackground(background.remove());
         }
     }
 
-    private void performBeside(Effect effect) {
+    private void performBackground(Effect effect) {
         if (effect instanceof Effect.WriteSnapshot write) {
             lane.writeSnapshot(write);
             pendingBytes.addAndGet(-sizeOf(effect));

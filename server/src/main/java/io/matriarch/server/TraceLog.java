@@ -34,7 +34,7 @@ final class TraceLog {
     private final String subject;
     private final List<TraceListener> listeners = new CopyOnWriteArrayList<>();
     private final BlockingQueue<Runnable> lines = new LinkedBlockingQueue<>(MAX_WAITING);
-    private final QuietRounds rounds = new QuietRounds(System::nanoTime);
+    private final ElectionLogFilter rounds = new ElectionLogFilter(System::nanoTime);
     private final CountDownLatch closing = new CountDownLatch(1);
     private final Thread writer;
     private volatile boolean hasWriter;

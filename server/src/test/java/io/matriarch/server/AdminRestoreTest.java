@@ -47,13 +47,13 @@ class AdminRestoreTest {
     @TempDir
     Path dir;
 
-    private final HeldPorts ports = new HeldPorts();
+    private final ReservedPorts ports = new ReservedPorts();
     private final List<MatriarchServer> servers = new ArrayList<>();
-    private final Map<MatriarchServer, HeldFiles> disks = new HashMap<>();
+    private final Map<MatriarchServer, BlockingFileSystem> disks = new HashMap<>();
 
     @AfterEach
     void stop() throws IOException {
-        disks.values().forEach(HeldFiles::letGo);
+        disks.values().forEach(BlockingFileSystem::letGo);
         servers.forEach(MatriarchServer::kill);
         ports.close();
     }
@@ -75,7 +75,7 @@ class AdminRestoreTest {
         }
         lines.append(String.join("\n", more));
         Files.writeString(data.resolve("myid"), Long.toString(sid));
-        HeldFiles disk = new HeldFiles();
+        BlockingFileSystem disk = new BlockingFileSystem();
         ServerConfig config = ServerConfig.load(Files.writeString(dir.resolve("s" + sid + ".cfg"), lines));
         MatriarchServer server = MatriarchServer.startOn(disk, null, config);
         disks.put(server, disk);

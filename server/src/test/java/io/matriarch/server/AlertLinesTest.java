@@ -63,9 +63,9 @@ class AlertLinesTest {
     @TempDir
     Path dir;
 
-    private final HeldPorts ports = new HeldPorts();
-    private final HeldFiles slow = new HeldFiles();
-    private final HeldFiles slower = new HeldFiles();
+    private final ReservedPorts ports = new ReservedPorts();
+    private final BlockingFileSystem slow = new BlockingFileSystem();
+    private final BlockingFileSystem slower = new BlockingFileSystem();
     private final List<AutoCloseable> open = new ArrayList<>();
     private final List<MatriarchServer> started = new ArrayList<>();
     private final Logger log = (Logger) LoggerFactory.getLogger("io.matriarch");
@@ -147,7 +147,7 @@ class AlertLinesTest {
         secureOneOfTwo();
         refuseAClient();
         fillATree();
-        new DiskRoom(new ServerId(1), dir, dir, at -> new DiskUsage(at, 1000, 970, 30)).measure();
+        new DiskSpaceMonitor(new ServerId(1), dir, dir, at -> new DiskUsage(at, 1000, 970, 30)).measure();
         tellWhatNeedsALongerStory();
     }
 
@@ -225,7 +225,7 @@ class AlertLinesTest {
         BlockingClient client = new BlockingClient(alone.clientPort(), 30_000);
         slower.hold();
         new Thread(() -> create(client, "/a"), "writer").start();
-        CompletableFuture.delayedExecutor(DiskAlarm.FIRST_SECONDS + 2, TimeUnit.SECONDS)
+        CompletableFuture.delayedExecutor(FsyncWatchdog.FIRST_SECONDS + 2, TimeUnit.SECONDS)
                 .execute(slower::letGo);
     }
 

@@ -33,7 +33,7 @@ class BeansAgainstApacheTest {
     Path dir;
 
     private final MBeanServer registry = ManagementFactory.getPlatformMBeanServer();
-    private final HeldPorts ports = new HeldPorts();
+    private final ReservedPorts ports = new ReservedPorts();
     private final List<MatriarchServer> servers = new ArrayList<>();
 
     @AfterEach

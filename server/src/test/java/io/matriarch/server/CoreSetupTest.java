@@ -2,7 +2,7 @@ package io.matriarch.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.core.request.ClientBounds;
+import io.matriarch.core.request.ClientQueueLimits;
 import io.matriarch.server.config.ServerConfig;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -16,12 +16,12 @@ class CoreSetupTest {
                 .dataDir(dir)
                 .clientAddress("127.0.0.1", 0)
                 .build();
-        ClientBounds bounds = CoreSetup.peerConfig(config, CoreSetup.configuration(config), null)
+        ClientQueueLimits bounds = CoreSetup.peerConfig(config, CoreSetup.configuration(config), null)
                 .clients()
                 .bounds();
         long memoryBytes = Runtime.getRuntime().maxMemory();
         assertThat(bounds)
-                .isEqualTo(ClientBounds.within(memoryBytes)
+                .isEqualTo(ClientQueueLimits.within(memoryBytes)
                         .withThrottle(
                                 config.floods().outstandingRequests(1),
                                 config.floods().requests()));

@@ -40,7 +40,7 @@ class EnsembleHangingDiskTest {
     @TempDir
     Path dir;
 
-    private final List<HeldFiles> disks = new ArrayList<>();
+    private final List<BlockingFileSystem> disks = new ArrayList<>();
     private final List<MatriarchServer> servers = new ArrayList<>();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final AtomicBoolean isOver = new AtomicBoolean();
@@ -49,7 +49,7 @@ class EnsembleHangingDiskTest {
     void start() throws Exception {
         List<MemberConfig> members = members();
         for (MemberConfig member : members) {
-            HeldFiles disk = new HeldFiles();
+            BlockingFileSystem disk = new BlockingFileSystem();
             disks.add(disk);
             servers.add(MatriarchServer.startOn(
                     disk,
@@ -85,7 +85,7 @@ class EnsembleHangingDiskTest {
 
     @AfterEach
     void stop() {
-        disks.forEach(HeldFiles::letGo);
+        disks.forEach(BlockingFileSystem::letGo);
         servers.forEach(MatriarchServer::kill);
         threads.shutdownNow();
     }

@@ -36,19 +36,19 @@ import org.junit.jupiter.api.io.TempDir;
 class FailingForceTest {
     private static final int SERVERS = 3;
     private static final int SESSION_MILLIS = 30_000;
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
     @TempDir
     Path dir;
 
     private final Map<Long, MatriarchServer> servers = new TreeMap<>();
-    private final Map<Long, HeldFiles> disks = new TreeMap<>();
+    private final Map<Long, BlockingFileSystem> disks = new TreeMap<>();
     private final BlockingQueue<Long> leaders = new LinkedBlockingQueue<>();
     private List<MemberConfig> members = List.of();
 
     @AfterEach
     void stop() {
-        disks.values().forEach(HeldFiles::letGo);
+        disks.values().forEach(BlockingFileSystem::letGo);
         servers.values().forEach(MatriarchServer::kill);
     }
 
@@ -124,14 +124,14 @@ class FailingForceTest {
     }
 
     private long nextLeader() throws InterruptedException {
-        return requireNonNull(leaders.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS), "nobody leads");
+        return requireNonNull(leaders.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS), "nobody leads");
     }
 
     private MatriarchServer server(long sid) {
         return requireNonNull(servers.get(sid));
     }
 
-    private HeldFiles disk(long sid) {
+    private BlockingFileSystem disk(long sid) {
         return requireNonNull(disks.get(sid));
     }
 
@@ -141,7 +141,7 @@ class FailingForceTest {
             start(sid);
         }
         for (MatriarchServer server : servers.values()) {
-            assertThat(server.awaitServing(PATIENCE)).isTrue();
+            assertThat(server.awaitServing(TIMEOUT)).isTrue();
         }
     }
 
@@ -165,7 +165,7 @@ class FailingForceTest {
     }
 
     private void start(long sid) {
-        HeldFiles disk = new HeldFiles();
+        BlockingFileSystem disk = new BlockingFileSystem();
         disks.put(sid, disk);
         ServerConfig config = ServerConfig.builder()
                 .dataDir(dir.resolve(String.valueOf(sid)))

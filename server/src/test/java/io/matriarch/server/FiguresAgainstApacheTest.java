@@ -45,7 +45,7 @@ class FiguresAgainstApacheTest {
     @TempDir
     Path dir;
 
-    private final HeldPorts ports = new HeldPorts();
+    private final ReservedPorts ports = new ReservedPorts();
     private final List<MatriarchServer> servers = new ArrayList<>();
 
     @AfterEach

@@ -58,7 +58,7 @@ class GeneratedFilesTest {
 
     @Test
     void filesWithChangedBytes() throws Exception {
-        Spoiler.tryAll(spoiler -> {
+        InputMutator.tryAll(spoiler -> {
             Path copy = copy();
             Path victim = spoiler.any(list(copy, ""));
             Files.write(victim, spoiler.spoiled(List.of(Files.readAllBytes(victim))));
@@ -69,7 +69,7 @@ class GeneratedFilesTest {
     /** Their checksums are right: what is in them is not. */
     @Test
     void logsWithStrangeTransactions() throws Exception {
-        Spoiler.tryAll(spoiler -> {
+        InputMutator.tryAll(spoiler -> {
             Path copy = copy();
             Path victim = spoiler.any(list(copy, "log."));
             byte[] log = Files.readAllBytes(victim);

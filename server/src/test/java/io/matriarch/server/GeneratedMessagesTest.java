@@ -17,8 +17,8 @@ import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Request;
 import io.matriarch.wire.client.Response;
 import io.matriarch.wire.election.HostPort;
+import io.matriarch.wire.election.InitialMessage;
 import io.matriarch.wire.election.Notification;
-import io.matriarch.wire.election.Opening;
 import io.matriarch.wire.election.PeerState;
 import io.matriarch.wire.quorum.LearnerInfo;
 import io.matriarch.wire.quorum.PacketType;
@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
  * their senders may not see.
  */
 class GeneratedMessagesTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int ANSWER_MILLIS = 30_000;
     private static final long KEPT_BYTES = 48L << 20;
     private static final byte[] SECRET = "the-secret-of-ann".getBytes(StandardCharsets.UTF_8);
@@ -54,7 +54,7 @@ class GeneratedMessagesTest {
     @TempDir
     Path dir;
 
-    private final HeldPorts ports = new HeldPorts();
+    private final ReservedPorts ports = new ReservedPorts();
     private int electionPort;
     private int quorumPort;
     private HostPort nobody;
@@ -83,7 +83,7 @@ class GeneratedMessagesTest {
                         "forceSync=no",
                         "4lw.commands.whitelist=srvr"));
         server = MatriarchServer.start(ServerConfig.load(file));
-        assertThat(server.awaitServing(PATIENCE)).isTrue();
+        assertThat(server.awaitServing(TIMEOUT)).isTrue();
         try (BlockingClient ann = new BlockingClient(server.clientPort(), 4000)) {
             ann.ask(LOGIN);
             ann.ask(new Request.Create(OpCode.CREATE, "/ann", Bytes.EMPTY, ANN, 0, Request.Create.NO_TTL));
@@ -108,7 +108,7 @@ class GeneratedMessagesTest {
             for (int i = spoiler.below(8); i >= 0; i--) {
                 frames.add(framed(spoiler, spoiler.hits(0.2) ? spoiler.any(requests) : spoiler.spoiled(requests)));
             }
-            byte[] answers = exchange(server.clientPort(), Spoiler.joined(frames.toArray(byte[][]::new)));
+            byte[] answers = exchange(server.clientPort(), InputMutator.joined(frames.toArray(byte[][]::new)));
             assertThat(new String(answers, StandardCharsets.ISO_8859_1))
                     .doesNotContain(new String(SECRET, StandardCharsets.ISO_8859_1));
         });
@@ -118,7 +118,7 @@ class GeneratedMessagesTest {
     void electionPort() throws Exception {
         List<byte[]> votes = votes();
         check(spoiler -> {
-            byte[] opening = new Opening(new ServerId(spoiler.below(6) - 2L), List.of(nobody))
+            byte[] opening = new InitialMessage(new ServerId(spoiler.below(6) - 2L), List.of(nobody))
                     .encode()
                     .toByteArray();
             byte[] first = spoiler.hits(0.5) ? opening : spoiler.spoiled(List.of(opening));
@@ -126,7 +126,7 @@ class GeneratedMessagesTest {
             for (int i = spoiler.below(5); i >= 0; i--) {
                 frames.add(framed(spoiler, spoiler.hits(0.2) ? spoiler.any(votes) : spoiler.spoiled(votes)));
             }
-            byte[] stream = Spoiler.joined(frames.toArray(byte[][]::new));
+            byte[] stream = InputMutator.joined(frames.toArray(byte[][]::new));
             if (callsNobodyElse(stream)) {
                 exchange(electionPort, stream);
             }
@@ -136,7 +136,7 @@ class GeneratedMessagesTest {
     /** A server calls back whoever says that it has a smaller id, at the address that it names: only this test's may be named. */
     private boolean callsNobodyElse(byte[] stream) {
         try {
-            Opening opening = Opening.tryDecode(new JuteReader(Bytes.wrap(stream)));
+            InitialMessage opening = InitialMessage.tryDecode(new JuteReader(Bytes.wrap(stream)));
             return opening == null || opening.addresses().stream().allMatch(nobody::equals);
         } catch (MalformedException refused) {
             return true;
@@ -153,16 +153,16 @@ class GeneratedMessagesTest {
                     stream.add(spoiler.hits(0.7) ? packets.get(i) : spoiler.spoiled(packets));
                 }
             }
-            exchange(quorumPort, Spoiler.joined(stream.toArray(byte[][]::new)));
+            exchange(quorumPort, InputMutator.joined(stream.toArray(byte[][]::new)));
         });
     }
 
     /** Tries them, and looks what is left. */
-    private void check(Spoiler.Attempt attempt) throws Exception {
+    private void check(InputMutator.Attempt attempt) throws Exception {
         long before = keptBytes();
-        int tried = Spoiler.tryAll(attempt);
+        int tried = InputMutator.tryAll(attempt);
         assertThat(tried).isPositive();
-        assertThat(server.awaitServing(PATIENCE)).isTrue();
+        assertThat(server.awaitServing(TIMEOUT)).isTrue();
         try (BlockingClient client = new BlockingClient(server.clientPort(), 4000)) {
             client.ask(LOGIN);
             Bytes answer = client.ask(new Request.GetData(PATH, false));
@@ -198,10 +198,10 @@ class GeneratedMessagesTest {
     }
 
     /** With its length in front, which is mostly right. */
-    private static byte[] framed(Spoiler spoiler, byte[] body) {
+    private static byte[] framed(InputMutator spoiler, byte[] body) {
         JuteWriter out = new JuteWriter();
         out.writeInt(spoiler.hits(0.95) ? body.length : spoiler.below(2 * body.length + 2) - 1);
-        return Spoiler.joined(out.toBytes().toByteArray(), body);
+        return InputMutator.joined(out.toBytes().toByteArray(), body);
     }
 
     private static List<byte[]> requests() {

@@ -37,7 +37,7 @@ class HangingDiskTest {
     @TempDir
     Path dir;
 
-    private final HeldFiles disk = new HeldFiles();
+    private final BlockingFileSystem disk = new BlockingFileSystem();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private MatriarchServer server;
 

@@ -6,7 +6,7 @@ import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.HostPort;
-import io.matriarch.wire.election.Opening;
+import io.matriarch.wire.election.InitialMessage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -93,7 +93,7 @@ class HostileNeighboursTest {
             random.nextBytes(bytes);
             if (bytes.length > 20 && random.nextBoolean()) {
                 // The start of a good opening, so that what follows reaches further in.
-                byte[] opening = new Opening(
+                byte[] opening = new InitialMessage(
                                 new ServerId(random.nextInt(40) - 5L), List.of(new HostPort("127.0.0.1", 1)))
                         .encode()
                         .toByteArray();

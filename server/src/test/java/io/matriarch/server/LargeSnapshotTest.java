@@ -65,7 +65,7 @@ class LargeSnapshotTest {
             ReplicationConfig.DEFAULT.lastCounter());
 
     private static final int SESSION_MILLIS = 10_000;
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     @TempDir
     Path dir;
@@ -87,7 +87,7 @@ class LargeSnapshotTest {
         takePorts();
         start(1, members);
         MatriarchServer leader = start(2, members);
-        assertThat(leader.awaitServing(PATIENCE)).isTrue();
+        assertThat(leader.awaitServing(TIMEOUT)).isTrue();
         assertThat(leader.status().role()).isEqualTo(PeerState.LEADING);
         fill(leader);
         long usedBefore = usedBytes();
@@ -123,7 +123,7 @@ class LargeSnapshotTest {
                     usedBefore >> 20,
                     usedBytes() >> 20);
             isOver.set(true);
-            CompletableFuture.allOf(writing, watching).get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            CompletableFuture.allOf(writing, watching).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             assertThat(mostOfSnapshot).isLessThan(MOST_OF_SNAPSHOT_BYTES);
             assertThat(mostWaiting).isLessThan(MOST_WAITING_BYTES);
             assertEqualTrees(leader);
@@ -177,7 +177,7 @@ class LargeSnapshotTest {
         int before = written.get();
         return CompletableFuture.supplyAsync(() -> {
             try {
-                assertThat(to.awaitServing(PATIENCE)).isTrue();
+                assertThat(to.awaitServing(TIMEOUT)).isTrue();
             } catch (InterruptedException e) {
                 throw new IllegalStateException(e);
             }

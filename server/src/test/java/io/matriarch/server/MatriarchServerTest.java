@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Life of a server from start to stop, and how it says why it does not start. */
 class MatriarchServerTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     @TempDir
     Path dir;
@@ -33,7 +33,7 @@ class MatriarchServerTest {
     void standaloneServerStartsServesTellsAndStops() throws Exception {
         Queue<TraceEvent> traces = new ConcurrentLinkedQueue<>();
         MatriarchServer server = MatriarchServer.start(config().build(), traces::add);
-        assertThat(server.awaitServing(PATIENCE)).isTrue();
+        assertThat(server.awaitServing(TIMEOUT)).isTrue();
         assertThat(server.clientPort()).isPositive();
         assertThat(server.status().isServing()).isTrue();
         assertThat(traces).hasAtLeastOneElementOfType(TraceEvent.LeaderEstablished.class);
@@ -41,14 +41,14 @@ class MatriarchServerTest {
         server.close();
         assertThat(server.awaitHalt().isClean()).isTrue();
         assertThat(server.awaitHalt().exitCode()).isZero();
-        assertThat(server.awaitServing(PATIENCE)).isFalse();
+        assertThat(server.awaitServing(TIMEOUT)).isFalse();
         assertThatThrownBy(server::status).hasMessage("server 1 has stopped");
     }
 
     @Test
     void secondServerOnADirectoryIsRefusedBeforeItReadsAnything() throws Exception {
         try (MatriarchServer first = MatriarchServer.start(config().build())) {
-            assertThat(first.awaitServing(PATIENCE)).isTrue();
+            assertThat(first.awaitServing(TIMEOUT)).isTrue();
             ServerStartException refused =
                     catchThrowableOfType(ServerStartException.class, () -> MatriarchServer.start(config().build()));
 
@@ -67,7 +67,7 @@ class MatriarchServerTest {
         assertThat(killed.awaitHalt().isClean()).isFalse();
         try (MatriarchServer again =
                 MatriarchServer.start(config().clientAddress("127.0.0.1", port).build())) {
-            assertThat(again.awaitServing(PATIENCE)).isTrue();
+            assertThat(again.awaitServing(TIMEOUT)).isTrue();
         }
     }
 
@@ -144,8 +144,8 @@ class MatriarchServerTest {
 
         try (MatriarchServer server = MatriarchServer.start(
                 config().storage(StorageConfig.DEFAULT.withPurge(3, 1)).build())) {
-            assertThat(server.awaitServing(PATIENCE)).isTrue();
-            long deadline = System.nanoTime() + PATIENCE.toNanos();
+            assertThat(server.awaitServing(TIMEOUT)).isTrue();
+            long deadline = System.nanoTime() + TIMEOUT.toNanos();
             while (Files.exists(version2.resolve("snapshot.1")) && System.nanoTime() < deadline) {
                 Thread.onSpinWait();
             }

@@ -40,7 +40,7 @@ class StorageThreadTest {
     Path dir;
 
     private final BlockingQueue<Event> reports = new LinkedBlockingQueue<>();
-    private final HeldFiles files = new HeldFiles();
+    private final BlockingFileSystem files = new BlockingFileSystem();
     private volatile Consumer<Event> whenReported = event -> {};
     private StorageThread storage;
     private long lastTicket;

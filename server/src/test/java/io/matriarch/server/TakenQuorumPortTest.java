@@ -33,7 +33,7 @@ class TakenQuorumPortTest {
 
     @Test
     void itDoesNotStandUntilThePortIsFree() throws Exception {
-        try (HeldPorts ports = new HeldPorts()) {
+        try (ReservedPorts ports = new ReservedPorts()) {
             ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
             MemberConfig own = MemberConfig.participant(3, "127.0.0.1", other.getLocalPort(), ports.next());
             ServerConfig config = ServerConfig.builder()

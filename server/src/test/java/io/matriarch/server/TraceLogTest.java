@@ -93,7 +93,7 @@ class TraceLogTest {
             log.trace(new TraceEvent.ElectionStarted(round, vote, "nobody joined"));
             log.trace(new TraceEvent.DecisionDropped(vote, "nobody joined"));
         }
-        assertThat(lines.texts()).hasSize(2 * QuietRounds.TOLD);
+        assertThat(lines.texts()).hasSize(2 * ElectionLogFilter.TOLD);
         log.trace(new TraceEvent.PhaseEntered("broadcast", 2));
         log.trace(new TraceEvent.ElectionStarted(101, vote, "the leader is gone"));
         assertThat(lines.texts())
@@ -105,7 +105,7 @@ class TraceLogTest {
     @Test
     void leadersThatAreLostAtOnceAreToldThreeTimesUntilOneStays() {
         AtomicLong nanos = new AtomicLong();
-        QuietRounds rounds = new QuietRounds(nanos::get);
+        ElectionLogFilter rounds = new ElectionLogFilter(nanos::get);
         TraceEvent.Vote vote = new TraceEvent.Vote(1, new Zxid(5), new ServerId(7), 1);
         List<TraceEvent> life = List.of(
                 new TraceEvent.ElectionStarted(1, vote, "lost"),
@@ -117,9 +117,10 @@ class TraceLogTest {
             nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(20));
             life.forEach(event -> levels.add(rounds.levelOf(event)));
         }
-        assertThat(levels.subList(0, 4 * QuietRounds.TOLD)).containsOnly(TraceEvent.Level.INFO);
-        assertThat(levels.subList(4 * QuietRounds.TOLD + 1, levels.size())).containsOnly(TraceEvent.Level.DEBUG);
-        nanos.addAndGet(QuietRounds.STEADY_NANOS);
+        assertThat(levels.subList(0, 4 * ElectionLogFilter.TOLD)).containsOnly(TraceEvent.Level.INFO);
+        assertThat(levels.subList(4 * ElectionLogFilter.TOLD + 1, levels.size()))
+                .containsOnly(TraceEvent.Level.DEBUG);
+        nanos.addAndGet(ElectionLogFilter.STEADY_NANOS);
         life.forEach(event -> assertThat(rounds.levelOf(event)).isEqualTo(TraceEvent.Level.INFO));
     }
 

@@ -39,7 +39,7 @@ class TwoServersWithOneIdTest {
     @Test
     void theFirstGoesOnFollowing() throws Exception {
         List<MatriarchServer> servers = new ArrayList<>();
-        try (HeldPorts ports = new HeldPorts()) {
+        try (ReservedPorts ports = new ReservedPorts()) {
             List<MemberConfig> members = List.of(ports.voter(1), ports.voter(2), ports.voter(3));
             servers.add(start("1", 1, members, event -> {}));
             servers.add(start("3", 3, members, event -> {}));

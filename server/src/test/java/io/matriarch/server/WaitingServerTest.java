@@ -44,7 +44,7 @@ class WaitingServerTest {
     @TempDir
     Path dir;
 
-    private final HeldPorts ports = new HeldPorts();
+    private final ReservedPorts ports = new ReservedPorts();
     private final List<Told> started = new ArrayList<>();
     private final List<AutoCloseable> open = new ArrayList<>();
 
@@ -102,7 +102,7 @@ class WaitingServerTest {
                 .dataDir(dir.resolve(String.valueOf(started.size())))
                 .tickMillis(1000)
                 .limits(20, 10)
-                .forcesLog(files instanceof HeldFiles)
+                .forcesLog(files instanceof BlockingFileSystem)
                 .ensemble(new ServerId(sid), members);
         more.accept(config);
         BlockingQueue<TraceEvent> lines = new LinkedBlockingQueue<>();
@@ -359,7 +359,7 @@ class WaitingServerTest {
     @Test
     void aFollowerThatIsNotUpToDateSaysWhoLeads() throws Exception {
         List<MemberConfig> members = List.of(ports.voter(1), ports.voter(2), ports.voter(3));
-        HeldFiles files = new HeldFiles();
+        BlockingFileSystem files = new BlockingFileSystem();
         open.add(files::letGo);
         Told follower = start(1, members, config -> {}, null, files);
         files.hold();

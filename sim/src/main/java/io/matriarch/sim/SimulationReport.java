@@ -1,6 +1,6 @@
 package io.matriarch.sim;
 
-import io.matriarch.sim.world.Tally;
+import io.matriarch.sim.world.CoverageCounters;
 import java.util.List;
 
 /**
@@ -20,7 +20,7 @@ public record SimulationReport(
         long realMillis,
         long requests,
         long acknowledgedWrites,
-        Tally reached) {
+        CoverageCounters reached) {
     public boolean isPassed() {
         return failures.isEmpty();
     }

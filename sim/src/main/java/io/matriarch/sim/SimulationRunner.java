@@ -1,7 +1,7 @@
 package io.matriarch.sim;
 
 import io.matriarch.sim.check.InvariantViolation;
-import io.matriarch.sim.world.Tally;
+import io.matriarch.sim.world.CoverageCounters;
 import io.matriarch.sim.world.World;
 import io.matriarch.sim.world.WorldParts;
 import io.matriarch.sim.world.WorldResult;
@@ -24,7 +24,7 @@ public final class SimulationRunner {
     private final WorldParts parts;
     private final long beganNanos = System.nanoTime();
     private final List<SeedFailure> failures = new ArrayList<>();
-    private final Tally reached = new Tally();
+    private final CoverageCounters reached = new CoverageCounters();
     private int begun;
     private int seedsRun;
     private long virtualMillis;

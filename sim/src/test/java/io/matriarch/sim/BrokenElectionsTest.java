@@ -14,7 +14,7 @@ class BrokenElectionsTest {
     /** ZOOKEEPER-131, ZOOKEEPER-480, ZOOKEEPER-569. */
     @Test
     void aLeaderJoinedWithoutItsOwnWordIsCaught() {
-        Broken.withinSeeds(60)
+        DefectAssertions.withinSeeds(60)
                 .by(Invariant.DECISION_QUORUM)
                 .isCaught(Defect.changes("election.SettledVotes.leaderNamedIn", ElectionDefects.AnyonesWord.class));
     }
@@ -22,7 +22,7 @@ class BrokenElectionsTest {
     /** ZOOKEEPER-491, ZOOKEEPER-498. */
     @Test
     void anElectionThatAsksNoWeightsIsCaught() {
-        Broken.withinSeeds(60)
+        DefectAssertions.withinSeeds(60)
                 .by(Invariant.ELECTABLE)
                 .isCaught(Defect.answers("election.Candidates.isCandidate", true), Bias.WEIGHTED);
     }
@@ -30,7 +30,7 @@ class BrokenElectionsTest {
     /** ZOOKEEPER-975. */
     @Test
     void aDecisionBecauseAllAnsweredIsCaught() {
-        Broken.withinSeeds(60)
+        DefectAssertions.withinSeeds(60)
                 .by(Invariant.DECISION_QUORUM)
                 .isCaught(Defect.changes("election.RoundVotes.isElected", ElectionDefects.EverybodyAnswered.class));
     }
@@ -38,7 +38,7 @@ class BrokenElectionsTest {
     /** ZOOKEEPER-1419. */
     @Test
     void anOrderOfVotesWithoutTheEpochIsCaught() {
-        Broken.withinSeeds(150)
+        DefectAssertions.withinSeeds(150)
                 .by(Invariant.VOTES_RISE)
                 .isCaught(Defect.changes("election.Candidates.beats", ElectionDefects.EpochIgnored.class));
     }
@@ -46,7 +46,7 @@ class BrokenElectionsTest {
     /** ZOOKEEPER-3537. */
     @Test
     void aLeadersWordThatIsPassedOverOnceIsCaught() {
-        Broken.withinSeeds(20)
+        DefectAssertions.withinSeeds(20)
                 .by(Invariant.LEADER_JOINED)
                 .isCaught(Defect.changes(
                         "election.FastElectionAttempt.heardSettled", ElectionDefects.PassedOverOnce.class));
@@ -55,7 +55,7 @@ class BrokenElectionsTest {
     /** ZOOKEEPER-3479. */
     @Test
     void anElectionTimedByItsLastRoundIsCaught() {
-        Broken.withinSeeds(40)
+        DefectAssertions.withinSeeds(40)
                 .by(Invariant.ELECTION_TIMED)
                 .isCaught(Defect.changes(
                         "election.FastLeaderElection.beginRound", ElectionDefects.TimedByLastRound.class));
@@ -64,7 +64,7 @@ class BrokenElectionsTest {
     /** ZOOKEEPER-1810. */
     @Test
     void aWordThatDoesNotNameItsFormIsCaught() {
-        Broken.withinSeeds(10)
+        DefectAssertions.withinSeeds(10)
                 .by(Invariant.FORM_OF_WORDS)
                 .isCaught(
                         Defect.changes("election.FastLeaderElection.notification", ElectionDefects.WithoutForm.class));
@@ -73,7 +73,7 @@ class BrokenElectionsTest {
     /** ZOOKEEPER-481, ZOOKEEPER-512. */
     @Test
     void aLastWordLostWithItsConnectionIsCaught() {
-        Broken.withinSeeds(30)
+        DefectAssertions.withinSeeds(30)
                 .by(Invariant.LAST_WORD_TOLD)
                 .isCaught(WorldParts.CORRECT.withElectionPort(WorldParts.ElectionPort.FORGETS_LAST_WORD));
     }
@@ -81,7 +81,7 @@ class BrokenElectionsTest {
     /** ZOOKEEPER-1732, ZOOKEEPER-1805, ZOOKEEPER-1818. */
     @Test
     void anEpochThatIsNotToldIsCaught() {
-        Broken.withinSeeds(5)
+        DefectAssertions.withinSeeds(5)
                 .by(Invariant.NEW_EPOCH_TOLD)
                 .isCaught(Defect.changes("election.Decision.servingIn", ElectionDefects.TellsOldEpoch.class));
     }
@@ -89,7 +89,7 @@ class BrokenElectionsTest {
     /** 2845 (ZAB-D14). */
     @Test
     void aVoteForWhatIsAppliedIsCaught() {
-        Broken.withinSeeds(20)
+        DefectAssertions.withinSeeds(20)
                 .by(Invariant.VOTE_DURABLE)
                 .isCaught(Defect.changes("peer.Looking.ownVote", PeerDefects.VotesForWhatIsApplied.class));
     }
@@ -97,7 +97,7 @@ class BrokenElectionsTest {
     /** ZOOKEEPER-3109. */
     @Test
     void aHopelessLeaderThatWaitsIsCaught() {
-        Broken.withinSeeds(150)
+        DefectAssertions.withinSeeds(150)
                 .by(Invariant.HOPELESS_LEADER)
                 .isCaught(Defect.skips("zab.leader.Leader.resignIfHopeless"));
     }
@@ -105,7 +105,7 @@ class BrokenElectionsTest {
     /** ELECTION-F9; ZOOKEEPER-3109: it may lead by our vote, and waits for us. */
     @Test
     void aPromisedVoteThatIsTakenBackInSilenceIsCaught() {
-        Broken.withinSeeds(60)
+        DefectAssertions.withinSeeds(60)
                 .by(Invariant.FORSAKEN_TOLD)
                 .isCaught(Defect.skips("election.FastElectionAttempt.tellForsaken"));
     }
@@ -113,7 +113,7 @@ class BrokenElectionsTest {
     /** ZOOKEEPER-1514. */
     @Test
     void aLeaderByWordsOfAnotherRoundIsCaught() {
-        Broken.withinSeeds(150)
+        DefectAssertions.withinSeeds(150)
                 .by(Invariant.DECISION_QUORUM)
                 .isCaught(Defect.answers("election.RoundVotes.isOfThisRound", true));
     }
@@ -121,7 +121,7 @@ class BrokenElectionsTest {
     /** ZOOKEEPER-3398. */
     @Test
     void anApproachThatLastsForLongIsCaught() {
-        Broken.withinSeeds(70)
+        DefectAssertions.withinSeeds(70)
                 .under(Fault.ONE_WAY_PARTITION, Fault.PARTITION, Fault.ISOLATED_LEADER)
                 .by(Invariant.APPROACH_GIVEN_UP)
                 .isCaught(
@@ -131,7 +131,7 @@ class BrokenElectionsTest {
     /** It is elected for its id again and again, while others could lead. */
     @Test
     void anUnreachableServerThatIsElectedAgainIsCaught() {
-        Broken.withinSeeds(60)
+        DefectAssertions.withinSeeds(60)
                 .under(Fault.QUORUM_PORT)
                 .by(Invariant.UNREACHABLE_PASSED_OVER)
                 .isCaught(Defect.skips("election.Reachability.passOver"));
@@ -140,7 +140,7 @@ class BrokenElectionsTest {
     /** Who gives way to others would follow a leader that lacks what it has, and that may be committed. */
     @Test
     void aVoteForAnOlderHistoryBecauseNobodyCanFollowUsIsCaught() {
-        Broken.withinSeeds(60)
+        DefectAssertions.withinSeeds(60)
                 .under(Fault.QUORUM_PORT, Fault.STRAY_TAIL)
                 .by(Invariant.VOTES_RISE, Invariant.VOTE_DURABLE)
                 .isCaught(Defect.changes("election.Candidates.forNobody", ElectionDefects.ForAnyHistory.class));
@@ -149,7 +149,7 @@ class BrokenElectionsTest {
     /** 4712, 4541 (ZAB-D7): what is appended after LOOKING began. */
     @Test
     void aVoteAheadOfTheLogIsCaught() {
-        Broken.withinSeeds(60)
+        DefectAssertions.withinSeeds(60)
                 .by(Invariant.VOTE_DURABLE)
                 .isCaught(Defect.changes("zab.log.DurabilityGate.whenStored", LearnerDefects.VotesAtOnce.class));
     }
@@ -157,7 +157,7 @@ class BrokenElectionsTest {
     /** ZOOKEEPER-2678. */
     @Test
     void aDatabaseReadAnewAfterALeaderIsLostIsCaught() {
-        Broken.withinSeeds(10)
+        DefectAssertions.withinSeeds(10)
                 .by(Invariant.DATABASE_KEPT)
                 .isCaught(Defect.changes("zab.learner.Learner.leave", LearnerDefects.DatabaseReadAnew.class));
     }
@@ -165,7 +165,7 @@ class BrokenElectionsTest {
     /** ZAB-7.2, step 3. */
     @Test
     void aLeaderThatTakesANewerHistoryIsCaught() {
-        Broken.withinSeeds(400)
+        DefectAssertions.withinSeeds(400)
                 .under(Fault.STRAY_TAIL, Fault.SLOW_DISK, Fault.LAGGARD)
                 .by(Invariant.NEWEST_LEADS)
                 .isCaught(Defect.answers("zab.leader.VoterSupport.isAheadOfUs", false), Bias.OBSERVED);

@@ -13,14 +13,14 @@ import org.junit.jupiter.api.Test;
  * member.
  */
 class BrokenMembersTest {
-    private static Broken withStrangers(int seeds) {
-        return Broken.withinSeeds(seeds).under(Fault.STRANGERS, Fault.KILL, Fault.PARTITION);
+    private static DefectAssertions withStrangers(int seeds) {
+        return DefectAssertions.withinSeeds(seeds).under(Fault.STRANGERS, Fault.KILL, Fault.PARTITION);
     }
 
     /** ZOOKEEPER-764, ZOOKEEPER-2988: a vote for a server that does not vote, to our knowledge. */
     @Test
     void aVoteForAServerThatDoesNotVoteIsCaught() {
-        Broken.withinSeeds(20)
+        DefectAssertions.withinSeeds(20)
                 .by(Invariant.VOTERS_COUNT)
                 .isCaught(Defect.answers("election.FastElectionAttempt.mayLead", true), Bias.RECONFIGURED);
     }
@@ -28,7 +28,7 @@ class BrokenMembersTest {
     /** ZOOKEEPER-764: with the rule of weights off too, which holds the one above up, such a server is elected. */
     @Test
     void anElectedServerThatDoesNotVoteIsCaught() {
-        Broken.withinSeeds(20)
+        DefectAssertions.withinSeeds(20)
                 .by(Invariant.VOTERS_COUNT, Invariant.ELECTABLE)
                 .isCaught(
                         Defect.answers("election.FastElectionAttempt.mayLead", true)
@@ -47,7 +47,7 @@ class BrokenMembersTest {
     /** ZOOKEEPER-1807. */
     @Test
     void votesToldToObserversAreCaught() {
-        Broken.withinSeeds(5)
+        DefectAssertions.withinSeeds(5)
                 .by(Invariant.TOLD_WHEN_ASKED)
                 .isCaught(
                         Defect.changes("election.Announcements.toldUnasked", ElectionDefects.ObserversToo.class),
@@ -96,7 +96,7 @@ class BrokenMembersTest {
     /** ZOOKEEPER-1783. */
     @Test
     void aFirstConfigurationWithoutVersionIsCaught() {
-        Broken.withinSeeds(80)
+        DefectAssertions.withinSeeds(80)
                 .by(Invariant.CONFIGURATION_LABELLED)
                 .isCaught(Defect.skips("zab.role.ConfigurationActivation.labelFirst"), Bias.RECONFIGURED);
     }

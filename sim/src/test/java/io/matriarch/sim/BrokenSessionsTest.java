@@ -14,7 +14,7 @@ class BrokenSessionsTest {
     /** The znode would outlive whoever made it: nobody but its server knows when the session ends. */
     @Test
     void anEphemeralOfALocalSessionIsCaught() {
-        Broken.withinSeeds(20)
+        DefectAssertions.withinSeeds(20)
                 .by(Invariant.SESSION_ONCE)
                 .isCaught(
                         Defect.answers("request.EphemeralCreation.isIn", false)
@@ -25,7 +25,7 @@ class BrokenSessionsTest {
     /** The leader knows nothing of the session, and tells its client that it ended. */
     @Test
     void anEphemeralWithoutUpgradeIsCaught() {
-        Broken.withinSeeds(20)
+        DefectAssertions.withinSeeds(20)
                 .by(Invariant.SESSION_ANSWER)
                 .isCaught(Defect.answers("request.EphemeralCreation.isIn", false), Bias.SESSIONS);
     }
@@ -33,7 +33,7 @@ class BrokenSessionsTest {
     /** Two servers would answer for it. */
     @Test
     void aSessionThatIsLocalAndGlobalIsCaught() {
-        Broken.withinSeeds(40)
+        DefectAssertions.withinSeeds(40)
                 .by(Invariant.LOCAL_SESSION, Invariant.SESSION_ANSWER, Invariant.CORRECT_REPLY, Invariant.SESSION_ONCE)
                 .isCaught(Defect.skips("session.LocalSessions.remove"), Bias.SESSIONS);
     }
@@ -41,7 +41,7 @@ class BrokenSessionsTest {
     /** A client would take the outcome of its write for newer than the event that came before it. */
     @Test
     void anEventThatOvertakesRepliesIsCaught() {
-        Broken.withinSeeds(40)
+        DefectAssertions.withinSeeds(40)
                 .under(Fault.DELAYS)
                 .by(Invariant.TRUE_WATCH_EVENT, Invariant.WATCH_BEFORE_REPLY, Invariant.CLIENT_ORDER)
                 .isCaught(
@@ -51,7 +51,7 @@ class BrokenSessionsTest {
     /** A client would read what it wrote later. */
     @Test
     void aReadThatIsOvertakenByALaterWriteIsCaught() {
-        Broken.withinSeeds(120)
+        DefectAssertions.withinSeeds(120)
                 .under(Fault.DELAYS)
                 .by(Invariant.CLIENT_ORDER, Invariant.CORRECT_REPLY, Invariant.CLIENT_HISTORY)
                 .isCaught(Defect.answers("request.RequestPipeline.hasOnlyReads", true), Bias.SESSIONS);
@@ -60,7 +60,7 @@ class BrokenSessionsTest {
     /** Without a sync of its own, a fresh read shows what its server happens to have. */
     @Test
     void aFreshReadWithoutASyncIsCaught() {
-        Broken.withinSeeds(40)
+        DefectAssertions.withinSeeds(40)
                 .by(Invariant.FRESH_AFTER_SYNC, Invariant.CLIENT_HISTORY)
                 .isCaught(Defect.answers("request.FreshReads.needsSync", false));
     }
@@ -68,7 +68,7 @@ class BrokenSessionsTest {
     /** ZAB-D20. */
     @Test
     void aWriteAcknowledgedWithoutAQuorumIsCaught() {
-        Broken.withinSeeds(20)
+        DefectAssertions.withinSeeds(20)
                 .by(Invariant.READ_ONLY)
                 .isCaught(
                         Defect.changes("request.QueuedRequest.refuse", RequestDefects.ChangesOfReaders.class),
@@ -78,7 +78,7 @@ class BrokenSessionsTest {
     /** Their session is good for that server only, and what they read was old. */
     @Test
     void readersThatStayWhenThereIsAQuorumAreCaught() {
-        Broken.withinSeeds(40)
+        DefectAssertions.withinSeeds(40)
                 .by(Invariant.READ_ONLY, Invariant.TRUE_WATCH_EVENT)
                 .isCaught(
                         Defect.changes("request.ClientService.endReadOnly", RequestDefects.ReadersStay.class)

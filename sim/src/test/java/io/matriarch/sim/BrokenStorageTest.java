@@ -26,7 +26,7 @@ class BrokenStorageTest {
 
     @Test
     void aCorruptLastRecordThatIsDroppedAsTornIsCaught() {
-        Broken.withinSeeds(40)
+        DefectAssertions.withinSeeds(40)
                 .under(Fault.CORRUPTION)
                 .by(Invariant.RECOVERY)
                 .isCaught(Defect.skips("storage.LogReplay.requireEnd"), Bias.OBSERVED);
@@ -34,7 +34,7 @@ class BrokenStorageTest {
 
     @Test
     void aLostEndOfTheLogThatGoesUnnoticedIsCaught() {
-        Broken.withinSeeds(40)
+        DefectAssertions.withinSeeds(40)
                 .under(Fault.LOST_FILE)
                 .by(Invariant.RECOVERY)
                 .isCaught(Defect.skips("storage.DurableMarks.advance"), Bias.OBSERVED);
@@ -42,7 +42,7 @@ class BrokenStorageTest {
 
     @Test
     void aRepairThatDropsRecordsIsCaught() {
-        Broken.withinSeeds(60)
+        DefectAssertions.withinSeeds(60)
                 .under(Fault.CORRUPTION)
                 .by(Invariant.RECOVERY)
                 .isCaught(
@@ -53,7 +53,7 @@ class BrokenStorageTest {
 
     @Test
     void aServerThatJoinsAnotherEnsembleIsCaught() {
-        Broken.withinSeeds(40)
+        DefectAssertions.withinSeeds(40)
                 .under(Fault.FOREIGN_HISTORY)
                 .by(Invariant.FOREIGN_HISTORY_KEPT, Invariant.NO_INVENTED_VOTE)
                 .isCaught(Defect.answers("wire.EnsembleId.conflictsWith", false), Bias.OBSERVED);

@@ -14,7 +14,7 @@ class BrokenSyncTest {
     /** ZAB-D8, ZOOKEEPER-4925. */
     @Test
     void aHoleInWhatALearnerIsSentIsCaught() {
-        Broken.withinSeeds(60)
+        DefectAssertions.withinSeeds(60)
                 .under(Fault.LAGGARD, Fault.KILL, Fault.LOST_DISK, Fault.DELAYS)
                 .by(Invariant.SYNC_WITHOUT_HOLES)
                 .isCaught(Defect.skips("zab.log.RecentCommits.pin")
@@ -25,7 +25,7 @@ class BrokenSyncTest {
     /** ZAB-D10, 5094, and ZAB-D13, ZOOKEEPER-3701. */
     @Test
     void aTreeThatKeepsWhatWasCutFromTheLogIsCaught() {
-        Broken.withinSeeds(40)
+        DefectAssertions.withinSeeds(40)
                 .under(Fault.STRAY_TAIL)
                 .by(Invariant.EQUAL_TREES, Invariant.DIGESTS_AGREE, Invariant.PREFIX_CONSISTENCY)
                 .isCaught(Defect.changes("zab.log.History.truncate", LearnerDefects.TreeKept.class), Bias.OBSERVED);
@@ -34,11 +34,11 @@ class BrokenSyncTest {
     /** ZAB-D11, ZOOKEEPER-2872. */
     @Test
     void aSnapshotThatIsNotForcedIsCaught() {
-        Broken.withinSeeds(30)
+        DefectAssertions.withinSeeds(30)
                 .under(Fault.LAGGARD, Fault.LOST_DISK, Fault.BLACKOUT, Fault.POWER_LOSS)
                 .by(Invariant.RECOVERY)
                 .isCaught(new WorldParts(
-                        UnforcedSnapshots::new,
+                        UnsyncedSnapshots::new,
                         WorldParts.CORRECT.tuning(),
                         WorldParts.CORRECT.storedReport(),
                         Bias.OBSERVED));
@@ -47,7 +47,7 @@ class BrokenSyncTest {
     /** ZAB-D12, ZOOKEEPER-3104. */
     @Test
     void newLeaderAheadOfTheHistoryIsCaught() {
-        Broken.withinSeeds(30)
+        DefectAssertions.withinSeeds(30)
                 .under(Fault.LAGGARD, Fault.KILL, Fault.SLOW_DISK, Fault.DELAYS)
                 .by(Invariant.COMMIT_QUORUM, Invariant.PREFIX_CONSISTENCY)
                 .isCaught(Defect.changes("zab.leader.LeaderSynchronization.finish", LeaderDefects.HistoryLast.class));
@@ -56,7 +56,7 @@ class BrokenSyncTest {
     /** ZAB-D16, ZOOKEEPER-4306. */
     @Test
     void aTransactionLongerThanServersReadIsCaught() {
-        Broken.withinSeeds(20)
+        DefectAssertions.withinSeeds(20)
                 .by(Invariant.READABLE_TRANSACTION)
                 .isCaught(Defect.answers("zab.leader.LeaderBroadcast.maxTxnBytes", Integer.MAX_VALUE));
     }
@@ -64,7 +64,7 @@ class BrokenSyncTest {
     /** ZAB-D9, ZOOKEEPER-3642. */
     @Test
     void aSnapshotServedBeforeItIsStoredIsCaught() {
-        Broken.withinSeeds(30)
+        DefectAssertions.withinSeeds(30)
                 .under(Fault.LAGGARD, Fault.CUT_SNAPSHOT)
                 .by(Invariant.VOTE_DURABLE, Invariant.NEWLEADER_ACK_STORED)
                 .isCaught(
@@ -76,7 +76,7 @@ class BrokenSyncTest {
     /** ZAB-D19, ZOOKEEPER-1277. */
     @Test
     void anEpochThatIsUsedBeyondItsLastIdIsCaught() {
-        Broken.withinSeeds(60)
+        DefectAssertions.withinSeeds(60)
                 .by(Invariant.EPOCHS_ON_DISK, Invariant.NO_CRASH)
                 .isCaught(
                         Defect.changes("zab.leader.Proposer.isEpochUsedUp", LeaderDefects.CounterOverflows.class),
@@ -86,11 +86,11 @@ class BrokenSyncTest {
     /** ZAB-D15, ZOOKEEPER-2846. */
     @Test
     void aDiffFromALogWithAHoleIsCaught() {
-        Broken.withinSeeds(150)
+        DefectAssertions.withinSeeds(150)
                 .under(Fault.LAGGARD, Fault.KILL)
                 .by(Invariant.SYNC_WITHOUT_HOLES)
                 .isCaught(new WorldParts(
-                        HolesForgotten::new,
+                        ForgottenLogGaps::new,
                         WorldParts.CORRECT.tuning(),
                         WorldParts.CORRECT.storedReport(),
                         Bias.UNLIKE));
@@ -99,7 +99,7 @@ class BrokenSyncTest {
     /** ZAB-D10, ZOOKEEPER-5094: memory is cut, and what should follow the cut does not come. */
     @Test
     void aCutBeforeNewLeaderIsCaught() {
-        Broken.withinSeeds(80)
+        DefectAssertions.withinSeeds(80)
                 .under(Fault.STRAY_TAIL, Fault.CUT_TRUNCATION)
                 .by(Invariant.VOTE_DURABLE, Invariant.EQUAL_TREES, Invariant.DIGESTS_AGREE)
                 .isCaught(
@@ -110,7 +110,7 @@ class BrokenSyncTest {
     /** ZAB-D21. */
     @Test
     void aSnapshotOfWhatIsNotCommittedIsCaught() {
-        Broken.withinSeeds(10)
+        DefectAssertions.withinSeeds(10)
                 .under(Fault.STRAY_TAIL)
                 .by(Invariant.SNAPSHOT_COMMITTED)
                 .isCaught(Defect.changes("peer.Peer.step", PeerDefects.SnapshotWhenElected.class), Bias.OBSERVED);
@@ -119,7 +119,7 @@ class BrokenSyncTest {
     /** ZAB-R8, ZAB-D18: transactions are applied to a tree that holds them already. */
     @Test
     void aSnapshotThatHoldsMoreThanItsLabelSaysIsCaught() {
-        Broken.withinSeeds(40)
+        DefectAssertions.withinSeeds(40)
                 .under(Fault.LAGGARD, Fault.LOST_DISK, Fault.BLACKOUT, Fault.POWER_LOSS)
                 .by(Invariant.DIGESTS_AGREE, Invariant.EQUAL_TREES)
                 .isCaught(

@@ -48,7 +48,7 @@ class BrokenVariantsTest {
 
     @Test
     void anEpochFileThatIsNotForcedIsCaughtWithinFiveSeeds() {
-        WorldParts broken = new WorldParts(UnforcedEpochFiles::new, CORRECT.tuning(), CORRECT.storedReport());
+        WorldParts broken = new WorldParts(UnsyncedEpochFiles::new, CORRECT.tuning(), CORRECT.storedReport());
         assertCaught(
                 broken,
                 5,
@@ -61,7 +61,7 @@ class BrokenVariantsTest {
     /** ZOOKEEPER-261: the wiped server outvotes those who know better (ELECTION-3.10). */
     @Test
     void anEmptyDiskTakenForAHistoryIsCaughtWithinAHundredSeeds() {
-        WorldParts broken = new WorldParts(MarkerNeverGoes::new, CORRECT.tuning(), CORRECT.storedReport());
+        WorldParts broken = new WorldParts(PermanentInitializeMarker::new, CORRECT.tuning(), CORRECT.storedReport());
         Set<Fault> faults = EnumSet.of(Fault.LOST_DISK, Fault.KILL, Fault.LAGGARD, Fault.PARTITION);
         assertCaught(
                 broken,
@@ -75,7 +75,7 @@ class BrokenVariantsTest {
     /** Needs elections that go over several rounds, so it gets the faults that make them. */
     @Test
     void votesKeptAcrossRoundsAreCaughtWithinAHundredAndFiftySeeds() {
-        Broken.withinSeeds(150)
+        DefectAssertions.withinSeeds(150)
                 .under(Fault.LOST_NOTIFICATIONS, Fault.PARTITION, Fault.ONE_WAY_PARTITION, Fault.DELAYS)
                 .by(Invariant.DECISION_QUORUM)
                 .isCaught(Defect.skips("election.RoundVotes.clear")
@@ -84,7 +84,7 @@ class BrokenVariantsTest {
 
     @Test
     void aConfigurationCommittedByTheOldQuorumAloneIsCaughtWithinTenSeeds() {
-        Broken.withinSeeds(10)
+        DefectAssertions.withinSeeds(10)
                 .by(Invariant.CONFIGURATION_QUORUMS)
                 .isCaught(
                         Defect.changes("zab.leader.Commitment.isOnQuorum", LeaderDefects.OldQuorumAlone.class),

@@ -12,7 +12,7 @@ class BrokenZabTest {
     /** ZAB-D2, ZOOKEEPER-3911. */
     @Test
     void anAckOfNewLeaderBeforeTheHistoryIsLoggedIsCaught() {
-        Broken.withinSeeds(20)
+        DefectAssertions.withinSeeds(20)
                 .by(Invariant.NEWLEADER_ACK_STORED)
                 .isCaught(Defect.changes(
                         "zab.learner.LearnerSynchronization.takeOver", LearnerDefects.AckBeforeHistory.class));
@@ -21,7 +21,7 @@ class BrokenZabTest {
     /** ZAB-D3, ZOOKEEPER-4646, ZOOKEEPER-4785. */
     @Test
     void anAckOfNewLeaderBeforeTheForceIsCaught() {
-        Broken.withinSeeds(5)
+        DefectAssertions.withinSeeds(5)
                 .by(Invariant.NEWLEADER_ACK_STORED)
                 .isCaught(Defect.changes("zab.role.PacketSender.promiseAck", LearnerDefects.AckBeforeForce.class));
     }
@@ -29,7 +29,7 @@ class BrokenZabTest {
     /** ZAB-D4, ZOOKEEPER-4643. */
     @Test
     void anEpochStoredBeforeTheHistoryIsCaught() {
-        Broken.withinSeeds(20)
+        DefectAssertions.withinSeeds(20)
                 .by(Invariant.NEWLEADER_ACK_STORED)
                 .isCaught(Defect.changes(
                         "zab.learner.LearnerSynchronization.takeOver", LearnerDefects.EpochBeforeHistory.class));
@@ -38,7 +38,7 @@ class BrokenZabTest {
     /** ZAB-D5, 4685, at a learner. */
     @Test
     void anAckOfAProposalBeforeThatOfNewLeaderIsCaught() {
-        Broken.withinSeeds(20)
+        DefectAssertions.withinSeeds(20)
                 .by(Invariant.NEWLEADER_ACK_FIRST)
                 .isCaught(Defect.changes(
                         "zab.learner.LearnerSynchronization.takeOver", LearnerDefects.ProposalsFirst.class));
@@ -47,7 +47,7 @@ class BrokenZabTest {
     /** ZAB-D5, 4685, at a leader: a follower of an old release acknowledges proposals first. */
     @Test
     void aLeaderThatTakesTheFirstAckForThatOfNewLeaderIsCaught() {
-        Broken.withinSeeds(60)
+        DefectAssertions.withinSeeds(60)
                 .under(Fault.SLOW_DISK, Fault.LAGGARD, Fault.BLACKOUT, Fault.KILL)
                 .by(Invariant.NEWLEADER_ACK_COUNTED)
                 .isCaught(
@@ -58,7 +58,7 @@ class BrokenZabTest {
     /** ZAB-D22, ZOOKEEPER-2819. */
     @Test
     void aConfigurationTakenFromASnapshotIsCaught() {
-        Broken.withinSeeds(40)
+        DefectAssertions.withinSeeds(40)
                 .by(Invariant.OWN_CONFIGURATION)
                 .isCaught(Defect.skips("zab.log.History.showConfig"), Bias.MIXED);
     }
@@ -66,7 +66,7 @@ class BrokenZabTest {
     /** What a learner logged and nobody committed must not be served. */
     @Test
     void aTailThatIsNotCutIsCaught() {
-        Broken.withinSeeds(100)
+        DefectAssertions.withinSeeds(100)
                 .under(Fault.BROKEN_CONNECTIONS, Fault.SLOW_DISK, Fault.ISOLATED_LEADER)
                 .by(Invariant.COMMIT_QUORUM, Invariant.PREFIX_CONSISTENCY, Invariant.NO_CRASH)
                 .isCaught(Defect.changes("zab.log.History.planFor", LeaderDefects.KeepsTails.class));
@@ -75,7 +75,7 @@ class BrokenZabTest {
     /** A leader that nobody follows any more would tell its clients of a past that its successor has left behind. */
     @Test
     void aSilentLeaderThatGoesOnAnsweringIsCaught() {
-        Broken.withinSeeds(150)
+        DefectAssertions.withinSeeds(150)
                 .under(Fault.ISOLATED_LEADER, Fault.PAUSE)
                 .by(Invariant.ONE_LEADER_ANSWERS)
                 .isCaught(Defect.skips("zab.leader.LeaderLease.renew"));
@@ -84,7 +84,7 @@ class BrokenZabTest {
     /** The leader counts on it for longer. */
     @Test
     void aFollowerThatLeavesBeforeItsPatienceIsOverIsCaught() {
-        Broken.withinSeeds(200)
+        DefectAssertions.withinSeeds(200)
                 .under(Fault.ISOLATED_LEADER, Fault.PAUSE)
                 .by(Invariant.ONE_LEADER_ANSWERS)
                 .isCaught(Defect.changes("zab.learner.LeaderTimeout.boundNanos", LearnerDefects.LeavesEarly.class));
@@ -93,7 +93,7 @@ class BrokenZabTest {
     /** A bound of two heartbeats, where all are slow at times. */
     @Test
     void aBoundOfHeartbeatsThatIsTooShortIsCaught() {
-        Broken.withinSeeds(20)
+        DefectAssertions.withinSeeds(20)
                 .by(Invariant.LEADER_KEPT)
                 .isCaught(
                         Defect.changes("zab.leader.LinkHeartbeats.patienceMillis", LeaderDefects.Impatient.class),
@@ -103,7 +103,7 @@ class BrokenZabTest {
     /** Followers were told to wait for syncLimit, or had no heartbeat that they could miss. */
     @Test
     void aLeaderThatWaitsForItsHangingDiskIsCaught() {
-        Broken.withinSeeds(20)
+        DefectAssertions.withinSeeds(20)
                 .by(Invariant.HANGING_DISK_NOTICED)
                 .isCaught(
                         Defect.skips("zab.leader.DiskWatch.timePassed")
@@ -114,7 +114,7 @@ class BrokenZabTest {
     /** What is passed on again may be done twice. */
     @Test
     void aHandOverBeforeAllIsCommittedIsCaught() {
-        Broken.withinSeeds(300)
+        DefectAssertions.withinSeeds(300)
                 .under(Fault.TRANSFER, Fault.STOP, Fault.SLOW_DISK)
                 .by(Invariant.ONE_TRANSACTION_PER_REQUEST, Invariant.HANDED_OVER, Invariant.CORRECT_REPLY)
                 .isCaught(Defect.answers("zab.leader.HandOver.isAllCommitted", true));
@@ -123,7 +123,7 @@ class BrokenZabTest {
     /** The same, of a leader that was lost. */
     @Test
     void aRequestPassedOnAgainThoughItMayBeProposedIsCaught() {
-        Broken.withinSeeds(600)
+        DefectAssertions.withinSeeds(600)
                 .under(Fault.ISOLATED_LEADER, Fault.PAUSE, Fault.KILL)
                 .by(Invariant.ONE_TRANSACTION_PER_REQUEST, Invariant.CORRECT_REPLY)
                 .isCaught(Defect.answers("zab.learner.Learner.isHandedOver", true));
@@ -132,7 +132,7 @@ class BrokenZabTest {
     /** ZAB-D1. */
     @Test
     void anErrorWithTheIdOfTheTransactionBeforeIsCaught() {
-        Broken.withinSeeds(40)
+        DefectAssertions.withinSeeds(40)
                 .by(Invariant.NO_CRASH)
                 .isCaught(Defect.changes("zab.leader.Proposer.proposeOrRefuse", LeaderDefects.ErrorsWithoutId.class));
     }
@@ -140,7 +140,7 @@ class BrokenZabTest {
     /** ZAB-R27: nobody owes the leader patience, and it has not fallen silent yet. */
     @Test
     void aSyncAnsweredWithoutProofIsCaught() {
-        Broken.withinSeeds(75)
+        DefectAssertions.withinSeeds(75)
                 .under(Fault.FORSAKEN_LEADER)
                 .by(Invariant.FRESH_AFTER_SYNC, Invariant.CLIENT_HISTORY)
                 .isCaught(

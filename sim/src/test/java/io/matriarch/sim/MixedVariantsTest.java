@@ -12,7 +12,7 @@ class MixedVariantsTest {
     /** ZAB-R6, ZAB-D6, ZOOKEEPER-4394. */
     @Test
     void aCommitBetweenNewLeaderAndUpToDateIsCaught() {
-        Broken.withinSeeds(150)
+        DefectAssertions.withinSeeds(150)
                 .by(Invariant.PEER_UNHARMED)
                 .isCaught(
                         Defect.changes(
@@ -31,7 +31,7 @@ class MixedVariantsTest {
     /** ZAB-R12: cuts imprecisely, and keeps a newer snapshot. */
     @Test
     void aTruncationOfAnApacheServerIsCaught() {
-        Broken.withinSeeds(40)
+        DefectAssertions.withinSeeds(40)
                 .under(Fault.STRAY_TAIL, Fault.CRASH_AT_STEP)
                 .by(Invariant.DIGESTS_AGREE, Invariant.EQUAL_TREES, Invariant.RECOVERY)
                 .isCaught(Defect.answers("zab.leader.LeaderSynchronization.canTruncate", true), Bias.MIXED);
@@ -40,7 +40,7 @@ class MixedVariantsTest {
     /** ZAB-13, ZAB-R27: a SYNC that waits for its proof while commits behind it do not. */
     @Test
     void aSyncOvertakenByCommitsIsCaught() {
-        Broken.withinSeeds(20)
+        DefectAssertions.withinSeeds(20)
                 .by(Invariant.PEER_UNHARMED)
                 .isCaught(Defect.answers("zab.leader.LearnerLink.keepsOrderOfSyncs", false), Bias.MIXED);
     }
@@ -48,7 +48,7 @@ class MixedVariantsTest {
     /** ZAB-12: an Apache server's client writes, and its session is one that the leader does not know. */
     @Test
     void aLocalSessionOfAnApacheServerThatIsRefusedIsCaught() {
-        Broken.withinSeeds(20)
+        DefectAssertions.withinSeeds(20)
                 .by(Invariant.PEER_UNHARMED, Invariant.SESSION_ANSWER)
                 .isCaught(Defect.answers("zab.leader.LeaderSessions.mayBeLocalElsewhere", false), Bias.MIXED_SESSIONS);
     }
@@ -56,7 +56,7 @@ class MixedVariantsTest {
     /** ZAB-12: an Apache leader refuses what such a session creates before it is made known. */
     @Test
     void anEphemeralWithoutUpgradeUnderAnApacheLeaderIsCaught() {
-        Broken.withinSeeds(20)
+        DefectAssertions.withinSeeds(20)
                 .by(Invariant.SESSION_ANSWER)
                 .isCaught(Defect.answers("request.EphemeralCreation.isIn", false), Bias.MIXED_SESSIONS);
     }
@@ -64,7 +64,7 @@ class MixedVariantsTest {
     /** ZAB-D17: a follower of Apache's passes on whatever its client asks for. */
     @Test
     void aCheckThatBecomesATransactionIsCaught() {
-        Broken.withinSeeds(30)
+        DefectAssertions.withinSeeds(30)
                 .by(Invariant.NO_CRASH) // the core's own check of transactions
                 .isCaught(Defect.answers("request.TxnPreparation.isPartOnly", false), Bias.MIXED_SESSIONS);
     }
@@ -73,9 +73,9 @@ class MixedVariantsTest {
     @Test
     void repeatsIntoAFinalWaitAreCaught() {
         ElectionTiming impatient = new ElectionTiming(30, 20, 40, 40);
-        Broken.withinSeeds(60)
+        DefectAssertions.withinSeeds(60)
                 .by(Invariant.LEFT_ALONE, Invariant.PROGRESS) // if nothing else comes between, the election never ends
-                .isCaught(Broken.tuning(config -> config.electionTiming(impatient))
+                .isCaught(DefectAssertions.tuning(config -> config.electionTiming(impatient))
                         .withBias(Bias.MIXED));
     }
 }

@@ -3,8 +3,8 @@ package io.matriarch.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.sim.apache.ApacheRelease;
+import io.matriarch.sim.world.CoverageCounters;
 import io.matriarch.sim.world.Fault;
-import io.matriarch.sim.world.Tally;
 import io.matriarch.sim.world.World;
 import io.matriarch.sim.world.WorldParts;
 import io.matriarch.sim.world.WorldResult;
@@ -80,11 +80,12 @@ class SimulationTest {
     void whatWasReachedIsCounted() {
         SimulationReport report = SimulationRunner.run(
                 SimulationOptions.of(40, 1).withDurationMillis(DURATION_MILLIS), SimulationProgress.NONE);
-        assertThat(report.reached().of(Tally.SERVERS, "Matriarch")).isGreaterThan(40);
-        assertThat(report.reached().of(Tally.SERVERS, "R3_9_5")).isPositive();
-        assertThat(report.reached().of(Tally.SYNCS, "Matriarch DIFF")).isPositive();
-        assertThat(report.reached().of(Tally.LED, "Matriarch")).isPositive();
-        assertThat(report.reached().of(Tally.FAULTS, "KILL")).isPositive();
+        assertThat(report.reached().of(CoverageCounters.SERVERS, "Matriarch")).isGreaterThan(40);
+        assertThat(report.reached().of(CoverageCounters.SERVERS, "R3_9_5")).isPositive();
+        assertThat(report.reached().of(CoverageCounters.SYNCS, "Matriarch DIFF"))
+                .isPositive();
+        assertThat(report.reached().of(CoverageCounters.LED, "Matriarch")).isPositive();
+        assertThat(report.reached().of(CoverageCounters.FAULTS, "KILL")).isPositive();
     }
 
     /** ZAB-14: members join, leave and change roles under leaders of both kinds, and leaders that leave name another. */
@@ -95,14 +96,15 @@ class SimulationTest {
                 WorldParts.CORRECT.withBias(WorldParts.Bias.MIXED_RECONFIGURED),
                 SimulationProgress.NONE);
         assertThat(report.failures()).isEmpty();
-        assertThat(report.reached().of(Tally.CONFIGURATIONS, "Matriarch")).isPositive();
-        assertThat(report.reached().of(Tally.CONFIGURATIONS, "Matriarch hands over"))
+        assertThat(report.reached().of(CoverageCounters.CONFIGURATIONS, "Matriarch"))
+                .isPositive();
+        assertThat(report.reached().of(CoverageCounters.CONFIGURATIONS, "Matriarch hands over"))
                 .isPositive();
         for (ApacheRelease release : ApacheRelease.values()) {
-            assertThat(report.reached().of(Tally.CONFIGURATIONS, release.name()))
+            assertThat(report.reached().of(CoverageCounters.CONFIGURATIONS, release.name()))
                     .as(release.name())
                     .isPositive();
-            assertThat(report.reached().of(Tally.CONFIGURATIONS, release + " hands over"))
+            assertThat(report.reached().of(CoverageCounters.CONFIGURATIONS, release + " hands over"))
                     .as(release.name())
                     .isPositive();
         }
@@ -118,10 +120,10 @@ class SimulationTest {
         assertThat(report.failures()).isEmpty();
         for (ApacheRelease release : ApacheRelease.values()) {
             if (release.servesObservers()) {
-                assertThat(report.reached().of(Tally.OBSERVING, "Matriarch at " + release))
+                assertThat(report.reached().of(CoverageCounters.OBSERVING, "Matriarch at " + release))
                         .as(release.name())
                         .isPositive();
-                assertThat(report.reached().of(Tally.OBSERVING, release + " at Matriarch"))
+                assertThat(report.reached().of(CoverageCounters.OBSERVING, release + " at Matriarch"))
                         .as(release.name())
                         .isPositive();
             }
@@ -136,15 +138,15 @@ class SimulationTest {
                 WorldParts.CORRECT.withBias(WorldParts.Bias.MIXED_SESSIONS),
                 SimulationProgress.NONE);
         assertThat(report.failures()).isEmpty();
-        assertThat(report.reached().of(Tally.READERS, "Matriarch")).isPositive();
+        assertThat(report.reached().of(CoverageCounters.READERS, "Matriarch")).isPositive();
         for (ApacheRelease release : ApacheRelease.values()) {
-            assertThat(report.reached().of(Tally.UPGRADES, release + " under Matriarch"))
+            assertThat(report.reached().of(CoverageCounters.UPGRADES, release + " under Matriarch"))
                     .as(release.name())
                     .isPositive();
-            assertThat(report.reached().of(Tally.UPGRADES, "Matriarch under " + release))
+            assertThat(report.reached().of(CoverageCounters.UPGRADES, "Matriarch under " + release))
                     .as(release.name())
                     .isPositive();
-            assertThat(report.reached().of(Tally.READERS, release.name()))
+            assertThat(report.reached().of(CoverageCounters.READERS, release.name()))
                     .as(release.name())
                     .isPositive();
         }

@@ -30,7 +30,7 @@ final class AtomicFile {
 
     /** Returns the path of the temporary file that {@link #replace} uses. */
     String tmpPath() {
-        return path + Layout.TMP_SUFFIX;
+        return path + DataDirLayout.TMP_SUFFIX;
     }
 
     /** Returns the first line, or null if the file does not exist. */

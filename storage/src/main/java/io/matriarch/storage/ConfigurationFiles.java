@@ -49,7 +49,7 @@ public final class ConfigurationFiles {
      * @param self this server; if its server line has a client port, zoo.cfg must not repeat that port
      */
     public ConfigurationFiles(FileSystem files, String configFile, ServerId self) {
-        this.files = new NamedFailures(files);
+        this.files = new PathReportingFileSystem(files);
         this.configFile = configFile;
         this.self = self;
         this.directory = configFile.substring(0, Math.max(1, configFile.lastIndexOf('/')));
@@ -63,8 +63,9 @@ public final class ConfigurationFiles {
     /** Returns the configuration that zoo.cfg refers to, with the version from its file name, or null if there is none. */
     public @Nullable Configuration readAgreed() {
         try {
-            String named =
-                    files.exists(configFile) ? StaticFile.of(text(configFile)).dynamicFile() : null;
+            String named = files.exists(configFile)
+                    ? StaticConfigFile.of(text(configFile)).dynamicFile()
+                    : null;
             Configuration agreed = named == null || !files.exists(named) ? null : parse(named, agreedText(named));
             return agreed == null ? null : agreed.withVersion(versionIn(named));
         } catch (IOException e) {
@@ -91,7 +92,8 @@ public final class ConfigurationFiles {
     private void storeAgreed(Configuration committed) throws IOException {
         String dynamicFile = configFile + DYNAMIC + Long.toHexString(committed.version());
         Bytes before = files.exists(configFile) ? content(configFile) : Bytes.EMPTY;
-        StaticFile zooCfg = StaticFile.of(SavedText.decode(before.toByteArray(), StandardCharsets.ISO_8859_1));
+        StaticConfigFile zooCfg =
+                StaticConfigFile.of(TextFileDecoder.decode(before.toByteArray(), StandardCharsets.ISO_8859_1));
         String ownLine = committed.member(self) == null ? lineToJoinWith(zooCfg) : null;
         boolean listensOnAll = listensOnAll(zooCfg);
         replace(dynamicFile, dynamicText(committed) + (ownLine == null ? "" : "\n" + TO_JOIN + "\n" + ownLine));
@@ -100,17 +102,17 @@ public final class ConfigurationFiles {
         }
         Member own = committed.member(self);
         boolean holdsClientPort = own != null && own.client() != null;
-        String after = zooCfg.naming(dynamicFile, listensOnAll, holdsClientPort);
-        replace(configFile, Bytes.wrap(StaticFile.escaped(after).getBytes(StandardCharsets.ISO_8859_1)), true);
+        String after = zooCfg.withDynamicFile(dynamicFile, listensOnAll, holdsClientPort);
+        replace(configFile, Bytes.wrap(StaticConfigFile.escaped(after).getBytes(StandardCharsets.ISO_8859_1)), true);
     }
 
     /** Whether this server's own line, in zoo.cfg or its dynamic file, has a wildcard address. The committed line never has one. */
-    private boolean listensOnAll(StaticFile zooCfg) throws IOException {
+    private boolean listensOnAll(StaticConfigFile zooCfg) throws IOException {
         String named = zooCfg.dynamicFile();
         return zooCfg.listensOnAll(self.toString())
                 || (named != null
                         && files.exists(named)
-                        && StaticFile.of(text(named)).listensOnAll(self.toString()));
+                        && StaticConfigFile.of(text(named)).listensOnAll(self.toString()));
     }
 
     /**
@@ -118,7 +120,7 @@ public final class ConfigurationFiles {
      *
      * <p>Deviation: a joining ZooKeeper server loses its line, and cannot restart until an operator adds the line again.
      */
-    private @Nullable String lineToJoinWith(StaticFile zooCfg) throws IOException {
+    private @Nullable String lineToJoinWith(StaticConfigFile zooCfg) throws IOException {
         String named = zooCfg.dynamicFile();
         if (named == null) {
             return zooCfg.lineOf(self.toString());
@@ -128,7 +130,7 @@ public final class ConfigurationFiles {
         }
         String members = text(named);
         boolean isToJoin = versionIn(named) == 0 || members.contains(TO_JOIN);
-        return isToJoin ? StaticFile.of(members).lineOf(self.toString()) : null;
+        return isToJoin ? StaticConfigFile.of(members).lineOf(self.toString()) : null;
     }
 
     /** Returns the committed configuration, without the line of a server that has yet to join. */
@@ -177,7 +179,7 @@ public final class ConfigurationFiles {
     }
 
     private String text(String path) throws IOException {
-        return SavedText.decode(content(path).toByteArray(), StandardCharsets.ISO_8859_1);
+        return TextFileDecoder.decode(content(path).toByteArray(), StandardCharsets.ISO_8859_1);
     }
 
     private Bytes content(String path) throws IOException {

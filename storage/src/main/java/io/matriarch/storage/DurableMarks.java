@@ -56,7 +56,7 @@ final class DurableMarks {
     private Zxid highWater = Zxid.NONE;
 
     /** @param isKept false if the log is not fsynced, so that no record is known to be durable */
-    DurableMarks(FileSystem files, Layout layout, boolean isKept) {
+    DurableMarks(FileSystem files, DataDirLayout layout, boolean isKept) {
         this.files = files;
         this.path = layout.snapshotDirectory() + "/" + NAME;
         this.isKept = isKept;

@@ -11,7 +11,7 @@ final class EnsembleIdFile {
 
     private final AtomicFile file;
 
-    EnsembleIdFile(FileSystem files, Layout layout) {
+    EnsembleIdFile(FileSystem files, DataDirLayout layout) {
         this.file = new AtomicFile(files, layout.snapshotDirectory(), "ensembleId");
     }
 

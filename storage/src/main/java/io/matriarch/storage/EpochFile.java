@@ -11,7 +11,7 @@ final class EpochFile {
 
     private final AtomicFile file;
 
-    EpochFile(FileSystem files, Layout layout, String name) {
+    EpochFile(FileSystem files, DataDirLayout layout, String name) {
         this.file = new AtomicFile(files, layout.snapshotDirectory(), name);
     }
 
@@ -45,7 +45,7 @@ final class EpochFile {
      *
      * @throws StorageException if neither the file nor its temporary file contains a number
      */
-    OptionalLong readPromise(Notices notices) throws IOException {
+    OptionalLong readStrict(Notices notices) throws IOException {
         String text = file.read();
         OptionalLong epoch = parse(text);
         if (text == null || epoch.isPresent()) {
@@ -78,7 +78,7 @@ final class EpochFile {
     /**
      * Ensures that the file durably contains {@code epoch}. Fsyncs even if the value matches, since it may not be durable yet (DISK-R6).
      */
-    void settle(long epoch) throws IOException {
+    void ensureDurable(long epoch) throws IOException {
         OptionalLong stored = parse(file.read());
         if (stored.isEmpty() || stored.getAsLong() != epoch) {
             write(epoch);

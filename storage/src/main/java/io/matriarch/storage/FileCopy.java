@@ -1,6 +1,6 @@
 package io.matriarch.storage;
 
-import io.matriarch.storage.Layout.NumberedFile;
+import io.matriarch.storage.DataDirLayout.NumberedFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
@@ -39,7 +39,7 @@ final class FileCopy {
 
     /** Keeps a copy of {@code file} under an unused name that starts with {@code aside.}, and returns its path. Durable on return. */
     static String keepAside(FileSystem files, NumberedFile file) throws IOException {
-        String name = file.directory() + "/" + Layout.ASIDE_PREFIX + file.name();
+        String name = file.directory() + "/" + DataDirLayout.ASIDE_PREFIX + file.name();
         String path = name;
         for (int number = 2; files.exists(path); number++) {
             path = name + "." + number;

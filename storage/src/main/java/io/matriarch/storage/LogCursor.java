@@ -3,7 +3,7 @@ package io.matriarch.storage;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.Event.LogRead.Progress;
 import io.matriarch.core.port.LogEntry;
-import io.matriarch.storage.Layout.NumberedFile;
+import io.matriarch.storage.DataDirLayout.NumberedFile;
 import io.matriarch.storage.LogReader.LogRecord;
 import io.matriarch.wire.Zxid;
 import java.io.Closeable;

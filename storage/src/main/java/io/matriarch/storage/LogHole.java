@@ -1,6 +1,6 @@
 package io.matriarch.storage;
 
-import io.matriarch.storage.Layout.NumberedFile;
+import io.matriarch.storage.DataDirLayout.NumberedFile;
 import io.matriarch.wire.Zxid;
 import org.jspecify.annotations.Nullable;
 

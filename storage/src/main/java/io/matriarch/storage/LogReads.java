@@ -3,7 +3,7 @@ package io.matriarch.storage;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.Event.LogRead.Progress;
-import io.matriarch.storage.Layout.NumberedFile;
+import io.matriarch.storage.DataDirLayout.NumberedFile;
 import io.matriarch.wire.Zxid;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -17,12 +17,12 @@ final class LogReads {
     private static final double LARGEST_FACTOR = 0.33;
 
     private final FileSystem files;
-    private final Layout layout;
-    private final Contiguity contiguity;
+    private final DataDirLayout layout;
+    private final ContiguityMarker contiguity;
     private final DurableMarks marks;
     private final Map<Long, LogCursor> cursors = new LinkedHashMap<>();
 
-    LogReads(FileSystem files, Layout layout, Contiguity contiguity, DurableMarks marks) {
+    LogReads(FileSystem files, DataDirLayout layout, ContiguityMarker contiguity, DurableMarks marks) {
         this.marks = marks;
         this.files = files;
         this.layout = layout;

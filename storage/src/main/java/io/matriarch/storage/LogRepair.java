@@ -1,7 +1,7 @@
 package io.matriarch.storage;
 
 import io.matriarch.core.port.Damage;
-import io.matriarch.storage.Layout.NumberedFile;
+import io.matriarch.storage.DataDirLayout.NumberedFile;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.JuteReader;
 import io.matriarch.wire.JuteWriter;
@@ -30,10 +30,10 @@ final class LogRepair {
     private static final int ZXID_AT = 12;
 
     private final FileSystem files;
-    private final Layout layout;
+    private final DataDirLayout layout;
     private final DurableMarks marks;
     private final Notices notices;
-    private final Survey survey;
+    private final DamageScanner survey;
     private final Set<String> keptPaths = new HashSet<>();
     private final Set<ServerId> sources = new TreeSet<>();
 
@@ -53,18 +53,18 @@ final class LogRepair {
 
     /** Finds the first damage in the log. */
     @FunctionalInterface
-    interface Survey {
+    interface DamageScanner {
         @Nullable
         DamagedLogException firstDamage() throws IOException;
     }
 
     LogRepair(
             FileSystem files,
-            Layout layout,
+            DataDirLayout layout,
             DurableMarks marks,
             Notices notices,
             DamagedLogException damage,
-            Survey survey) {
+            DamageScanner survey) {
         this.files = files;
         this.layout = layout;
         this.marks = marks;
@@ -166,7 +166,7 @@ final class LogRepair {
             }
             LogFormat.encodeRecord(out, record);
         }
-        String path = layout.snapshotDirectory() + "/" + Layout.INCOMING_PREFIX + "repair." + batches.size();
+        String path = layout.snapshotDirectory() + "/" + DataDirLayout.INCOMING_PREFIX + "repair." + batches.size();
         try (FileSystem.WritableFile batch = files.openForWriting(path)) {
             batch.truncate(0);
             batch.write(0, ByteBuffer.wrap(out.array(), 0, out.length()));
@@ -185,7 +185,7 @@ final class LogRepair {
         if (target == null) {
             return;
         }
-        String temporary = layout.logDirectory() + "/" + Layout.INCOMING_PREFIX + "repaired";
+        String temporary = layout.logDirectory() + "/" + DataDirLayout.INCOMING_PREFIX + "repaired";
         try (FileSystem.WritableFile out = files.openForWriting(temporary)) {
             write(out, hole);
             out.force();

@@ -1,7 +1,7 @@
 package io.matriarch.storage;
 
 import io.matriarch.core.port.LogEntry;
-import io.matriarch.storage.Layout.NumberedFile;
+import io.matriarch.storage.DataDirLayout.NumberedFile;
 import io.matriarch.storage.LogReader.EndKind;
 import io.matriarch.storage.LogReader.Identity;
 import io.matriarch.storage.LogReader.LogEnd;
@@ -30,7 +30,7 @@ final class LogReplay {
 
     private final FileSystem files;
     private final Notices notices;
-    private final Taker taker;
+    private final EntryConsumer consumer;
     private final DurableMarks marks;
     private final Map<Zxid, Identity> remembered = new LinkedHashMap<>() {
         @Override
@@ -56,7 +56,7 @@ final class LogReplay {
 
     /** Receives the records after the base in ascending order. Returning false stops the replay. */
     @FunctionalInterface
-    interface Taker {
+    interface EntryConsumer {
         boolean take(LogEntry entry, NumberedFile file, long offset);
     }
 
@@ -79,11 +79,11 @@ final class LogReplay {
             List<NumberedFile> corrupt,
             @Nullable Cut behindLast) {}
 
-    LogReplay(FileSystem files, DurableMarks marks, Notices notices, Taker taker) {
+    LogReplay(FileSystem files, DurableMarks marks, Notices notices, EntryConsumer consumer) {
         this.marks = marks;
         this.files = files;
         this.notices = notices;
-        this.taker = taker;
+        this.consumer = consumer;
     }
 
     /**
@@ -286,7 +286,7 @@ final class LogReplay {
             return;
         }
         requireContiguous(zxid, file, record.offset());
-        if (!taker.take(record.entry(), file, record.offset())) {
+        if (!consumer.take(record.entry(), file, record.offset())) {
             isStopped = true;
             return;
         }

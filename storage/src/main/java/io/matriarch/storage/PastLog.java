@@ -1,7 +1,7 @@
 package io.matriarch.storage;
 
 import io.matriarch.core.port.LogEntry;
-import io.matriarch.storage.Layout.NumberedFile;
+import io.matriarch.storage.DataDirLayout.NumberedFile;
 import io.matriarch.storage.LogReader.EndKind;
 import io.matriarch.storage.LogReader.LogEnd;
 import io.matriarch.storage.LogReader.LogRecord;
@@ -18,17 +18,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PastLog {
     private final FileSystem files;
-    private final Layout layout;
+    private final DataDirLayout layout;
 
     /** Creates a reader for the server whose directories are given by {@code options}. */
     public PastLog(FileSystem files, StorageOptions options) {
         this.files = files;
-        this.layout = new Layout(files, options);
+        this.layout = new DataDirLayout(files, options);
     }
 
     /** Returns the zxid after which the log is still complete, or null if unknown. */
     public @Nullable Zxid start() throws IOException {
-        Contiguity mark = new Contiguity(files, layout);
+        ContiguityMarker mark = new ContiguityMarker(files, layout);
         mark.load();
         List<NumberedFile> logs = layout.logs();
         if (mark.start().equals(Zxid.NONE)) {
@@ -59,14 +59,14 @@ public final class PastLog {
     }
 
     /**
-     * Passes the entries after {@code after} to {@code taker} in order, until it returns false.
+     * Passes the entries after {@code after} to {@code consumer} in order, until it returns false.
      *
      * @param after the exclusive start of the range; must not be before {@link #start}
      * @param upTo the last zxid to read; newer entries may be uncommitted
      * @return whether the whole range was read; the newest entries may not have been written yet
      * @throws GapException if a log file that covers a part of the range is damaged, unreadable or missing
      */
-    public boolean read(Zxid after, Zxid upTo, Predicate<LogEntry> taker) throws IOException {
+    public boolean read(Zxid after, Zxid upTo, Predicate<LogEntry> consumer) throws IOException {
         List<NumberedFile> logs = LogCursor.logsFrom(layout.logs(), after.next());
         if (!upTo.isAfter(after) || logs.isEmpty()) {
             return !upTo.isAfter(after) || upTo.counter() == 0;
@@ -90,7 +90,7 @@ public final class PastLog {
                     if (zxid.isAfter(upTo)) {
                         // A history can end at a snapshot label (e,0), which has no log record.
                         return upTo.counter() == 0;
-                    } else if (zxid.isAfter(last) && zxid.isAfter(after) && !taker.test(record.entry())) {
+                    } else if (zxid.isAfter(last) && zxid.isAfter(after) && !consumer.test(record.entry())) {
                         return false;
                     } else if (zxid.equals(upTo)) {
                         return true;

@@ -1,6 +1,6 @@
 package io.matriarch.storage;
 
-import io.matriarch.storage.Layout.NumberedFile;
+import io.matriarch.storage.DataDirLayout.NumberedFile;
 import io.matriarch.storage.LogReader.LogRecord;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.Zxid;
@@ -25,7 +25,7 @@ final class PendingChange {
     private static final int HEX = 16;
 
     private final FileSystem files;
-    private final Layout layout;
+    private final DataDirLayout layout;
     private final AtomicFile mark;
 
     /** The type of change. */
@@ -35,7 +35,7 @@ final class PendingChange {
         ASIDE
     }
 
-    PendingChange(FileSystem files, Layout layout) {
+    PendingChange(FileSystem files, DataDirLayout layout) {
         this.files = files;
         this.layout = layout;
         this.mark = new AtomicFile(files, layout.snapshotDirectory(), NAME);
@@ -105,7 +105,7 @@ final class PendingChange {
     /** Finds a valid snapshot at {@code zxid} with any compression, because the setting may have changed since the crash. */
     private @Nullable NumberedFile readableAt(Zxid zxid) throws IOException {
         for (NumberedFile snapshot : layout.snapshots()) {
-            if (snapshot.zxid().equals(zxid) && SnapshotReader.isWhole(files, snapshot)) {
+            if (snapshot.zxid().equals(zxid) && SnapshotReader.isIntact(files, snapshot)) {
                 return snapshot;
             }
         }
@@ -180,7 +180,7 @@ final class PendingChange {
     }
 
     private static String asidePath(NumberedFile file) {
-        return file.directory() + "/" + Layout.ASIDE_PREFIX + file.name();
+        return file.directory() + "/" + DataDirLayout.ASIDE_PREFIX + file.name();
     }
 
     private static @Nullable Kind kindNamed(String word) {

@@ -1,6 +1,6 @@
 package io.matriarch.storage;
 
-import io.matriarch.storage.Layout.NumberedFile;
+import io.matriarch.storage.DataDirLayout.NumberedFile;
 import io.matriarch.wire.Zxid;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ public final class Purge {
     private static final String PENDING_CHANGE = "/pending";
 
     private final FileSystem files;
-    private final Layout layout;
+    private final DataDirLayout layout;
     private final int retained;
     /** The sizes of the snapshots already verified, by path, so that each is read only once. */
     private final Map<String, Long> whole = new HashMap<>();
@@ -41,7 +41,7 @@ public final class Purge {
                     "at least " + MIN_RETAINED + " snapshots must be retained, not " + retained);
         }
         this.files = files;
-        this.layout = new Layout(files, options);
+        this.layout = new DataDirLayout(files, options);
         this.retained = retained;
     }
 
@@ -124,7 +124,7 @@ public final class Purge {
         if (known != null && known == size) {
             return true;
         }
-        boolean isWhole = SnapshotReader.isWhole(files, snapshot);
+        boolean isWhole = SnapshotReader.isIntact(files, snapshot);
         if (isWhole) {
             whole.put(snapshot.path(), size);
         }

@@ -84,13 +84,13 @@ public final class RealFileSystem implements FileSystem {
         PosixFileAttributes wanted = Files.readAttributes(Path.of(from), PosixFileAttributes.class);
         Set<PosixFilePermission> permissions = EnumSet.noneOf(PosixFilePermission.class);
         permissions.addAll(wanted.permissions());
-        if (!takesGroup(target, wanted.group())) {
+        if (!trySetGroup(target, wanted.group())) {
             // Do not grant the original group's permissions to a different group.
             permissions.removeAll(OF_GROUP);
         }
         target.setPermissions(permissions);
         if (!target.readAttributes().owner().equals(wanted.owner())) {
-            giveTo(target, wanted.owner());
+            trySetOwner(target, wanted.owner());
         }
     }
 
@@ -104,7 +104,7 @@ public final class RealFileSystem implements FileSystem {
         }
     }
 
-    private static boolean takesGroup(PosixFileAttributeView file, GroupPrincipal group) throws IOException {
+    private static boolean trySetGroup(PosixFileAttributeView file, GroupPrincipal group) throws IOException {
         if (file.readAttributes().group().equals(group)) {
             return true;
         }
@@ -117,7 +117,7 @@ public final class RealFileSystem implements FileSystem {
     }
 
     /** Changes the owner if possible. Only root may do so. */
-    private static void giveTo(PosixFileAttributeView file, UserPrincipal owner) {
+    private static void trySetOwner(PosixFileAttributeView file, UserPrincipal owner) {
         try {
             file.setOwner(owner);
         } catch (IOException mayNot) {

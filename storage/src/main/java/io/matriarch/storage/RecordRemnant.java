@@ -51,7 +51,7 @@ final class RecordRemnant {
         for (int start = 0, end = sector - (int) (offset % sector); start < length; start = end, end += sector) {
             // Every record starts with four zero bytes.
             if (end > Integer.BYTES && isZero(start, Math.min(end, bytes.length()))) {
-                return start == 0 || !ByteDamage.explains(bytes.slice(0, length));
+                return start == 0 || !SingleByteCorruption.explains(bytes.slice(0, length));
             }
         }
         return false;

@@ -3,7 +3,7 @@ package io.matriarch.storage;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.port.RecoverySink;
 import io.matriarch.core.port.StoredState;
-import io.matriarch.storage.Layout.NumberedFile;
+import io.matriarch.storage.DataDirLayout.NumberedFile;
 import io.matriarch.storage.LogReplay.Cut;
 import io.matriarch.storage.LogReplay.Outcome;
 import io.matriarch.wire.EnsembleId;
@@ -29,7 +29,7 @@ final class Recovery {
     private static final int MAX_CANDIDATES = 100;
 
     private final FileSystem files;
-    private final Layout layout;
+    private final DataDirLayout layout;
     private final StorageOptions options;
     private final Notices notices;
     private final PendingChange pending;
@@ -61,7 +61,7 @@ final class Recovery {
 
     Recovery(
             FileSystem files,
-            Layout layout,
+            DataDirLayout layout,
             StorageOptions options,
             DurableMarks marks,
             Notices notices,
@@ -102,7 +102,7 @@ final class Recovery {
             position = withoutHistory();
         }
         deleteInitializeMarkers();
-        settleEpochs(position);
+        reconcileEpochs(position);
         return position;
     }
 
@@ -237,7 +237,7 @@ final class Recovery {
         replayed = base;
         LogReplay replay = new LogReplay(files, marks, notices, (entry, file, offset) -> {
             broken.remove(entry.zxid());
-            give(entry, file, offset);
+            applyEntry(entry, file, offset);
             return true;
         });
         Outcome outcome = replay.run(layout.logs(), base);
@@ -256,7 +256,7 @@ final class Recovery {
         return new Position(base, outcome.last(), outcome.behindLast());
     }
 
-    private void give(LogEntry entry, NumberedFile file, long offset) {
+    private void applyEntry(LogEntry entry, NumberedFile file, long offset) {
         try {
             sink.logEntry(entry);
             replayed = entry.zxid();
@@ -317,10 +317,10 @@ final class Recovery {
      * Raises the epoch files to match the history. A record or snapshot of an epoch proves that this server has that epoch's initial
      * history (ZAB-R28). acceptedEpoch is written first, so that it is never less than currentEpoch.
      */
-    private void settleEpochs(Position position) throws IOException {
+    private void reconcileEpochs(Position position) throws IOException {
         EpochFile acceptedFile = new EpochFile(files, layout, EpochFile.ACCEPTED);
         EpochFile currentFile = new EpochFile(files, layout, EpochFile.CURRENT);
-        OptionalLong storedAccepted = acceptedFile.readPromise(notices);
+        OptionalLong storedAccepted = acceptedFile.readStrict(notices);
         OptionalLong storedCurrent = currentFile.read(notices);
         if (storedAccepted.isPresent() && storedAccepted.getAsLong() < storedCurrent.orElse(0)) {
             throw new StorageException(acceptedFile.path() + " contains " + storedAccepted.getAsLong() + ", less than "
@@ -333,8 +333,8 @@ final class Recovery {
         long current = Math.max(
                 storedCurrent.orElse(0), Math.max(0, position.lastLogged().epoch()));
         long accepted = Math.max(storedAccepted.orElse(0), Math.max(current, promised));
-        acceptedFile.settle(accepted);
-        currentFile.settle(current);
+        acceptedFile.ensureDurable(accepted);
+        currentFile.ensureDurable(current);
         if (position.isTrusted()) {
             marks.open(current, position.lastLogged());
         } else {

@@ -1,7 +1,7 @@
 package io.matriarch.storage;
 
 import io.matriarch.core.port.LogEntry;
-import io.matriarch.storage.Layout.NumberedFile;
+import io.matriarch.storage.DataDirLayout.NumberedFile;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.RepairMessage;
@@ -13,10 +13,10 @@ import java.util.List;
 /** Reads intact records for a damaged peer (DISK-12). This server's own log may be damaged elsewhere. */
 final class RepairSource {
     private final FileSystem files;
-    private final Layout layout;
+    private final DataDirLayout layout;
     private final DurableMarks marks;
 
-    RepairSource(FileSystem files, Layout layout, DurableMarks marks) {
+    RepairSource(FileSystem files, DataDirLayout layout, DurableMarks marks) {
         this.files = files;
         this.layout = layout;
         this.marks = marks;
@@ -59,7 +59,7 @@ final class RepairSource {
             return adjacency.previous;
         }
         // Between two files, a snapshot from a leader may have left a gap.
-        Contiguity contiguity = new Contiguity(files, layout);
+        ContiguityMarker contiguity = new ContiguityMarker(files, layout);
         contiguity.load();
         boolean isNextFile = logs.size() > 1 && logs.get(1).zxid().equals(first);
         boolean isContiguous =

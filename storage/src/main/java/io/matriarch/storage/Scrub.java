@@ -1,6 +1,6 @@
 package io.matriarch.storage;
 
-import io.matriarch.storage.Layout.NumberedFile;
+import io.matriarch.storage.DataDirLayout.NumberedFile;
 import io.matriarch.storage.LogReader.LogRecord;
 import io.matriarch.wire.Zxid;
 import java.io.IOException;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Scrub {
     private final FileSystem files;
-    private final Layout layout;
+    private final DataDirLayout layout;
 
     /**
      * The result of one pass.
@@ -29,7 +29,7 @@ public final class Scrub {
 
     public Scrub(FileSystem files, StorageOptions options) {
         this.files = files;
-        this.layout = new Layout(files, options);
+        this.layout = new DataDirLayout(files, options);
     }
 
     /** Reads every file once, and the logs after the newest intact snapshot twice. */
@@ -41,7 +41,7 @@ public final class Scrub {
         for (NumberedFile snapshot : layout.snapshots()) {
             String problem = check(
                     snapshot.path(),
-                    () -> SnapshotReader.isWhole(files, snapshot) ? null : "its checksum or structure is wrong");
+                    () -> SnapshotReader.isIntact(files, snapshot) ? null : "its checksum or structure is wrong");
             if (problem != null) {
                 damaged.add(problem);
             } else if (base == null && files.exists(snapshot.path())) {

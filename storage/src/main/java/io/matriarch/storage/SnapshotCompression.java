@@ -12,9 +12,9 @@ public enum SnapshotCompression {
     /** No compression. Readable by every ZooKeeper release. */
     NONE(""),
     /** Readable by ZooKeeper 3.6 and later. */
-    GZIP(Layout.GZIP_SUFFIX),
+    GZIP(DataDirLayout.GZIP_SUFFIX),
     /** Readable by ZooKeeper 3.6 and later. Faster than gzip, but produces larger files. */
-    SNAPPY(Layout.SNAPPY_SUFFIX);
+    SNAPPY(DataDirLayout.SNAPPY_SUFFIX);
 
     private static final int BUFFER_BYTES = 64 << 10;
 

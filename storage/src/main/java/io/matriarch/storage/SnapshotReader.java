@@ -1,6 +1,6 @@
 package io.matriarch.storage;
 
-import io.matriarch.storage.Layout.NumberedFile;
+import io.matriarch.storage.DataDirLayout.NumberedFile;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.Zxid;
@@ -29,13 +29,13 @@ final class SnapshotReader {
     private static final int MAX_TAIL_BYTES =
             3 * SnapshotFormat.SEAL_BYTES + SnapshotFormat.DIGEST_BYTES + SnapshotFormat.LAST_ZXID_BYTES;
 
-    private final Consumer<SnapshotPiece> taker;
+    private final Consumer<SnapshotPiece> consumer;
     private final Adler32 adler = new Adler32();
     private @Nullable SnapshotDecoder stream;
     private long fedBytes;
 
-    SnapshotReader(Consumer<SnapshotPiece> taker) {
-        this.taker = taker;
+    SnapshotReader(Consumer<SnapshotPiece> consumer) {
+        this.consumer = consumer;
     }
 
     /**
@@ -65,17 +65,17 @@ final class SnapshotReader {
     }
 
     /**
-     * Reads {@code file} and passes its pieces to {@code taker}. The final End piece is passed only after all checksums are verified. It
+     * Reads {@code file} and passes its pieces to {@code consumer}. The final End piece is passed only after all checksums are verified. It
      * carries the digest only if the digest's zxid is after the zxid in the file name, which means that the snapshot is fuzzy.
      *
-     * @throws MalformedException if the snapshot is incomplete or damaged, or {@code taker} rejects it
+     * @throws MalformedException if the snapshot is incomplete or damaged, or {@code consumer} rejects it
      */
-    static Trailers read(FileSystem files, NumberedFile file, Consumer<SnapshotPiece> taker) throws IOException {
-        return new SnapshotReader(taker).readFile(files, file);
+    static Trailers read(FileSystem files, NumberedFile file, Consumer<SnapshotPiece> consumer) throws IOException {
+        return new SnapshotReader(consumer).readFile(files, file);
     }
 
     /** Whether {@code file} can be read completely and all its checksums match. */
-    static boolean isWhole(FileSystem files, NumberedFile file) throws IOException {
+    static boolean isIntact(FileSystem files, NumberedFile file) throws IOException {
         try {
             read(files, file, piece -> {});
             return true;
@@ -137,7 +137,7 @@ final class SnapshotReader {
     private void takePieces(SnapshotDecoder decoder) {
         for (SnapshotPiece piece = decoder.next(); piece != null; piece = decoder.next()) {
             if (!(piece instanceof SnapshotPiece.End)) {
-                taker.accept(piece);
+                consumer.accept(piece);
             }
         }
     }
@@ -149,7 +149,7 @@ final class SnapshotReader {
         // transaction after the one in the trailer. This was seen in two of six snapshots of an idle 3.9.5 server. A
         // digest at the file's own zxid is therefore unreliable. A later digest marks the end of the fuzzy range.
         boolean isDigestOfUse = digestZxid != null && digestZxid.isAfter(named);
-        taker.accept(isDigestOfUse ? new SnapshotPiece.End(digestZxid, trailers.digest()) : SnapshotPiece.End.BARE);
+        consumer.accept(isDigestOfUse ? new SnapshotPiece.End(digestZxid, trailers.digest()) : SnapshotPiece.End.BARE);
         return trailers;
     }
 

@@ -23,10 +23,10 @@ public record SnapshotScan(
         @Nullable Zxid lastZxid,
         @Nullable String damage,
         long goodBytes) {
-    /** Reads {@code file} and passes its pieces to {@code taker}. The End piece is passed only if all checksums match. */
-    public static SnapshotScan read(FileSystem files, StoredFile file, Consumer<SnapshotPiece> taker)
+    /** Reads {@code file} and passes its pieces to {@code consumer}. The End piece is passed only if all checksums match. */
+    public static SnapshotScan read(FileSystem files, StoredFile file, Consumer<SnapshotPiece> consumer)
             throws IOException {
-        SnapshotReader reader = new SnapshotReader(taker);
+        SnapshotReader reader = new SnapshotReader(consumer);
         try {
             Trailers trailers = reader.readFile(files, file.numbered());
             return new SnapshotScan(

@@ -1,7 +1,7 @@
 package io.matriarch.storage;
 
 import io.matriarch.core.port.Effect;
-import io.matriarch.storage.Layout.NumberedFile;
+import io.matriarch.storage.DataDirLayout.NumberedFile;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.SnapshotPiece;
@@ -13,11 +13,11 @@ import java.util.Map;
 /** Manages the snapshots being written. Each is written to a temporary file, then fsynced and renamed (DISK-R11). */
 final class SnapshotStore {
     private final FileSystem files;
-    private final Layout layout;
+    private final DataDirLayout layout;
     private final StorageOptions options;
     private final Map<Long, SnapshotWriter> writers = new LinkedHashMap<>();
 
-    SnapshotStore(FileSystem files, Layout layout, StorageOptions options) {
+    SnapshotStore(FileSystem files, DataDirLayout layout, StorageOptions options) {
         this.files = files;
         this.layout = layout;
         this.options = options;
@@ -47,12 +47,12 @@ final class SnapshotStore {
             return false;
         }
         complete(writer, id);
-        name(writer.path(), zxid);
+        renameToFinal(writer.path(), zxid);
         return true;
     }
 
     /**
-     * Fsyncs a written snapshot, verifies it by reading it back, and returns its temporary path. The caller must then call {@link #name}.
+     * Fsyncs a written snapshot, verifies it by reading it back, and returns its temporary path. The caller must then call {@link #renameToFinal}.
      *
      * @throws StorageException if the snapshot is missing, incomplete or fails verification
      */
@@ -81,11 +81,11 @@ final class SnapshotStore {
             writer.write(piece);
         }
         writer.finish();
-        name(writer.path(), zxid);
+        renameToFinal(writer.path(), zxid);
     }
 
     /** Renames a complete, fsynced snapshot to its final name. Durable on return. */
-    void name(String incomingPath, Zxid zxid) throws IOException {
+    void renameToFinal(String incomingPath, Zxid zxid) throws IOException {
         files.rename(incomingPath, layout.snapshotAt(zxid).path());
         files.forceDirectory(layout.snapshotDirectory());
     }

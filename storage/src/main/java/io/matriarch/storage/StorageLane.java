@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
 public final class StorageLane {
     private final FileSystem files;
     private final StorageOptions options;
-    private final Layout layout;
+    private final DataDirLayout layout;
     private final TransactionLog log;
     private final SnapshotStore snapshots;
-    private final Contiguity contiguity;
+    private final ContiguityMarker contiguity;
     private final LogReads reads;
     private final DurableMarks marks;
     private final Notices notices = new Notices();
@@ -46,9 +46,9 @@ public final class StorageLane {
     private StorageLane(FileSystem files, StorageOptions options) {
         this.files = files;
         this.options = options;
-        this.layout = new Layout(files, options);
-        this.contiguity = new Contiguity(files, layout);
-        this.log = new TransactionLog(files, layout, options, contiguity::logComing);
+        this.layout = new DataDirLayout(files, options);
+        this.contiguity = new ContiguityMarker(files, layout);
+        this.log = new TransactionLog(files, layout, options, contiguity::beforeLogCreated);
         this.marks = new DurableMarks(files, layout, options.fsyncsLog());
         this.reads = new LogReads(files, layout, contiguity, marks);
         this.snapshots = new SnapshotStore(files, layout, options);
@@ -62,14 +62,14 @@ public final class StorageLane {
      * @throws StorageException if the files are damaged or inconsistent; nothing has been repaired in that case
      */
     public static StorageLane open(FileSystem files, StorageOptions options, RecoverySink sink) {
-        StorageLane lane = new StorageLane(new NamedFailures(files), options);
+        StorageLane lane = new StorageLane(new PathReportingFileSystem(files), options);
         lane.onDisk("reading " + options.dataDir(), () -> lane.recover(sink));
         return lane;
     }
 
     /** Sets the files in which configurations are stored. Storing a configuration fails until this is called. */
-    public void keepConfigurationIn(ConfigurationFiles there) {
-        configuration = there;
+    public void keepConfigurationIn(ConfigurationFiles configurationFiles) {
+        configuration = configurationFiles;
     }
 
     public StorageOptions options() {
@@ -138,7 +138,7 @@ public final class StorageLane {
     /** Makes a local snapshot durable under its final name, unless it was abandoned. */
     public void finishSnapshot(Effect.FinishSnapshot effect) {
         onDisk("finishing the snapshot at " + effect.zxid(), () -> {
-            contiguity.snapshotComing(effect.zxid());
+            contiguity.beforeSnapshotRenamed(effect.zxid());
             if (!snapshots.finish(effect.snapshotId(), effect.zxid())) {
                 notices.add("snapshot at " + effect.zxid()
                         + " was abandoned: the history was replaced while it was being written");
@@ -259,20 +259,20 @@ public final class StorageLane {
         log.roll();
         String incoming = snapshots.finishVerified(effect.snapshotId(), effect.zxid());
         snapshots.abandonAll();
-        FormerHistory former = new FormerHistory(files, layout, notices);
+        HistoryArchiver former = new HistoryArchiver(files, layout, notices);
         if (effect.zxid().isOfRestored()) {
             former.keepReplaced(lastLogged);
         } else if (repair != null || effect.keepsCopy()) {
             former.keepSuspect();
         } else {
-            former.keepIfWorthIt(effect.zxid(), lastLogged);
+            former.saveIfMayBeCommitted(effect.zxid(), lastLogged);
         }
         if (repair != null) {
             repair.discard();
         }
         PendingChange pending = new PendingChange(files, layout);
         pending.begin(PendingChange.Kind.INSTALL, effect.zxid());
-        snapshots.name(incoming, effect.zxid());
+        snapshots.renameToFinal(incoming, effect.zxid());
         marks.forgetAbove(Zxid.NONE);
         repair = null;
         pending.finish();

@@ -1,6 +1,6 @@
 package io.matriarch.storage;
 
-import io.matriarch.storage.Layout.NumberedFile;
+import io.matriarch.storage.DataDirLayout.NumberedFile;
 import io.matriarch.wire.Zxid;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ public record StoredFile(
         int slash = path.lastIndexOf('/');
         String directory = slash < 0 ? "." : path.substring(0, Math.max(1, slash));
         String name = path.substring(slash + 1);
-        Zxid asLog = zxidOf(name, Layout.LOG_PREFIX, name.length());
+        Zxid asLog = zxidOf(name, DataDirLayout.LOG_PREFIX, name.length());
         return new StoredFile(directory, name, asLog != null ? asLog : snapshotZxid(name));
     }
 
@@ -33,7 +33,7 @@ public record StoredFile(
         List<StoredFile> found = new ArrayList<>();
         String place = placeOf(files, directory);
         for (String name : files.list(place)) {
-            Zxid zxid = zxidOf(name, Layout.LOG_PREFIX, name.length());
+            Zxid zxid = zxidOf(name, DataDirLayout.LOG_PREFIX, name.length());
             if (zxid != null) {
                 found.add(new StoredFile(place, name, zxid));
             }
@@ -69,16 +69,16 @@ public record StoredFile(
     }
 
     private static String placeOf(FileSystem files, String directory) throws IOException {
-        String below = directory + Layout.VERSION_DIRECTORY;
+        String below = directory + DataDirLayout.VERSION_DIRECTORY;
         return files.list(below).isEmpty() ? directory : below;
     }
 
     private static @Nullable Zxid snapshotZxid(String name) {
-        return zxidOf(name, Layout.SNAPSHOT_PREFIX, name.length() - Layout.extensionLength(name));
+        return zxidOf(name, DataDirLayout.SNAPSHOT_PREFIX, name.length() - DataDirLayout.extensionLength(name));
     }
 
     private static @Nullable Zxid zxidOf(String name, String prefix, int end) {
-        OptionalLong zxid = Layout.zxidIn(name, prefix, end);
+        OptionalLong zxid = DataDirLayout.zxidIn(name, prefix, end);
         return zxid.isPresent() ? new Zxid(zxid.getAsLong()) : null;
     }
 

@@ -1,7 +1,7 @@
 package io.matriarch.storage;
 
 import io.matriarch.core.port.LogEntry;
-import io.matriarch.storage.Layout.NumberedFile;
+import io.matriarch.storage.DataDirLayout.NumberedFile;
 import io.matriarch.wire.JuteWriter;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.LogFormat;
@@ -41,10 +41,10 @@ final class TransactionLog {
     private static final int KEPT_BUFFER_BYTES = 4 << 20;
 
     private final FileSystem files;
-    private final Layout layout;
+    private final DataDirLayout layout;
     private final long preAllocBytes;
     private final long maxFileBytes;
-    private final Creation creation;
+    private final LogCreationListener creation;
     private JuteWriter buffer = new JuteWriter(64 << 10);
     private @Nullable Zxid firstBuffered;
 
@@ -58,11 +58,11 @@ final class TransactionLog {
 
     /** A callback that is invoked before a log file is created. */
     @FunctionalInterface
-    interface Creation {
-        void coming(Zxid first) throws IOException;
+    interface LogCreationListener {
+        void beforeCreate(Zxid first) throws IOException;
     }
 
-    TransactionLog(FileSystem files, Layout layout, StorageOptions options, Creation creation) {
+    TransactionLog(FileSystem files, DataDirLayout layout, StorageOptions options, LogCreationListener creation) {
         this.creation = creation;
         this.files = files;
         this.layout = layout;
@@ -139,7 +139,7 @@ final class TransactionLog {
         target.write(position, ByteBuffer.wrap(buffer.array(), 0, length));
         position += length;
         unforcedBytes += length;
-        takeBlocks(target, length);
+        allocateBlocks(target, length);
         firstBuffered = null;
         if (buffer.array().length > KEPT_BUFFER_BYTES) {
             buffer = new JuteWriter(FLUSH_BYTES);
@@ -157,7 +157,7 @@ final class TransactionLog {
             throw new StorageException("log " + created.path()
                     + " already exists but is not part of the recovered history; move it away and restart the server");
         }
-        creation.coming(first);
+        creation.beforeCreate(first);
         FileSystem.WritableFile opened = files.openForWriting(created.path());
         file = opened;
         JuteWriter header = new JuteWriter(LogFormat.HEADER_BYTES);
@@ -185,7 +185,7 @@ final class TransactionLog {
     }
 
     /** Allocates disk blocks ahead of small batches; see {@link #BLOCKS_AHEAD_BYTES}. */
-    private void takeBlocks(FileSystem.WritableFile target, int length) throws IOException {
+    private void allocateBlocks(FileSystem.WritableFile target, int length) throws IOException {
         long end = Math.min(position + BLOCKS_AHEAD_BYTES, knownSize);
         if (position > blocksEnd && length <= SMALL_GROUP_BYTES && end > position) {
             target.write(position, ByteBuffer.allocate((int) (end - position)));

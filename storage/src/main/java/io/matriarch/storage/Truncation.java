@@ -1,6 +1,6 @@
 package io.matriarch.storage;
 
-import io.matriarch.storage.Layout.NumberedFile;
+import io.matriarch.storage.DataDirLayout.NumberedFile;
 import io.matriarch.storage.LogReplay.Outcome;
 import io.matriarch.wire.Zxid;
 import java.io.IOException;
@@ -12,12 +12,12 @@ import java.io.IOException;
  */
 final class Truncation {
     private final FileSystem files;
-    private final Layout layout;
+    private final DataDirLayout layout;
     private final PendingChange pending;
     private final Notices notices;
     private final DurableMarks marks;
 
-    Truncation(FileSystem files, Layout layout, DurableMarks marks, Notices notices) {
+    Truncation(FileSystem files, DataDirLayout layout, DurableMarks marks, Notices notices) {
         this.marks = marks;
         this.files = files;
         this.layout = layout;
@@ -32,7 +32,7 @@ final class Truncation {
     boolean cutTo(Zxid to, Zxid last) throws IOException {
         boolean isPossible = leadsTo(to);
         if (isPossible) {
-            new FormerHistory(files, layout, notices).keepIfWorthIt(to, last);
+            new HistoryArchiver(files, layout, notices).saveIfMayBeCommitted(to, last);
         }
         if (!isPossible) {
             notices.add("set logs and snapshots in " + layout.snapshotDirectory()

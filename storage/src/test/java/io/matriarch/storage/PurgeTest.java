@@ -132,7 +132,7 @@ class PurgeTest {
     @Test
     void nothingIsDeletedWhileASnapshotIsBeingInstalled() throws IOException {
         MemoryFileSystem files = directory();
-        new PendingChange(files, new Layout(files, Histories.options()))
+        new PendingChange(files, new DataDirLayout(files, Histories.options()))
                 .begin(PendingChange.Kind.INSTALL, Zxid.of(1, 4));
         assertThat(run(files, 3)).isZero();
     }

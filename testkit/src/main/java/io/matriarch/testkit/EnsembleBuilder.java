@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Configures and creates a {@link TestEnsemble}. Every setting has a default. Not thread-safe. */
 public final class EnsembleBuilder {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int PORTS_PER_SERVER = 3;
     private static final int ATTEMPTS = 5;
     private static final int MAX_SERVERS = 31;
@@ -34,7 +34,7 @@ public final class EnsembleBuilder {
     private @Nullable Path directory;
     private UnaryOperator<ServerConfig.Builder> adjust = settings -> settings;
     private BiConsumer<Long, TraceEvent> observer = (sid, event) -> {};
-    private boolean isStraight;
+    private boolean isDirect;
     private int firstClientPort;
 
     EnsembleBuilder() {}
@@ -65,21 +65,21 @@ public final class EnsembleBuilder {
      * Customizes the configuration of every server. Multiple calls are applied in order. Ports, members and directories are set afterward
      * and cannot be changed here.
      */
-    public EnsembleBuilder settings(UnaryOperator<ServerConfig.Builder> change) {
+    public EnsembleBuilder settings(UnaryOperator<ServerConfig.Builder> customizer) {
         UnaryOperator<ServerConfig.Builder> before = adjust;
-        adjust = settings -> change.apply(before.apply(settings));
+        adjust = settings -> customizer.apply(before.apply(settings));
         return this;
     }
 
     /** Sets a callback that receives each trace event with the id of its server. It runs on that server's thread and must not block. */
-    public EnsembleBuilder observer(BiConsumer<Long, TraceEvent> told) {
-        observer = told;
+    public EnsembleBuilder observer(BiConsumer<Long, TraceEvent> listener) {
+        observer = listener;
         return this;
     }
 
-    /** Assigns consecutive client ports, starting with {@code first} for server 1. The default, 0, uses free ports. */
-    public EnsembleBuilder clientPorts(int first) {
-        firstClientPort = first;
+    /** Assigns consecutive client ports, starting with {@code firstPort} for server 1. The default, 0, uses free ports. */
+    public EnsembleBuilder clientPorts(int firstPort) {
+        firstClientPort = firstPort;
         return this;
     }
 
@@ -88,7 +88,7 @@ public final class EnsembleBuilder {
      * mode.
      */
     public EnsembleBuilder straightConnections() {
-        isStraight = true;
+        isDirect = true;
         return this;
     }
 
@@ -104,7 +104,7 @@ public final class EnsembleBuilder {
             List<TestServer> servers = parts.members.stream().map(parts::server).toList();
             return new TestEnsemble(servers, parts.wiring, parts.transcript, parts.changes, cleanUp);
         } catch (RuntimeException e) {
-            parts.ports.forEach(FreePorts::close);
+            parts.ports.forEach(LoopbackPortReservation::close);
             parts.wiring.close();
             cleanUp.run();
             throw e;
@@ -122,7 +122,7 @@ public final class EnsembleBuilder {
             TestEnsemble ensemble = build();
             try {
                 startTogether(ensemble.servers());
-                ensemble.awaitServing(PATIENCE);
+                ensemble.awaitServing(TIMEOUT);
                 return ensemble;
             } catch (ServerStartException e) {
                 // Another process may have taken a port after it was released and before the server bound it.
@@ -161,35 +161,35 @@ public final class EnsembleBuilder {
     /** The state shared by the servers of one ensemble. */
     private final class Parts {
         private final Path parent;
-        private final List<FreePorts> ports = new ArrayList<>();
+        private final List<LoopbackPortReservation> ports = new ArrayList<>();
         private final List<MemberConfig> members = new ArrayList<>();
-        private final Wiring wiring;
+        private final EnsembleLinks wiring;
         private final Transcript transcript = new Transcript();
         private final Semaphore changes = new Semaphore(0);
 
         Parts(Path parent) {
             this.parent = parent;
             for (long sid = 1; sid <= size; sid++) {
-                FreePorts its = FreePorts.hold(PORTS_PER_SERVER);
+                LoopbackPortReservation its = LoopbackPortReservation.hold(PORTS_PER_SERVER);
                 ports.add(its);
                 members.add(MemberConfig.participant(sid, "127.0.0.1", its.port(0), its.port(1)));
             }
-            wiring = isStraight ? Wiring.straight() : Wiring.linked(members);
+            wiring = isDirect ? EnsembleLinks.direct() : EnsembleLinks.linked(members);
         }
 
         TestServer server(MemberConfig own) {
             long sid = own.sid().value();
-            FreePorts held = ports.get(Math.toIntExact(sid - 1));
+            LoopbackPortReservation held = ports.get(Math.toIntExact(sid - 1));
             int wantedPort = firstClientPort == 0 ? 0 : Math.toIntExact(firstClientPort + sid - 1);
             if (!wiring.isLinked()) {
                 int port = wantedPort == 0 ? held.port(2) : wantedPort;
-                TestServer.Place place = new TestServer.Place(port, null, null);
+                TestServer.NetworkAttachment place = new TestServer.NetworkAttachment(port, null, null);
                 return new TestServer(config(own, port), held, place, transcript, listener(sid));
             }
             ServerConfig config = config(own, 0);
             AtomicReference<TestServer> self = new AtomicReference<>();
-            Wiring.Clients clients = wiring.clientsOf(sid, wantedPort, () -> boundPort(self.get()));
-            TestServer.Place place = new TestServer.Place(
+            EnsembleLinks.Clients clients = wiring.clientsOf(sid, wantedPort, () -> boundPort(self.get()));
+            TestServer.NetworkAttachment place = new TestServer.NetworkAttachment(
                     clients.port(), clients.link(), wiring.routeOf(sid, members, config.connectTimeoutMillis()));
             TestServer server = new TestServer(config, held, place, transcript, listener(sid));
             self.set(server);

@@ -37,11 +37,11 @@ import java.util.stream.Collectors;
  * state of each server. An ensemble of one server runs in standalone mode. This class is not thread-safe.
  */
 public final class TestEnsemble implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int LOOK_AGAIN_MILLIS = 20;
 
     private final List<TestServer> servers;
-    private final Wiring wiring;
+    private final EnsembleLinks wiring;
     private final Runnable cleanUp;
     private final Transcript transcript;
     private final Semaphore changes;
@@ -52,7 +52,12 @@ public final class TestEnsemble implements AutoCloseable {
      * @param changes receives a permit whenever a server's role may have changed
      * @param cleanUp runs after all servers have stopped
      */
-    TestEnsemble(List<TestServer> servers, Wiring wiring, Transcript transcript, Semaphore changes, Runnable cleanUp) {
+    TestEnsemble(
+            List<TestServer> servers,
+            EnsembleLinks wiring,
+            Transcript transcript,
+            Semaphore changes,
+            Runnable cleanUp) {
         this.servers = List.copyOf(servers);
         this.wiring = wiring;
         this.transcript = transcript;
@@ -74,9 +79,9 @@ public final class TestEnsemble implements AutoCloseable {
         return builder().servers(size).start();
     }
 
-    /** Like {@link #start(int)}, with custom settings. {@code adjust} can change any setting except ports, members and directories. */
-    public static TestEnsemble start(int size, UnaryOperator<ServerConfig.Builder> adjust) {
-        return builder().servers(size).settings(adjust).start();
+    /** Like {@link #start(int)}, with custom settings. {@code customizer} can change any setting except ports, members and directories. */
+    public static TestEnsemble start(int size, UnaryOperator<ServerConfig.Builder> customizer) {
+        return builder().servers(size).settings(customizer).start();
     }
 
     /**
@@ -84,18 +89,18 @@ public final class TestEnsemble implements AutoCloseable {
      * Connections are direct, so link faults cannot be injected.
      *
      * @param directory the parent of the servers' data directories, which is kept after {@link #close}
-     * @param adjust customizes the settings, as in {@link #start(int, UnaryOperator)}
+     * @param customizer customizes the settings, as in {@link #start(int, UnaryOperator)}
      * @param observer receives each trace event with the id of its server, on that server's thread
      */
     public static TestEnsemble prepare(
             Path directory,
             int size,
-            UnaryOperator<ServerConfig.Builder> adjust,
+            UnaryOperator<ServerConfig.Builder> customizer,
             BiConsumer<Long, TraceEvent> observer) {
         return builder()
                 .servers(size)
                 .directory(directory)
-                .settings(adjust)
+                .settings(customizer)
                 .observer(observer)
                 .straightConnections()
                 .build();
@@ -113,8 +118,8 @@ public final class TestEnsemble implements AutoCloseable {
      *
      * @throws IndexOutOfBoundsException if there is no such server
      */
-    public TestServer server(long sid) {
-        return servers.get(Math.toIntExact(sid) - 1);
+    public TestServer server(long serverId) {
+        return servers.get(Math.toIntExact(serverId) - 1);
     }
 
     /** Returns a ZooKeeper connect string that lists all servers. */
@@ -132,9 +137,10 @@ public final class TestEnsemble implements AutoCloseable {
         return await(() -> currentLeader(server -> true), "no leader");
     }
 
-    /** Like {@link #leader}, but ignores {@code old}. Use this after isolating a leader, which considers itself the leader for a while. */
-    public TestServer leaderOtherThan(TestServer old) {
-        return await(() -> currentLeader(server -> server != old), "no leader other than server " + old.sid());
+    /** Like {@link #leader}, but ignores {@code oldLeader}. Use this after isolating a leader, which considers itself the leader for a while. */
+    public TestServer leaderOtherThan(TestServer oldLeader) {
+        return await(
+                () -> currentLeader(server -> server != oldLeader), "no leader other than server " + oldLeader.sid());
     }
 
     private Optional<TestServer> currentLeader(Predicate<TestServer> isWanted) {
@@ -161,7 +167,7 @@ public final class TestEnsemble implements AutoCloseable {
         TestServer leader = leader();
         for (TestServer server : servers) {
             if (server != leader && server.isRunning() && !server.isPaused()) {
-                awaitServing(server, PATIENCE);
+                awaitServing(server, TIMEOUT);
                 return server;
             }
         }
@@ -169,31 +175,31 @@ public final class TestEnsemble implements AutoCloseable {
     }
 
     /** Kills a server, like {@code kill -9}. See {@link TestServer#kill}. */
-    public void kill(long sid) {
-        server(sid).kill();
+    public void kill(long serverId) {
+        server(serverId).kill();
     }
 
     /** Starts a server that was killed or stopped. Does nothing if it is running, and does not wait until it is serving. */
-    public void restart(long sid) {
-        server(sid).start();
+    public void restart(long serverId) {
+        server(serverId).start();
     }
 
     /**
      * Waits until every server that is running and not paused is serving clients.
      *
-     * @param limit the maximum time to wait for each server
+     * @param timeout the maximum time to wait for each server
      * @throws IllegalStateException if the wait times out or is interrupted
      */
-    public void awaitServing(Duration limit) {
+    public void awaitServing(Duration timeout) {
         servers.stream()
                 .filter(server -> server.isRunning() && !server.isPaused())
-                .forEach(server -> awaitServing(server, limit));
+                .forEach(server -> awaitServing(server, timeout));
     }
 
-    private void awaitServing(TestServer server, Duration limit) {
+    private void awaitServing(TestServer server, Duration timeout) {
         MatriarchServer running = server.server().orElseThrow();
         try {
-            if (!running.awaitServing(limit)) {
+            if (!running.awaitServing(timeout)) {
                 throw new IllegalStateException("server " + server.sid() + " is not serving: " + states());
             }
         } catch (InterruptedException e) {
@@ -203,14 +209,14 @@ public final class TestEnsemble implements AutoCloseable {
     }
 
     private <T> T await(Supplier<Optional<T>> wanted, String otherwise) {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         Optional<T> found = wanted.get();
         while (found.isEmpty() && System.nanoTime() - deadline < 0) {
             awaitChange();
             found = wanted.get();
         }
         return found.orElseThrow(
-                () -> new IllegalStateException(otherwise + " within " + PATIENCE.toSeconds() + " s: " + states()));
+                () -> new IllegalStateException(otherwise + " within " + TIMEOUT.toSeconds() + " s: " + states()));
     }
 
     private void awaitChange() {
@@ -236,7 +242,7 @@ public final class TestEnsemble implements AutoCloseable {
             servers.forEach(TestServer::start);
         }
         heal();
-        awaitServing(PATIENCE);
+        awaitServing(TIMEOUT);
     }
 
     // --- links -------------------------------------------------------------------------------------------------------
@@ -292,7 +298,7 @@ public final class TestEnsemble implements AutoCloseable {
         leader();
         boolean isEnded = servers.stream()
                 .filter(server -> server.status().filter(PeerStatus::isServing).isPresent())
-                .anyMatch(server -> SessionEnd.through(server.boundClientPort(), sessionId));
+                .anyMatch(server -> SessionExpirer.close(server.boundClientPort(), sessionId));
         if (!isEnded) {
             throw new IllegalArgumentException("no server knows session 0x" + Long.toHexString(sessionId));
         }
@@ -301,8 +307,8 @@ public final class TestEnsemble implements AutoCloseable {
     // --- transcript and shutdown ---
 
     /** Adds a line of text to the {@link #transcript}. */
-    public void note(String what) {
-        transcript.note(what);
+    public void note(String message) {
+        transcript.note(message);
     }
 
     /**

@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
 /** A server in a {@link TestEnsemble}. It keeps its ports and data directory across restarts. This class is thread-safe. */
 public final class TestServer {
     private final ServerConfig config;
-    private final FreePorts ports;
+    private final LoopbackPortReservation ports;
     private final Transcript transcript;
     private final TraceListener listener;
-    private final Place place;
+    private final NetworkAttachment place;
     private volatile @Nullable MatriarchServer running;
     private volatile boolean isPaused;
 
@@ -27,13 +27,18 @@ public final class TestServer {
      * @param clients the link to its clients; null for direct connections
      * @param route the route for its connections to other servers; null for direct connections
      */
-    record Place(
+    record NetworkAttachment(
             int clientPort,
             @Nullable Link clients,
             @Nullable Route route) {}
 
     /** Creates a stopped server. {@code ports} stay reserved until it starts. */
-    TestServer(ServerConfig config, FreePorts ports, Place place, Transcript transcript, TraceListener listener) {
+    TestServer(
+            ServerConfig config,
+            LoopbackPortReservation ports,
+            NetworkAttachment place,
+            Transcript transcript,
+            TraceListener listener) {
         this.config = config;
         this.ports = ports;
         this.place = place;

@@ -13,7 +13,7 @@ import org.apache.zookeeper.ZooKeeper;
 
 /** Apache's own client, with its events in a queue. */
 final class Client implements Watcher, AutoCloseable {
-    private static final int PATIENCE_SECONDS = 20;
+    private static final int TIMEOUT_SECONDS = 20;
     private static final int SESSION_MILLIS = 15_000;
 
     private final BlockingQueue<WatchedEvent> events = new LinkedBlockingQueue<>();
@@ -41,8 +41,8 @@ final class Client implements Watcher, AutoCloseable {
 
     /** Skips events up to the first of this kind. */
     WatchedEvent await(Event.KeeperState state, Event.EventType type) throws InterruptedException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
-        WatchedEvent event = events.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+        WatchedEvent event = events.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         while (event != null && !(event.getState() == state && event.getType() == type)) {
             event = events.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
         }
@@ -83,8 +83,8 @@ final class Client implements Watcher, AutoCloseable {
     }
 
     /** Creates a znode; does not wait for it. */
-    Answer createAsync(String path) {
-        Answer answer = new Answer();
+    AsyncResponse createAsync(String path) {
+        AsyncResponse answer = new AsyncResponse();
         zooKeeper.create(
                 path,
                 null,

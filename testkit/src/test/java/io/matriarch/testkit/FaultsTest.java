@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** What each fault does to servers and to Apache's client. */
 class FaultsTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int SHORT_SESSION_MILLIS = 3_000;
 
     @Test
@@ -35,7 +35,7 @@ class FaultsTest {
             client.createWhateverHappens("/after");
             assertThat(ensemble.leader()).isSameAs(next);
             ensemble.heal();
-            ensemble.awaitServing(PATIENCE);
+            ensemble.awaitServing(TIMEOUT);
             assertThat(ensemble.leader()).isSameAs(next);
             try (Client there = Client.connect(old.connectString())) {
                 there.zk().sync("/", (code, path, context) -> {}, null);
@@ -54,7 +54,7 @@ class FaultsTest {
             TestServer next = ensemble.leaderOtherThan(old);
 
             old.resume();
-            ensemble.awaitServing(PATIENCE);
+            ensemble.awaitServing(TIMEOUT);
             assertThat(ensemble.leader()).isSameAs(next);
             assertThat(ensemble.transcript())
                     .contains("server " + old.sid() + " is paused")
@@ -103,7 +103,7 @@ class FaultsTest {
         try (TestEnsemble ensemble = TestEnsemble.start(1);
                 Client client = Client.connect(ensemble.connectString())) {
             ensemble.server(1).clientLink().silence();
-            Answer answer = client.createAsync("/late");
+            AsyncResponse answer = client.createAsync("/late");
             // Through another way in: the server is there, and has heard of nothing.
             assertThat(ensemble.server(1).status().orElseThrow().nodeCount()).isLessThan(6);
             assertThat(answer.isThere()).isFalse();
@@ -180,7 +180,7 @@ class FaultsTest {
                 client.createWhateverHappens("/majority");
             }
             ensemble.heal();
-            ensemble.awaitServing(PATIENCE);
+            ensemble.awaitServing(TIMEOUT);
             try (Client client = Client.connect(other.connectString())) {
                 client.zk().sync("/", (code, path, context) -> {}, null);
                 assertThat(client.zk().exists("/majority", false)).isNotNull();

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** Servers on real sockets and files, with Apache's client. */
 class TestEnsembleTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @Test
     void standaloneServerServesAndKeepsWhatItPromisedThroughAKill() throws Exception {
@@ -38,7 +38,7 @@ class TestEnsembleTest {
             }
             ensemble.kill(1);
             ensemble.restart(1);
-            ensemble.awaitServing(PATIENCE);
+            ensemble.awaitServing(TIMEOUT);
 
             try (Client client = Client.connect(ensemble.connectString())) {
                 assertThat(text(client, "/kept")).isEqualTo("data");
@@ -109,7 +109,7 @@ class TestEnsembleTest {
                 assertThat(ensemble.leader()).isNotSameAs(old);
                 client.setDataWhateverHappens("/a", Integer.toString(i).getBytes(StandardCharsets.UTF_8));
                 ensemble.restart(old.sid());
-                ensemble.awaitServing(PATIENCE);
+                ensemble.awaitServing(TIMEOUT);
                 try (Client elsewhere = Client.connect(old.connectString())) {
                     elsewhere.zk().sync("/", (code, path, context) -> {}, null);
                     assertThat(text(elsewhere, "/a")).isEqualTo(Integer.toString(i));
@@ -128,7 +128,7 @@ class TestEnsembleTest {
                     .satisfiesAnyOf(text -> assertThat(text).contains("Mode: leader"), text -> assertThat(text)
                             .startsWith("This ZooKeeper instance is not currently serving"));
             ensemble.servers().forEach(TestServer::start);
-            ensemble.awaitServing(PATIENCE);
+            ensemble.awaitServing(TIMEOUT);
             try (Client client = Client.connect(ensemble.connectString())) {
                 create(client, "/a", "", CreateMode.PERSISTENT);
             }
@@ -143,7 +143,7 @@ class TestEnsembleTest {
             }
             ensemble.servers().forEach(TestServer::stop);
             ensemble.servers().forEach(TestServer::start);
-            ensemble.awaitServing(PATIENCE);
+            ensemble.awaitServing(TIMEOUT);
             try (Client client = Client.connect(ensemble.connectString())) {
                 assertThat(text(client, "/a")).isEqualTo("kept");
             }
@@ -164,7 +164,7 @@ class TestEnsembleTest {
             ensemble.leader().server().orElseThrow().traces(traces::add);
             deleteDatabase(follower);
             follower.start();
-            ensemble.awaitServing(PATIENCE);
+            ensemble.awaitServing(TIMEOUT);
 
             assertThat(traces)
                     .anyMatch(trace -> trace instanceof TraceEvent.LearnerSynced synced

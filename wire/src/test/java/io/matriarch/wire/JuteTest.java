@@ -140,7 +140,7 @@ class JuteTest {
 
     @Test
     void readingBeyondTheEndIsMalformedAndNamesTheOffset() {
-        JuteReader in = new JuteReader(CodecLaws.inTheMiddle(Golden.hex("00000001 00")));
+        JuteReader in = new JuteReader(CodecProperties.inTheMiddle(Golden.hex("00000001 00")));
         in.readInt();
         assertThatThrownBy(in::readInt).isInstanceOf(MalformedException.class).hasMessageContaining("offset 4");
         assertThatThrownBy(in::readLong).isInstanceOf(MalformedException.class);
@@ -181,7 +181,7 @@ class JuteTest {
     void theOpenListIsRecognisedWhereverItStands() {
         Acl.encodeList(out, Acl.OPEN);
         out.writeInt(5);
-        JuteReader in = new JuteReader(CodecLaws.inTheMiddle(out.toBytes()));
+        JuteReader in = new JuteReader(CodecProperties.inTheMiddle(out.toBytes()));
         assertThat(Acl.decodeList(in)).isSameAs(Acl.OPEN);
         assertThat(in.readInt()).isEqualTo(5);
     }

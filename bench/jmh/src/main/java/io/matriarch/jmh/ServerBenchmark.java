@@ -138,8 +138,8 @@ public class ServerBenchmark {
                     replies++;
                 } else if (effect instanceof Effect.SendPacket) {
                     packets++;
-                } else if (effect instanceof Effect.AwaitWritable wish) {
-                    awaited.add(wish.link());
+                } else if (effect instanceof Effect.AwaitWritable request) {
+                    awaited.add(request.link());
                 }
             }
             while (!awaited.isEmpty()) {

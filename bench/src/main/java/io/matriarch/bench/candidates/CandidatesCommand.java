@@ -4,7 +4,7 @@ import io.matriarch.bench.ensemble.ChildProcesses;
 import io.matriarch.bench.ensemble.EnsembleOptions;
 import io.matriarch.bench.ensemble.EnsembleProcess;
 import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.ForcedFile;
+import io.matriarch.bench.ensemble.FsyncProbe;
 import io.matriarch.bench.ensemble.Installation;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -95,19 +95,19 @@ public final class CandidatesCommand implements Callable<Integer> {
                 .withSetting("tickTime", Integer.toString(tickMillis))
                 .withApacheLogLevel("WARN");
         try (EnsembleProcess server = EnsembleProcess.start(options);
-                ForcedFile file = ForcedFile.in(directory)) {
-            Resignation handOver =
-                    new Resignation(server.server(1).clientAddress().getPort(), timeoutMillis);
+                FsyncProbe file = FsyncProbe.in(directory)) {
+            CandidateFailoverBenchmark handOver = new CandidateFailoverBenchmark(
+                    server.server(1).clientAddress().getPort(), timeoutMillis);
             for (int i = 0; i < WARM_UPS; i++) {
-                for (Contender.Library library : Contender.Library.values()) {
+                for (MeasuredCandidate.Library library : MeasuredCandidate.Library.values()) {
                     handOver.resignationMillis(library);
                 }
             }
-            Map<Contender.Library, Figures> figures = new EnumMap<>(Contender.Library.class);
+            Map<MeasuredCandidate.Library, LatencySamples> samples = new EnumMap<>(MeasuredCandidate.Library.class);
             for (int i = 0; i < Math.max(runs, crashes); i++) {
                 // Alternate, so that background load on the CPU and the disk affects both libraries equally.
-                for (Contender.Library library : Contender.Library.values()) {
-                    Figures of = figures.computeIfAbsent(library, none -> new Figures());
+                for (MeasuredCandidate.Library library : MeasuredCandidate.Library.values()) {
+                    LatencySamples of = samples.computeIfAbsent(library, none -> new LatencySamples());
                     if (i < runs) {
                         of.forced.add(file.appendNanos() / 1e6);
                         of.resigned.add(handOver.resignationMillis(library));
@@ -117,7 +117,7 @@ public final class CandidatesCommand implements Callable<Integer> {
                     }
                 }
             }
-            figures.forEach((library, of) -> out.printf(
+            samples.forEach((library, of) -> out.printf(
                     Locale.ROOT,
                     LINE,
                     flavour.label(),
@@ -130,7 +130,7 @@ public final class CandidatesCommand implements Callable<Integer> {
     }
 
     /** Results in milliseconds, in measurement order. */
-    private static final class Figures {
+    private static final class LatencySamples {
         final List<Double> resigned = new ArrayList<>();
         final List<Double> forced = new ArrayList<>();
         final List<Double> crashed = new ArrayList<>();

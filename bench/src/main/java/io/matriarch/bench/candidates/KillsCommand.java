@@ -79,7 +79,7 @@ public final class KillsCommand implements Callable<Integer> {
     @Option(names = "--picture", paramLabel = "FILE", description = "Write a chart of the results as SVG.")
     private @Nullable Path picture;
 
-    private final KillsPicture drawn = new KillsPicture();
+    private final KillsChart drawn = new KillsChart();
 
     /** Creates the command; picocli sets the options. */
     public KillsCommand() {}
@@ -120,21 +120,22 @@ public final class KillsCommand implements Callable<Integer> {
         tell(
                 out,
                 flavour.label(),
-                Succession.inJava("Matriarch, with a last will", "matriarch", servers, "/ours"),
+                ProcessFailoverBenchmark.inJava("Matriarch, with a last will", "matriarch", servers, "/ours"),
                 kills);
         if (others == 0 || flavour == Flavour.MATRIARCH) {
             return;
         }
-        List<Succession> slow = new ArrayList<>();
-        slow.add(Succession.inJava("Curator LeaderLatch", "latch", servers, "/latch"));
+        List<ProcessFailoverBenchmark> slow = new ArrayList<>();
+        slow.add(ProcessFailoverBenchmark.inJava("Curator LeaderLatch", "latch", servers, "/latch"));
         if (runs(List.of("python3", "-c", "import kazoo"))) {
-            slow.add(new Succession("kazoo Election", List.of("python3", "-c", KAZOO, servers, "/kazoo")));
+            slow.add(
+                    new ProcessFailoverBenchmark("kazoo Election", List.of("python3", "-c", KAZOO, servers, "/kazoo")));
         }
         try (EtcdEnsemble own = EtcdEnsemble.isInstalledWithClient(etcd)
                 ? EtcdEnsemble.start(etcd, ChildProcesses.temporaryDirectory("matriarch-bench-etcd-"), 1)
                 : null) {
             if (own != null) {
-                slow.add(new Succession("etcdctl elect", own.elect()));
+                slow.add(new ProcessFailoverBenchmark("etcdctl elect", own.elect()));
             }
             List<CompletableFuture<Void>> measured = slow.stream()
                     .map(succession -> CompletableFuture.runAsync(() -> {
@@ -153,12 +154,12 @@ public final class KillsCommand implements Callable<Integer> {
         }
     }
 
-    private void tell(PrintWriter out, String servers, Succession succession, int times)
+    private void tell(PrintWriter out, String servers, ProcessFailoverBenchmark succession, int times)
             throws IOException, InterruptedException {
         List<Double> millis = succession.kill(times).stream().sorted().toList();
         double half = millis.get(millis.size() / 2);
         double last = millis.get(millis.size() - 1);
-        drawn.add(new KillsPicture.Row(succession.label(), servers, times, half, last));
+        drawn.add(new KillsChart.Row(succession.label(), servers, times, half, last));
         String median = String.format(Locale.ROOT, "%.1f", half);
         String worst = String.format(Locale.ROOT, "%.1f", last);
         synchronized (out) {

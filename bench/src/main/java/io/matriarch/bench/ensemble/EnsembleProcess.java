@@ -103,7 +103,7 @@ public final class EnsembleProcess implements AutoCloseable {
     }
 
     private boolean hasFailed() {
-        return servers.stream().anyMatch(ServerProcess::hasEndedByItself);
+        return servers.stream().anyMatch(ServerProcess::hasExitedUnexpectedly);
     }
 
     private boolean isServing() {

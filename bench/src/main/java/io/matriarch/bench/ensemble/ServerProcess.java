@@ -69,11 +69,11 @@ public final class ServerProcess implements AutoCloseable {
 
     /** Starts the server with its current implementation, without waiting. */
     public void start() {
-        startBehind(List.of());
+        startWithWrapper(List.of());
     }
 
     /** Starts the server through a wrapper command that execs its arguments, such as {@code nsenter}. */
-    public void startBehind(List<String> words) {
+    public void startWithWrapper(List<String> words) {
         if (isAlive()) {
             throw new IllegalStateException(this + " already runs as process " + pid());
         }
@@ -177,7 +177,7 @@ public final class ServerProcess implements AutoCloseable {
     }
 
     /** Returns whether the process exited unexpectedly. */
-    public boolean hasEndedByItself() {
+    public boolean hasExitedUnexpectedly() {
         return process != null && !process.isAlive() && !isEndWanted;
     }
 

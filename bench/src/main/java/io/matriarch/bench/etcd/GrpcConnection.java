@@ -31,7 +31,7 @@ final class GrpcConnection implements AutoCloseable {
     private static final int INITIAL_WINDOW_BYTES = 65_535;
     private static final int LARGE_WINDOW_BYTES = 1 << 30;
     private static final int MESSAGE_PREFIX_BYTES = 5;
-    private static final int PATIENCE_MILLIS = 30_000;
+    private static final int TIMEOUT_MILLIS = 30_000;
 
     private final Socket socket = new Socket();
     private final DataOutputStream out;
@@ -45,8 +45,8 @@ final class GrpcConnection implements AutoCloseable {
     GrpcConnection(InetSocketAddress server) throws IOException {
         try {
             socket.setTcpNoDelay(true);
-            socket.setSoTimeout(PATIENCE_MILLIS);
-            socket.connect(server, PATIENCE_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
+            socket.connect(server, TIMEOUT_MILLIS);
             out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream(), 64 * 1024));
             in = new DataInputStream(new BufferedInputStream(socket.getInputStream(), 64 * 1024));
             out.write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII));

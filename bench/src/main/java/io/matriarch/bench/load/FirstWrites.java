@@ -18,7 +18,7 @@ import java.util.List;
  */
 public final class FirstWrites {
     private static final int SESSION_MILLIS = 20_000;
-    private static final int PATIENCE_MILLIS = 30_000;
+    private static final int TIMEOUT_MILLIS = 30_000;
     private static final String PATH = "/first-writes";
 
     private FirstWrites() {}
@@ -28,8 +28,8 @@ public final class FirstWrites {
             throws IOException {
         try (Socket socket = new Socket()) {
             socket.setTcpNoDelay(true);
-            socket.connect(server, PATIENCE_MILLIS);
-            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket.connect(server, TIMEOUT_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
             OutputStream out = socket.getOutputStream();
             DataInputStream in = new DataInputStream(socket.getInputStream());
             out.write(Frames.connect(0, SESSION_MILLIS, Frames.Session.NONE));

@@ -15,7 +15,7 @@ import javax.net.ssl.SSLSocketFactory;
  * handshake. TLS sessions are never resumed.
  */
 public final class HandshakeLoad {
-    private static final int PATIENCE_MILLIS = 30_000;
+    private static final int TIMEOUT_MILLIS = 30_000;
     private static final byte[] QUESTION = "ruok".getBytes(StandardCharsets.US_ASCII);
 
     private final List<InetSocketAddress> servers;
@@ -38,7 +38,7 @@ public final class HandshakeLoad {
     private void shake(InetSocketAddress server, int number) throws IOException {
         SSLSocketFactory sockets = contexts.get().getSocketFactory();
         try (Socket socket = sockets.createSocket(server.getAddress(), server.getPort())) {
-            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.getOutputStream().write(QUESTION);
             if (socket.getInputStream().readNBytes(QUESTION.length).length < QUESTION.length) {
                 throw new IOException("no response from " + server);

@@ -11,7 +11,7 @@ import java.nio.ByteBuffer;
 /** A short-lived client, like a command-line tool. It opens a session, creates an ephemeral znode and closes the session. */
 public final class ShortSession {
     private static final int SESSION_MILLIS = 20_000;
-    private static final int PATIENCE_MILLIS = 30_000;
+    private static final int TIMEOUT_MILLIS = 30_000;
 
     private ShortSession() {}
 
@@ -19,8 +19,8 @@ public final class ShortSession {
     public static void use(InetSocketAddress server, int number) throws IOException {
         try (Socket socket = new Socket()) {
             socket.setTcpNoDelay(true);
-            socket.connect(server, PATIENCE_MILLIS);
-            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket.connect(server, TIMEOUT_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
             OutputStream out = socket.getOutputStream();
             DataInputStream in = new DataInputStream(socket.getInputStream());
             out.write(Frames.connect(0, SESSION_MILLIS, Frames.Session.NONE));

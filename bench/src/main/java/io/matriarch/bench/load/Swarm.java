@@ -45,12 +45,12 @@ public final class Swarm implements AutoCloseable {
      * @return the milliseconds until all responses arrived
      * @throws IOException on timeout
      */
-    public double serve(Question question, int each, Duration bound) throws IOException {
+    public double serve(RequestGenerator question, int each, Duration bound) throws IOException {
         return serve(question, each, 1, bound);
     }
 
     /** Sends {@code each} requests per client, with {@code window} requests in flight. */
-    public double serve(Question question, int each, int window, Duration bound) throws IOException {
+    public double serve(RequestGenerator question, int each, int window, Duration bound) throws IOException {
         long startNanos = System.nanoTime();
         for (SwarmClient client : clients) {
             client.ask(question, window, each);
@@ -60,7 +60,8 @@ public final class Swarm implements AutoCloseable {
     }
 
     /** Sends requests continuously, first to warm up and then to measure. */
-    public LoadResult load(Question question, int window, Duration warmUp, Duration measured) throws IOException {
+    public LoadResult load(RequestGenerator question, int window, Duration warmUp, Duration measured)
+            throws IOException {
         for (SwarmClient client : clients) {
             client.ask(question, window, Long.MAX_VALUE);
         }
@@ -79,7 +80,7 @@ public final class Swarm implements AutoCloseable {
     }
 
     /** Waits until each client has received {@code each} watch notifications in total. */
-    public void awaitHeard(long each, Duration bound) throws IOException {
+    public void awaitNotifications(long each, Duration bound) throws IOException {
         await("all notifications", client -> client.heard() >= each, bound);
     }
 

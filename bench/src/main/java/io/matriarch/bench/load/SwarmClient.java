@@ -27,7 +27,7 @@ final class SwarmClient {
     private boolean isEstablished;
     private long triedNanos;
     private int nextXid = 1;
-    private Question question = (client, asked) -> new byte[0];
+    private RequestGenerator question = (client, asked) -> new byte[0];
     private int window;
     private long limit;
     private long asked;
@@ -44,7 +44,7 @@ final class SwarmClient {
     }
 
     /** Starts sending requests, with {@code atATime} in flight. Connects first if necessary. */
-    void ask(Question next, int atATime, long atMost) throws IOException {
+    void ask(RequestGenerator next, int atATime, long atMost) throws IOException {
         question = next;
         window = atATime;
         sentNanos = new long[atATime + next.together()];

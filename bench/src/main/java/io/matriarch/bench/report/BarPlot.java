@@ -12,7 +12,7 @@ final class BarPlot {
     private BarPlot() {}
 
     /** Returns the chart as SVG. */
-    static String svg(Figure figure, Map<Contestant, Series> series) {
+    static String svg(ReportMetric figure, Map<Implementation, Series> series) {
         double greatest =
                 series.values().stream().mapToDouble(Series::max).max().orElse(1);
         double scale = (WIDTH - 2) / Math.max(greatest, 1e-9);
@@ -20,7 +20,7 @@ final class BarPlot {
                 "<svg class=\"bars\" viewBox=\"0 0 %d %d\" role=\"img\" aria-label=\"%s\">",
                 WIDTH, ROW * series.size(), Markup.escape(figure.title())));
         int y = 0;
-        for (Map.Entry<Contestant, Series> entry : series.entrySet()) {
+        for (Map.Entry<Implementation, Series> entry : series.entrySet()) {
             Series each = entry.getValue();
             svg.append(format(
                     "<rect class=\"%s\" y=\"%d\" width=\"%.1f\" height=\"%d\" rx=\"2\"/>",

@@ -1,7 +1,7 @@
 package io.matriarch.bench.report;
 
 import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.load.Question;
+import io.matriarch.bench.load.RequestGenerator;
 import io.matriarch.bench.load.Swarm;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -29,7 +29,7 @@ final class CurveExperiments {
         }
         for (int watchers : WATCHERS) {
             points.add(Experiment.curve(
-                    "curve-watches-" + watchers, site -> CrowdExperiments.watchersCurve(site, watchers)));
+                    "curve-watches-" + watchers, site -> ManyClientsExperiments.watchersCurve(site, watchers)));
         }
         for (int bytes : VALUE_BYTES) {
             points.add(Experiment.curve("curve-value-" + bytes, site -> valueSize(site, bytes)));
@@ -39,8 +39,8 @@ final class CurveExperiments {
         }
         for (int znodes : ZNODES) {
             if (znodes * HEAP_BYTES_PER_ZNODE < memoryBytes() / 2) {
-                TreeExperiments.Shown shown = new TreeExperiments.Shown(
-                        Figure.CURVE_ZNODES_RESTART, Figure.CURVE_ZNODES_BYTES, false, znodes);
+                TreeExperiments.TargetMetrics shown = new TreeExperiments.TargetMetrics(
+                        ReportMetric.CURVE_ZNODES_RESTART, ReportMetric.CURVE_ZNODES_BYTES, false, znodes);
                 points.add(
                         Experiment.curve("curve-znodes-" + znodes, site -> TreeExperiments.tree(site, znodes, shown)));
             }
@@ -48,35 +48,46 @@ final class CurveExperiments {
         return points;
     }
 
-    private static void clients(Site site, int clients) throws IOException {
+    private static void clients(ExperimentContext site, int clients) throws IOException {
         try (EnsembleProcess ensemble = site.start(site.options(3, LoadExperiments.HEAP_MEGABYTES));
-                Swarm first = new Swarm(Site.addresses(ensemble.servers()), 1, LoadExperiments.BIG_BUFFER_BYTES);
-                Swarm swarm = new Swarm(Site.addresses(ensemble.servers()), clients)) {
-            Question writes = LoadExperiments.prepare(first, 10);
+                Swarm first = new Swarm(
+                        ExperimentContext.addresses(ensemble.servers()), 1, LoadExperiments.BIG_BUFFER_BYTES);
+                Swarm swarm = new Swarm(ExperimentContext.addresses(ensemble.servers()), clients)) {
+            RequestGenerator writes = LoadExperiments.prepare(first, 10);
             first.load(writes, 64, site.time(2), Duration.ZERO);
-            swarm.serve(writes, 1, Site.BOUND);
-            site.addRate(Figure.CURVE_CLIENTS_WRITES, clients, Site.rate(ensemble, swarm, writes, 1, site.time(2)));
+            swarm.serve(writes, 1, ExperimentContext.BOUND);
             site.addRate(
-                    Figure.CURVE_CLIENTS_READS,
+                    ReportMetric.CURVE_CLIENTS_WRITES,
                     clients,
-                    Site.rate(ensemble, swarm, LoadExperiments.question(0), 1, site.time(2)));
+                    ExperimentContext.rate(ensemble, swarm, writes, 1, site.time(2)));
+            site.addRate(
+                    ReportMetric.CURVE_CLIENTS_READS,
+                    clients,
+                    ExperimentContext.rate(ensemble, swarm, LoadExperiments.question(0), 1, site.time(2)));
         }
     }
 
-    private static void valueSize(Site site, int bytes) throws IOException {
+    private static void valueSize(ExperimentContext site, int bytes) throws IOException {
         try (EnsembleProcess ensemble = site.start(site.options(3, LoadExperiments.HEAP_MEGABYTES));
-                Swarm swarm = new Swarm(Site.addresses(ensemble.servers()), 8, bytes + 4096)) {
-            swarm.serve(Question.create("/value", 0), 1, Site.BOUND);
-            Question writes = Question.write("/value", bytes);
-            site.addRate(Figure.CURVE_VALUE_SIZE, bytes, Site.rate(ensemble, swarm, writes, 1, site.time(3)));
+                Swarm swarm = new Swarm(ExperimentContext.addresses(ensemble.servers()), 8, bytes + 4096)) {
+            swarm.serve(RequestGenerator.create("/value", 0), 1, ExperimentContext.BOUND);
+            RequestGenerator writes = RequestGenerator.write("/value", bytes);
+            site.addRate(
+                    ReportMetric.CURVE_VALUE_SIZE,
+                    bytes,
+                    ExperimentContext.rate(ensemble, swarm, writes, 1, site.time(3)));
         }
     }
 
-    private static void servers(Site site, int servers) throws IOException {
+    private static void servers(ExperimentContext site, int servers) throws IOException {
         try (EnsembleProcess ensemble = site.start(site.options(servers, CURVE_HEAP_MEGABYTES));
-                Swarm swarm = new Swarm(Site.addresses(ensemble.servers()), 16, LoadExperiments.BIG_BUFFER_BYTES)) {
-            Question writes = LoadExperiments.prepare(swarm, 10);
-            site.addRate(Figure.CURVE_SERVERS, servers, Site.rate(ensemble, swarm, writes, 16, site.time(4)));
+                Swarm swarm = new Swarm(
+                        ExperimentContext.addresses(ensemble.servers()), 16, LoadExperiments.BIG_BUFFER_BYTES)) {
+            RequestGenerator writes = LoadExperiments.prepare(swarm, 10);
+            site.addRate(
+                    ReportMetric.CURVE_SERVERS,
+                    servers,
+                    ExperimentContext.rate(ensemble, swarm, writes, 16, site.time(4)));
         }
     }
 

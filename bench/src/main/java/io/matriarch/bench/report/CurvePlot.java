@@ -15,15 +15,15 @@ final class CurvePlot {
     private static final int BOTTOM = 250;
     private static final int MOST_COUNTED = 10;
 
-    private final Figure figure;
-    private final Map<Contestant, NavigableMap<Double, Series>> curves;
+    private final ReportMetric figure;
+    private final Map<Implementation, NavigableMap<Double, Series>> curves;
     private final boolean isCounted;
     private final double fromX;
     private final double toX;
     private final double fromY;
     private final double toY;
 
-    CurvePlot(Figure figure, Map<Contestant, NavigableMap<Double, Series>> curves) {
+    CurvePlot(ReportMetric figure, Map<Implementation, NavigableMap<Double, Series>> curves) {
         this.figure = figure;
         this.curves = curves;
         double greatest = curves.values().stream()
@@ -81,7 +81,7 @@ final class CurvePlot {
         return svg.toString();
     }
 
-    private void draw(StringBuilder svg, Contestant contestant, NavigableMap<Double, Series> curve) {
+    private void draw(StringBuilder svg, Implementation contestant, NavigableMap<Double, Series> curve) {
         StringBuilder line = new StringBuilder();
         StringBuilder dots = new StringBuilder();
         curve.forEach((at, series) -> {

@@ -19,34 +19,39 @@ final class EtcdExperiments {
      */
     static List<Experiment> all(@Nullable Path programs) {
         return List.of(new Experiment(
-                "etcd", Experiment.Extent.HEADLINE, List.of(Contestant.ETCD), site -> warm(site, programs)));
+                "etcd", Experiment.Extent.HEADLINE, List.of(Implementation.ETCD), site -> warm(site, programs)));
     }
 
-    private static void warm(Site site, @Nullable Path programs) throws IOException {
+    private static void warm(ExperimentContext site, @Nullable Path programs) throws IOException {
         try (EtcdEnsemble servers = EtcdEnsemble.start(programs, site.directory(), 3)) {
             EtcdLoad load = new EtcdLoad(servers.addresses(), LoadExperiments.PAYLOAD_BYTES);
-            load.awaitServing(Site.BOUND);
+            load.awaitServing(ExperimentContext.BOUND);
             load.run(EtcdLoad.Kind.PUT, 16, 64, site.time(4));
-            site.addRate(Figure.WRITES, 0, rate(servers, load, EtcdLoad.Kind.PUT, 16, 64, site.time(3)));
-            site.addRate(Figure.READS, 0, rate(servers, load, EtcdLoad.Kind.SERIALIZABLE_READ, 16, 64, site.time(3)));
-            Site.Rate eight = rate(servers, load, EtcdLoad.Kind.PUT, 8, 1, site.time(3));
-            site.add(Figure.ONE_WRITE_8_MEDIAN, 0, eight.result().latencyMillis(50), eight.cpuMicros());
-            site.add(Figure.ONE_WRITE_8_P99, eight.result().latencyMillis(99));
-            Site.Rate one = rate(servers, load, EtcdLoad.Kind.PUT, 1, 1, site.time(3));
-            site.add(Figure.ONE_WRITE_1_MEDIAN, 0, one.result().latencyMillis(50), one.cpuMicros());
+            site.addRate(ReportMetric.WRITES, 0, rate(servers, load, EtcdLoad.Kind.PUT, 16, 64, site.time(3)));
             site.addRate(
-                    Figure.ORDINARY_READS, 0, rate(servers, load, EtcdLoad.Kind.SERIALIZABLE_READ, 8, 1, site.time(2)));
+                    ReportMetric.READS, 0, rate(servers, load, EtcdLoad.Kind.SERIALIZABLE_READ, 16, 64, site.time(3)));
+            ExperimentContext.Rate eight = rate(servers, load, EtcdLoad.Kind.PUT, 8, 1, site.time(3));
+            site.add(ReportMetric.ONE_WRITE_8_MEDIAN, 0, eight.result().latencyMillis(50), eight.cpuMicros());
+            site.add(ReportMetric.ONE_WRITE_8_P99, eight.result().latencyMillis(99));
+            ExperimentContext.Rate one = rate(servers, load, EtcdLoad.Kind.PUT, 1, 1, site.time(3));
+            site.add(ReportMetric.ONE_WRITE_1_MEDIAN, 0, one.result().latencyMillis(50), one.cpuMicros());
             site.addRate(
-                    Figure.FRESH_READS, 0, rate(servers, load, EtcdLoad.Kind.LINEARIZABLE_READ, 8, 1, site.time(2)));
+                    ReportMetric.ORDINARY_READS,
+                    0,
+                    rate(servers, load, EtcdLoad.Kind.SERIALIZABLE_READ, 8, 1, site.time(2)));
+            site.addRate(
+                    ReportMetric.FRESH_READS,
+                    0,
+                    rate(servers, load, EtcdLoad.Kind.LINEARIZABLE_READ, 8, 1, site.time(2)));
         }
     }
 
-    private static Site.Rate rate(
+    private static ExperimentContext.Rate rate(
             EtcdEnsemble servers, EtcdLoad load, EtcdLoad.Kind kind, int clients, int window, Duration time)
             throws IOException {
         load.run(kind, clients, window, time.dividedBy(3));
         double before = servers.cpuMicros();
         LoadResult result = load.run(kind, clients, window, time);
-        return Site.Rate.of(result, servers.cpuMicros() - before);
+        return ExperimentContext.Rate.of(result, servers.cpuMicros() - before);
     }
 }

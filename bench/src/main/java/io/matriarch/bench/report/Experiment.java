@@ -9,8 +9,8 @@ import java.util.List;
  * @param extent the reports that include it
  * @param of the implementations that it supports
  */
-record Experiment(String name, Extent extent, List<Contestant> of, Measuring measuring) {
-    static final List<Contestant> ZOOKEEPERS = List.of(Contestant.MATRIARCH, Contestant.APACHE);
+record Experiment(String name, Extent extent, List<Implementation> of, Measuring measuring) {
+    static final List<Implementation> ZOOKEEPERS = List.of(Implementation.MATRIARCH, Implementation.APACHE);
 
     /** The reports that include an experiment. */
     enum Extent {
@@ -25,7 +25,7 @@ record Experiment(String name, Extent extent, List<Contestant> of, Measuring mea
     /** The code of an experiment. */
     interface Measuring {
         /** Runs the measurements and adds their results to {@code site}. */
-        void run(Site site) throws IOException;
+        void run(ExperimentContext site) throws IOException;
     }
 
     static Experiment headline(String name, Measuring measuring) {

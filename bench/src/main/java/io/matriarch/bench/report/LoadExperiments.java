@@ -7,7 +7,7 @@ import io.matriarch.bench.load.FirstWrites;
 import io.matriarch.bench.load.LoadResult;
 import io.matriarch.bench.load.Outage;
 import io.matriarch.bench.load.OutageProbe;
-import io.matriarch.bench.load.Question;
+import io.matriarch.bench.load.RequestGenerator;
 import io.matriarch.bench.load.ShortSession;
 import io.matriarch.bench.load.Swarm;
 import java.io.IOException;
@@ -23,8 +23,11 @@ final class LoadExperiments {
     private static final int SMALL_HEAP_MEGABYTES = 512;
     private static final int ZNODES = 64;
     private static final int FIRST_WRITES_EACH = 250;
-    private static final List<Figure> FIRST_WRITES = List.of(
-            Figure.FIRST_WRITES_250, Figure.FIRST_WRITES_500, Figure.FIRST_WRITES_750, Figure.FIRST_WRITES_1000);
+    private static final List<ReportMetric> FIRST_WRITES = List.of(
+            ReportMetric.FIRST_WRITES_250,
+            ReportMetric.FIRST_WRITES_500,
+            ReportMetric.FIRST_WRITES_750,
+            ReportMetric.FIRST_WRITES_1000);
     private static final int KILLS = 3;
 
     private LoadExperiments() {}
@@ -35,16 +38,16 @@ final class LoadExperiments {
                 Experiment.headline("young-load", LoadExperiments::youngLoad),
                 Experiment.headline("young-sessions", LoadExperiments::youngSessions),
                 Experiment.headline("warm", LoadExperiments::warm),
-                Experiment.full("kill-5", site -> kill(site, 5, Figure.KILL_5)));
+                Experiment.full("kill-5", site -> kill(site, 5, ReportMetric.KILL_5)));
     }
 
-    private static void firstWrites(Site site) throws IOException {
+    private static void firstWrites(ExperimentContext site) throws IOException {
         try (EnsembleProcess ensemble = EnsembleProcess.create(site.options(3, HEAP_MEGABYTES))) {
-            try (OutageProbe probe = new OutageProbe(null, Site.addresses(ensemble.servers()), 1)) {
-                Outage outage = probe.measure(ensemble::startAll, Site.BOUND);
-                site.add(Figure.COLD_START, millis(outage.ofServing()));
+            try (OutageProbe probe = new OutageProbe(null, ExperimentContext.addresses(ensemble.servers()), 1)) {
+                Outage outage = probe.measure(ensemble::startAll, ExperimentContext.BOUND);
+                site.add(ReportMetric.COLD_START, millis(outage.ofServing()));
             }
-            ensemble.awaitServing(Site.BOUND);
+            ensemble.awaitServing(ExperimentContext.BOUND);
             List<Duration> medians = FirstWrites.measure(
                     ensemble.server(1).clientAddress(), FIRST_WRITES.size(), FIRST_WRITES_EACH, PAYLOAD_BYTES);
             for (int i = 0; i < medians.size(); i++) {
@@ -53,85 +56,102 @@ final class LoadExperiments {
         }
     }
 
-    private static void youngLoad(Site site) throws IOException {
+    private static void youngLoad(ExperimentContext site) throws IOException {
         try (EnsembleProcess ensemble = site.start(site.options(3, HEAP_MEGABYTES));
-                Swarm swarm = new Swarm(Site.addresses(ensemble.servers()), 16, BIG_BUFFER_BYTES)) {
-            Question writes = prepare(swarm, 10);
-            double before = Site.cpuMicros(ensemble);
+                Swarm swarm = new Swarm(ExperimentContext.addresses(ensemble.servers()), 16, BIG_BUFFER_BYTES)) {
+            RequestGenerator writes = prepare(swarm, 10);
+            double before = ExperimentContext.cpuMicros(ensemble);
             LoadResult result = swarm.load(writes, 64, Duration.ZERO, site.time(3));
-            site.addRate(Figure.YOUNG_WRITES, 0, Site.Rate.of(result, Site.cpuMicros(ensemble) - before));
+            site.addRate(
+                    ReportMetric.YOUNG_WRITES,
+                    0,
+                    ExperimentContext.Rate.of(result, ExperimentContext.cpuMicros(ensemble) - before));
         }
     }
 
-    private static void youngSessions(Site site) throws IOException {
+    private static void youngSessions(ExperimentContext site) throws IOException {
         try (EnsembleProcess ensemble = site.start(site.options(3, HEAP_MEGABYTES))) {
-            double before = Site.cpuMicros(ensemble);
-            LoadResult result = new CycleLoad(Site.addresses(ensemble.servers()), ShortSession::use)
+            double before = ExperimentContext.cpuMicros(ensemble);
+            LoadResult result = new CycleLoad(ExperimentContext.addresses(ensemble.servers()), ShortSession::use)
                     .run(Duration.ZERO, site.time(3));
-            site.addRate(Figure.YOUNG_SESSIONS, 0, Site.Rate.of(result, Site.cpuMicros(ensemble) - before));
+            site.addRate(
+                    ReportMetric.YOUNG_SESSIONS,
+                    0,
+                    ExperimentContext.Rate.of(result, ExperimentContext.cpuMicros(ensemble) - before));
         }
     }
 
-    private static void warm(Site site) throws IOException {
+    private static void warm(ExperimentContext site) throws IOException {
         try (EnsembleProcess ensemble = site.start(site.options(3, HEAP_MEGABYTES))) {
-            List<InetSocketAddress> addresses = Site.addresses(ensemble.servers());
+            List<InetSocketAddress> addresses = ExperimentContext.addresses(ensemble.servers());
             try (Swarm swarm = new Swarm(addresses, 16, BIG_BUFFER_BYTES)) {
-                Question writes = prepare(swarm, 10);
+                RequestGenerator writes = prepare(swarm, 10);
                 swarm.load(writes, 64, site.time(4), Duration.ZERO);
-                site.addRate(Figure.WRITES, 0, Site.rate(ensemble, swarm, writes, 64, site.time(3)));
-                site.addRate(Figure.READS, 0, Site.rate(ensemble, swarm, question(0), 64, site.time(3)));
-                site.addRate(Figure.MIX, 0, Site.rate(ensemble, swarm, question(1), 64, site.time(3)));
+                site.addRate(ReportMetric.WRITES, 0, ExperimentContext.rate(ensemble, swarm, writes, 64, site.time(3)));
+                site.addRate(
+                        ReportMetric.READS, 0, ExperimentContext.rate(ensemble, swarm, question(0), 64, site.time(3)));
+                site.addRate(
+                        ReportMetric.MIX, 0, ExperimentContext.rate(ensemble, swarm, question(1), 64, site.time(3)));
             }
             try (Swarm eight = new Swarm(addresses, 8)) {
-                Site.Rate rate = Site.rate(ensemble, eight, question(10), 1, site.time(3));
-                site.add(Figure.ONE_WRITE_8_MEDIAN, 0, rate.result().latencyMillis(50), rate.cpuMicros());
-                site.add(Figure.ONE_WRITE_8_P99, rate.result().latencyMillis(99));
+                ExperimentContext.Rate rate = ExperimentContext.rate(ensemble, eight, question(10), 1, site.time(3));
+                site.add(ReportMetric.ONE_WRITE_8_MEDIAN, 0, rate.result().latencyMillis(50), rate.cpuMicros());
+                site.add(ReportMetric.ONE_WRITE_8_P99, rate.result().latencyMillis(99));
                 freshReads(site, ensemble, eight);
             }
             try (Swarm one = new Swarm(addresses, 1)) {
-                Site.Rate rate = Site.rate(ensemble, one, question(10), 1, site.time(3));
-                site.add(Figure.ONE_WRITE_1_MEDIAN, 0, rate.result().latencyMillis(50), rate.cpuMicros());
+                ExperimentContext.Rate rate = ExperimentContext.rate(ensemble, one, question(10), 1, site.time(3));
+                site.add(ReportMetric.ONE_WRITE_1_MEDIAN, 0, rate.result().latencyMillis(50), rate.cpuMicros());
             }
-            kills(site, ensemble, Figure.KILL_3);
+            kills(site, ensemble, ReportMetric.KILL_3);
         }
     }
 
     /** Matriarch has linearizable reads on every server. ZooKeeper's closest equivalent is a sync followed by a read. */
-    private static void freshReads(Site site, EnsembleProcess ensemble, Swarm clients) throws IOException {
-        site.addRate(Figure.ORDINARY_READS, 0, Site.rate(ensemble, clients, question(0), 1, site.time(2)));
-        if (site.contestant() == Contestant.MATRIARCH) {
-            clients.serve(Question.freshReads(), 1, Site.BOUND);
-            site.addRate(Figure.FRESH_READS, 0, Site.rate(ensemble, clients, question(0), 1, site.time(2)));
+    private static void freshReads(ExperimentContext site, EnsembleProcess ensemble, Swarm clients) throws IOException {
+        site.addRate(
+                ReportMetric.ORDINARY_READS,
+                0,
+                ExperimentContext.rate(ensemble, clients, question(0), 1, site.time(2)));
+        if (site.contestant() == Implementation.MATRIARCH) {
+            clients.serve(RequestGenerator.linearizableReads(), 1, ExperimentContext.BOUND);
+            site.addRate(
+                    ReportMetric.FRESH_READS,
+                    0,
+                    ExperimentContext.rate(ensemble, clients, question(0), 1, site.time(2)));
         } else {
-            Site.Rate pairs = Site.rate(ensemble, clients, Question.syncAndRead("/load/c0"), 1, site.time(2));
-            site.add(Figure.FRESH_READS, 0, pairs.result().perSecond() / 2, pairs.cpuMicros() * 2);
+            ExperimentContext.Rate pairs = ExperimentContext.rate(
+                    ensemble, clients, RequestGenerator.syncAndRead("/load/c0"), 1, site.time(2));
+            site.add(ReportMetric.FRESH_READS, 0, pairs.result().perSecond() / 2, pairs.cpuMicros() * 2);
         }
     }
 
-    private static void kill(Site site, int servers, Figure figure) throws IOException {
+    private static void kill(ExperimentContext site, int servers, ReportMetric figure) throws IOException {
         try (EnsembleProcess ensemble = site.start(site.options(servers, SMALL_HEAP_MEGABYTES))) {
-            try (Swarm swarm = new Swarm(Site.addresses(ensemble.servers()), 16, BIG_BUFFER_BYTES)) {
+            try (Swarm swarm = new Swarm(ExperimentContext.addresses(ensemble.servers()), 16, BIG_BUFFER_BYTES)) {
                 swarm.load(prepare(swarm, 10), 64, site.time(4), Duration.ZERO);
             }
             kills(site, ensemble, figure);
         }
     }
 
-    private static void kills(Site site, EnsembleProcess ensemble, Figure figure) throws IOException {
+    private static void kills(ExperimentContext site, EnsembleProcess ensemble, ReportMetric figure)
+            throws IOException {
         for (int i = 0; i < KILLS; i++) {
             ServerProcess leader = ensemble.leader();
             List<ServerProcess> others =
                     ensemble.servers().stream().filter(s -> s != leader).toList();
-            try (OutageProbe probe = new OutageProbe(null, Site.addresses(others), 2)) {
-                probe.connect(Site.BOUND);
+            try (OutageProbe probe = new OutageProbe(null, ExperimentContext.addresses(others), 2)) {
+                probe.connect(ExperimentContext.BOUND);
                 site.add(
                         figure,
-                        millis(probe.measure(leader::signalKill, Site.BOUND).ofServing()));
+                        millis(probe.measure(leader::signalKill, ExperimentContext.BOUND)
+                                .ofServing()));
             }
             leader.kill();
             leader.start();
-            ensemble.awaitServing(Site.BOUND);
-            try (Swarm swarm = new Swarm(Site.addresses(ensemble.servers()), 16, BIG_BUFFER_BYTES)) {
+            ensemble.awaitServing(ExperimentContext.BOUND);
+            try (Swarm swarm = new Swarm(ExperimentContext.addresses(ensemble.servers()), 16, BIG_BUFFER_BYTES)) {
                 // Warm up the server that was just restarted, because production servers have run for longer.
                 swarm.load(question(10), 16, site.time(1), Duration.ZERO);
             }
@@ -139,18 +159,18 @@ final class LoadExperiments {
     }
 
     /** Creates the znodes for the load and returns its request generator. */
-    static Question prepare(Swarm swarm, int writesInTen) throws IOException {
-        swarm.serve(Question.create("/load", 0), 1, Site.BOUND);
+    static RequestGenerator prepare(Swarm swarm, int writesInTen) throws IOException {
+        swarm.serve(RequestGenerator.create("/load", 0), 1, ExperimentContext.BOUND);
         swarm.serve(
-                (client, number) ->
-                        Question.create("/load/c" + number, PAYLOAD_BYTES).frame(client, number),
+                (client, number) -> RequestGenerator.create("/load/c" + number, PAYLOAD_BYTES)
+                        .frame(client, number),
                 ZNODES,
-                Site.BOUND);
+                ExperimentContext.BOUND);
         return question(writesInTen);
     }
 
-    static Question question(int writesInTen) {
-        return Question.mix("/load", ZNODES, PAYLOAD_BYTES, writesInTen);
+    static RequestGenerator question(int writesInTen) {
+        return RequestGenerator.mix("/load", ZNODES, PAYLOAD_BYTES, writesInTen);
     }
 
     static double millis(Duration duration) {

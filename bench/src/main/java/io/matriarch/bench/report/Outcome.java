@@ -10,7 +10,7 @@ import java.util.List;
  */
 record Outcome(
         String experiment,
-        Contestant contestant,
+        Implementation contestant,
         int run,
         boolean isQuick,
         String started,

@@ -35,16 +35,16 @@ final class Page {
                 .append(style())
                 .append("</style></head><body>\n<h1>Matriarch compared with ZooKeeper</h1>\n");
         head(html);
-        for (Figure.Section section : Figure.Section.values()) {
-            List<Figure> figures = Arrays.stream(Figure.values())
+        for (ReportMetric.Section section : ReportMetric.Section.values()) {
+            List<ReportMetric> metrics = Arrays.stream(ReportMetric.values())
                     .filter(figure -> figure.section() == section && isMeasured(figure))
                     .toList();
-            if (!figures.isEmpty()) {
+            if (!metrics.isEmpty()) {
                 html.append("<h2>").append(escape(section.title())).append("</h2>\n");
-                if (section == Figure.Section.CURVES) {
-                    figures.forEach(figure -> curve(html, figure));
+                if (section == ReportMetric.Section.CURVES) {
+                    metrics.forEach(figure -> curve(html, figure));
                 } else {
-                    table(html, figures);
+                    table(html, metrics);
                 }
             }
         }
@@ -66,7 +66,7 @@ final class Page {
                         + " The highest load average before a measurement was %.1f.</p>%n",
                 load));
         html.append("<p class=\"legend\">");
-        for (Contestant contestant : Contestant.values()) {
+        for (Implementation contestant : Implementation.values()) {
             if (outcomes.stream().anyMatch(outcome -> outcome.contestant() == contestant)) {
                 html.append(format("<span class=\"%s\">%s</span> ", contestant.key(), contestant.label()));
             }
@@ -74,16 +74,16 @@ final class Page {
         html.append("</p>\n");
     }
 
-    private void table(StringBuilder html, List<Figure> figures) {
+    private void table(StringBuilder html, List<ReportMetric> metrics) {
         html.append("<table><thead><tr><th>benchmark</th>");
-        for (Contestant contestant : Contestant.values()) {
+        for (Implementation contestant : Implementation.values()) {
             html.append("<th>").append(contestant.label()).append("</th>");
         }
         html.append("<th>ratio to ZooKeeper</th><th></th></tr></thead><tbody>\n");
-        for (Figure figure : figures) {
-            Map<Contestant, Series> series = series(figure, 0);
+        for (ReportMetric figure : metrics) {
+            Map<Implementation, Series> series = series(figure, 0);
             html.append("<tr><th>").append(escape(figure.title())).append("</th>");
-            for (Contestant contestant : Contestant.values()) {
+            for (Implementation contestant : Implementation.values()) {
                 html.append(format("<td data-of=\"%s\">", contestant.label()))
                         .append(series.containsKey(contestant) ? cell(figure, series.get(contestant)) : "–")
                         .append("</td>");
@@ -97,19 +97,19 @@ final class Page {
         html.append("</tbody></table>\n");
     }
 
-    private static String cell(Figure figure, Series series) {
+    private static String cell(ReportMetric figure, Series series) {
         String text = format(
                 "<b>%s</b> %s <small>%s – %s",
                 number(series.median()), figure.unit(), number(series.min()), number(series.max()));
         return text + (series.cpuMicros() > 0 ? format(", CPU %s µs", number(series.cpuMicros())) : "") + "</small>";
     }
 
-    private static String ratio(Figure figure, Map<Contestant, Series> series) {
-        if (!series.containsKey(Contestant.MATRIARCH) || !series.containsKey(Contestant.APACHE)) {
+    private static String ratio(ReportMetric figure, Map<Implementation, Series> series) {
+        if (!series.containsKey(Implementation.MATRIARCH) || !series.containsKey(Implementation.APACHE)) {
             return "–";
         }
-        double ratio = series.get(Contestant.MATRIARCH).median()
-                / series.get(Contestant.APACHE).median();
+        double ratio = series.get(Implementation.MATRIARCH).median()
+                / series.get(Implementation.APACHE).median();
         boolean isBetter = figure.isMoreBetter() ? ratio > 1 : ratio < 1;
         return format("<span class=\"%s\">%s</span>", isBetter ? "better" : "worse", number(ratio));
     }
@@ -117,16 +117,16 @@ final class Page {
     /** Returns the curves as standalone SVG files, by name. */
     Map<String, String> pictures() {
         Map<String, String> pictures = new TreeMap<>();
-        for (Figure figure : Figure.values()) {
-            if (figure.section() == Figure.Section.CURVES && isMeasured(figure)) {
-                pictures.put(figure.key(), Picture.svg(figure, curves(figure)));
+        for (ReportMetric figure : ReportMetric.values()) {
+            if (figure.section() == ReportMetric.Section.CURVES && isMeasured(figure)) {
+                pictures.put(figure.key(), StandaloneChart.svg(figure, curves(figure)));
             }
         }
         return pictures;
     }
 
-    private Map<Contestant, NavigableMap<Double, Series>> curves(Figure figure) {
-        Map<Contestant, NavigableMap<Double, Series>> curves = new EnumMap<>(Contestant.class);
+    private Map<Implementation, NavigableMap<Double, Series>> curves(ReportMetric figure) {
+        Map<Implementation, NavigableMap<Double, Series>> curves = new EnumMap<>(Implementation.class);
         for (double at : places(figure)) {
             series(figure, at).forEach((contestant, series) -> curves.computeIfAbsent(contestant, c -> new TreeMap<>())
                     .put(at, series));
@@ -134,8 +134,8 @@ final class Page {
         return curves;
     }
 
-    private void curve(StringBuilder html, Figure figure) {
-        Map<Contestant, NavigableMap<Double, Series>> curves = curves(figure);
+    private void curve(StringBuilder html, ReportMetric figure) {
+        Map<Implementation, NavigableMap<Double, Series>> curves = curves(figure);
         html.append(format("<figure><figcaption>%s (%s)</figcaption>", escape(figure.title()), figure.unit()))
                 .append(new CurvePlot(figure, curves).svg());
         String note = notes.get(figure.key());
@@ -172,11 +172,11 @@ final class Page {
         }
     }
 
-    private boolean isMeasured(Figure figure) {
+    private boolean isMeasured(ReportMetric figure) {
         return !places(figure).isEmpty();
     }
 
-    private List<Double> places(Figure figure) {
+    private List<Double> places(ReportMetric figure) {
         return outcomes.stream()
                 .flatMap(outcome -> outcome.values().stream())
                 .filter(value -> value.figure() == figure)
@@ -186,9 +186,9 @@ final class Page {
                 .toList();
     }
 
-    private Map<Contestant, Series> series(Figure figure, double at) {
-        Map<Contestant, Series> all = new EnumMap<>(Contestant.class);
-        for (Contestant contestant : Contestant.values()) {
+    private Map<Implementation, Series> series(ReportMetric figure, double at) {
+        Map<Implementation, Series> all = new EnumMap<>(Implementation.class);
+        for (Implementation contestant : Implementation.values()) {
             Series series = Series.of(outcomes, figure, contestant, at);
             if (!series.isEmpty()) {
                 all.put(contestant, series);

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Runs the experiments that a report still lacks, and rewrites the HTML page after each one. */
 public final class ReportRun {
     private final Settings settings;
-    private final Store store;
+    private final ResultStore store;
     private final Consumer<String> progress;
 
     /**
@@ -53,7 +53,7 @@ public final class ReportRun {
      */
     public ReportRun(Settings settings, Consumer<String> progress) throws IOException {
         this.settings = settings;
-        this.store = new Store(settings.directory().resolve("results"));
+        this.store = new ResultStore(settings.directory().resolve("results"));
         this.progress = progress;
     }
 
@@ -70,11 +70,11 @@ public final class ReportRun {
                 if (!isWanted(experiment, run)) {
                     continue;
                 }
-                List<Contestant> order = new ArrayList<>(experiment.of());
+                List<Implementation> order = new ArrayList<>(experiment.of());
                 if (run % 2 == 0) {
                     Collections.reverse(order);
                 }
-                for (Contestant contestant : order) {
+                for (Implementation contestant : order) {
                     if (isHere(contestant) && !store.has(experiment.name(), contestant, run, settings.isQuick())) {
                         broken += measure(experiment, contestant, run) ? 0 : 1;
                         writePage();
@@ -90,7 +90,7 @@ public final class ReportRun {
         return Stream.of(
                         LoadExperiments.all(),
                         EtcdExperiments.all(etcd),
-                        CrowdExperiments.all(),
+                        ManyClientsExperiments.all(),
                         TreeExperiments.all(),
                         CurveExperiments.all())
                 .flatMap(List::stream)
@@ -109,16 +109,16 @@ public final class ReportRun {
         };
     }
 
-    private boolean isHere(Contestant contestant) {
-        return contestant == Contestant.ETCD
+    private boolean isHere(Implementation contestant) {
+        return contestant == Implementation.ETCD
                 ? settings.flavours().size() == Flavour.values().length && EtcdEnsemble.isInstalled(settings.etcd())
                 : settings.flavours().contains(contestant.flavour());
     }
 
-    private boolean measure(Experiment experiment, Contestant contestant, int run) throws IOException {
+    private boolean measure(Experiment experiment, Implementation contestant, int run) throws IOException {
         progress.accept("run " + run + ", " + experiment.name() + ", " + contestant.label());
         Path data = Files.createTempDirectory(settings.dataDirectory(), "report");
-        Site site = new Site(data, contestant, settings.isQuick());
+        ExperimentContext site = new ExperimentContext(data, contestant, settings.isQuick());
         Instant started = Instant.now();
         double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
         String failure = "";

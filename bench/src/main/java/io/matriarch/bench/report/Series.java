@@ -5,7 +5,7 @@ import java.util.List;
 
 /** All values of one metric at one x position for one implementation, with their median, minimum and maximum. */
 record Series(List<Value> values) {
-    static Series of(List<Outcome> outcomes, Figure figure, Contestant contestant, double at) {
+    static Series of(List<Outcome> outcomes, ReportMetric figure, Implementation contestant, double at) {
         return new Series(outcomes.stream()
                 .filter(outcome -> outcome.contestant() == contestant)
                 .flatMap(outcome -> outcome.values().stream())
@@ -33,11 +33,11 @@ record Series(List<Value> values) {
         return values.stream().mapToDouble(Value::value).max().orElse(Double.NaN);
     }
 
-    private static double median(double[] figures) {
-        Arrays.sort(figures);
-        int middle = figures.length / 2;
-        return figures.length == 0
+    private static double median(double[] samples) {
+        Arrays.sort(samples);
+        int middle = samples.length / 2;
+        return samples.length == 0
                 ? Double.NaN
-                : figures.length % 2 == 1 ? figures[middle] : (figures[middle - 1] + figures[middle]) / 2;
+                : samples.length % 2 == 1 ? samples[middle] : (samples[middle - 1] + samples[middle]) / 2;
     }
 }

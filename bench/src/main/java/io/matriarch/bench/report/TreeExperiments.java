@@ -3,8 +3,8 @@ package io.matriarch.bench.report;
 import io.matriarch.bench.ensemble.EnsembleProcess;
 import io.matriarch.bench.ensemble.ServerProcess;
 import io.matriarch.bench.load.OutageProbe;
-import io.matriarch.bench.load.Question;
-import io.matriarch.bench.load.RealShape;
+import io.matriarch.bench.load.RealisticTree;
+import io.matriarch.bench.load.RequestGenerator;
 import io.matriarch.bench.load.Swarm;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,45 +37,56 @@ final class TreeExperiments {
      * The metrics that receive the results for one tree.
      * @param at 0 for a table row, or the number of znodes for a curve
      */
-    record Shown(Figure restart, Figure memory, boolean isPauseShown, double at) {}
+    record TargetMetrics(ReportMetric restart, ReportMetric memory, boolean isPauseShown, double at) {}
 
     /** The requests of each writer: {@code top} once, and then {@code znodes}, which creates {@code each} znodes per request. */
-    private record Filling(Question top, Question znodes, int each) {}
+    private record Filling(RequestGenerator top, RequestGenerator znodes, int each) {}
 
     static List<Experiment> all() {
         return List.of(
                 Experiment.headline(
                         "tree-200k",
-                        site -> tree(site, 200_000, new Shown(Figure.RESTART_200K, Figure.ZNODE_BYTES, false, 0))),
+                        site -> tree(
+                                site,
+                                200_000,
+                                new TargetMetrics(ReportMetric.RESTART_200K, ReportMetric.ZNODE_BYTES, false, 0))),
                 Experiment.full(
                         "tree-1m",
-                        site -> tree(site, 1_000_000, new Shown(Figure.RESTART_1M, Figure.ZNODE_BYTES_1M, true, 0))),
+                        site -> tree(
+                                site,
+                                1_000_000,
+                                new TargetMetrics(ReportMetric.RESTART_1M, ReportMetric.ZNODE_BYTES_1M, true, 0))),
                 Experiment.full("tree-real", TreeExperiments::realShape));
     }
 
     /** Measures a tree with a few parents and znodes of 100 bytes. */
-    static void tree(Site site, int znodes, Shown shown) throws IOException {
+    static void tree(ExperimentContext site, int znodes, TargetMetrics shown) throws IOException {
         int each = Math.min(MULTI, Math.max(1, site.size(znodes) / PARENTS));
-        Question children = Question.createChildren("/tree", each, ZNODE_BYTES);
-        measure(site, znodes, new Filling(Question.createEach("/tree"), children, each), shown);
+        RequestGenerator children = RequestGenerator.createChildren("/tree", each, ZNODE_BYTES);
+        measure(site, znodes, new Filling(RequestGenerator.createEach("/tree"), children, each), shown);
     }
 
-    private static void realShape(Site site) throws IOException {
-        Filling filling = new Filling(RealShape.top(), new RealShape(PARENTS), RealShape.EACH);
-        measure(site, 1_000_000, filling, new Shown(Figure.RESTART_REAL, Figure.ZNODE_BYTES_REAL, false, 0));
+    private static void realShape(ExperimentContext site) throws IOException {
+        Filling filling = new Filling(RealisticTree.top(), new RealisticTree(PARENTS), RealisticTree.EACH);
+        measure(
+                site,
+                1_000_000,
+                filling,
+                new TargetMetrics(ReportMetric.RESTART_REAL, ReportMetric.ZNODE_BYTES_REAL, false, 0));
     }
 
     /** Fills a server and restarts it twice. It writes a snapshot after the first restart and loads it in the second. */
-    private static void measure(Site site, int znodes, Filling filling, Shown shown) throws IOException {
+    private static void measure(ExperimentContext site, int znodes, Filling filling, TargetMetrics shown)
+            throws IOException {
         int rounds = Math.max(1, site.size(znodes) / (PARENTS * filling.each()));
         int heapMegabytes = Math.max(LoadExperiments.HEAP_MEGABYTES, (int) (znodes / 1_000_000.0 * 1024));
         try (EnsembleProcess ensemble = site.start(site.options(1, heapMegabytes))) {
             ServerProcess server = ensemble.server(1);
             LiveMemory before = LiveMemory.of(server);
-            try (Swarm writers =
-                    new Swarm(Site.addresses(ensemble.servers()), PARENTS, LoadExperiments.BIG_BUFFER_BYTES)) {
-                writers.serve(filling.top(), 1, Site.BOUND);
-                writers.serve(filling.znodes(), rounds, Site.BOUND);
+            try (Swarm writers = new Swarm(
+                    ExperimentContext.addresses(ensemble.servers()), PARENTS, LoadExperiments.BIG_BUFFER_BYTES)) {
+                writers.serve(filling.top(), 1, ExperimentContext.BOUND);
+                writers.serve(filling.znodes(), rounds, ExperimentContext.BOUND);
             }
             LiveMemory after = LiveMemory.of(server);
             double created = (double) PARENTS * filling.each() * rounds;
@@ -85,15 +96,16 @@ final class TreeExperiments {
             Files.writeString(
                     server.directory().resolve("zoo.cfg"), "snapCount=" + SNAP_COUNT + "\n", StandardOpenOption.APPEND);
             server.start();
-            server.awaitServing(Site.BOUND);
+            server.awaitServing(ExperimentContext.BOUND);
             double pause = longestWaitDuringSnapshot(server);
             if (shown.isPauseShown()) {
-                site.add(Figure.SNAPSHOT_PAUSE, pause);
+                site.add(ReportMetric.SNAPSHOT_PAUSE, pause);
             }
 
             server.kill();
-            try (OutageProbe probe = new OutageProbe(null, Site.addresses(ensemble.servers()), 1)) {
-                Duration restart = probe.measure(server::start, Site.BOUND).ofServing();
+            try (OutageProbe probe = new OutageProbe(null, ExperimentContext.addresses(ensemble.servers()), 1)) {
+                Duration restart =
+                        probe.measure(server::start, ExperimentContext.BOUND).ofServing();
                 site.add(shown.restart(), shown.at(), LoadExperiments.millis(restart), 0);
             }
         }
@@ -102,9 +114,9 @@ final class TreeExperiments {
     /** Writes sequentially until a new snapshot is complete. The first writes are excluded, because they run on cold code. */
     private static double longestWaitDuringSnapshot(ServerProcess server) throws IOException {
         try (Swarm writer = new Swarm(List.of(server.clientAddress()), 1)) {
-            writer.serve(Question.create("/writer", 0), 1, Site.BOUND);
-            Question write = Question.write("/writer", 0);
-            writer.serve(write, WARM_UP_WRITES, Site.BOUND);
+            writer.serve(RequestGenerator.create("/writer", 0), 1, ExperimentContext.BOUND);
+            RequestGenerator write = RequestGenerator.write("/writer", 0);
+            writer.serve(write, WARM_UP_WRITES, ExperimentContext.BOUND);
             Set<Path> old = snapshots(server);
             long deadlineNanos = System.nanoTime() + BOUND_NANOS;
             double longest = 0;

@@ -19,8 +19,8 @@ public final class Soak {
 
     private final SoakSettings settings;
     private final Consumer<String> story;
-    private final Witness witness = new Witness();
-    private final List<Crew> crews = new ArrayList<>();
+    private final LeadershipChecker witness = new LeadershipChecker();
+    private final List<CandidateProcessHandle> crews = new ArrayList<>();
     private final long beganNanos = System.nanoTime();
 
     private Soak(SoakSettings settings, Consumer<String> story) {
@@ -51,7 +51,7 @@ public final class Soak {
             try {
                 return soak(ensemble, line, ports);
             } finally {
-                crews.forEach(Crew::close);
+                crews.forEach(CandidateProcessHandle::close);
             }
         }
     }
@@ -61,7 +61,7 @@ public final class Soak {
         for (int i = 0; i < settings.processes(); i++) {
             int share = settings.candidates() * (i + 1) / settings.processes()
                     - settings.candidates() * i / settings.processes();
-            Crew crew = new Crew("p" + (i + 1), share, settings, ports, witness);
+            CandidateProcessHandle crew = new CandidateProcessHandle("p" + (i + 1), share, settings, ports, witness);
             crews.add(crew);
             crew.start();
         }
@@ -70,10 +70,10 @@ public final class Soak {
                     + " candidates joined, or there is no leader; see the logs in " + settings.directory());
         }
         story.accept(settings.candidates() + " candidates joined, and one is the leader");
-        Crew.Size firstSize = crews.get(0).size();
+        CandidateProcessHandle.Size firstSize = crews.get(0).size();
         Optional<Footprint> firstServers = servers(ensemble);
-        Faults faults = new Faults(settings, ensemble, crews, witness, story);
-        faults.strikeUntil(System.nanoTime() + settings.duration().toNanos());
+        SoakFaultInjector faults = new SoakFaultInjector(settings, ensemble, crews, witness, story);
+        faults.injectUntil(System.nanoTime() + settings.duration().toNanos());
         story.accept("fault injection stopped");
         boolean isWhole = isWhole(line, settings.bound().multipliedBy(2).toNanos());
         long endNanos = System.nanoTime();
@@ -81,7 +81,7 @@ public final class Soak {
                 settings,
                 witness,
                 faults,
-                List.copyOf(Interregnum.between(witness.reigns(), faults.moments())),
+                List.copyOf(LeaderlessPeriod.between(witness.reigns(), faults.moments())),
                 endNanos,
                 isWhole,
                 line.size(),
@@ -94,8 +94,8 @@ public final class Soak {
     }
 
     /** Waits until all candidates have joined and one is the leader. Returns false on timeout. */
-    private boolean isWhole(CandidateCount line, long patienceNanos) throws InterruptedException {
-        long deadline = System.nanoTime() + patienceNanos;
+    private boolean isWhole(CandidateCount line, long timeoutNanos) throws InterruptedException {
+        long deadline = System.nanoTime() + timeoutNanos;
         while (line.size() != settings.candidates() || witness.leader().isEmpty()) {
             if (System.nanoTime() - deadline >= 0) {
                 return false;

@@ -164,7 +164,7 @@ public final class SoakCommand implements Callable<Integer> {
         });
         out.print(report.text());
         out.flush();
-        return report.isSound() ? 0 : 1;
+        return report.isPassed() ? 0 : 1;
     }
 
     private SoakSettings settings() throws IOException {

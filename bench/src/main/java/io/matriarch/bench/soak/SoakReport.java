@@ -20,13 +20,13 @@ import java.util.TreeMap;
  */
 public record SoakReport(
         SoakSettings settings,
-        Witness witness,
-        Faults faults,
-        List<Interregnum> interregna,
+        LeadershipChecker witness,
+        SoakFaultInjector faults,
+        List<LeaderlessPeriod> interregna,
         long endNanos,
         boolean isWhole,
         int lineSize,
-        Growth<Crew.Size> process,
+        Growth<CandidateProcessHandle.Size> process,
         Growth<Optional<Footprint>> servers) {
     /** The allowed growth in threads per process, for bounded pools that create their threads on demand. */
     private static final int MORE_THREADS = 12;
@@ -38,7 +38,7 @@ public record SoakReport(
     record Growth<T>(T before, T after) {}
 
     /** Returns whether all checks passed. */
-    public boolean isSound() {
+    public boolean isPassed() {
         return failures().isEmpty();
     }
 
@@ -47,7 +47,7 @@ public record SoakReport(
         List<String> failures = new ArrayList<>(witness.violations());
         failures.addAll(faults.ended());
         long bound = settings.bound().toNanos();
-        for (Interregnum each : interregna) {
+        for (LeaderlessPeriod each : interregna) {
             if (each.quietNanos() > bound) {
                 failures.add(String.format(
                         Locale.ROOT,
@@ -91,7 +91,7 @@ public record SoakReport(
     /** Returns a human-readable summary, which ends with the verdict. */
     public String text() {
         StringBuilder text = new StringBuilder();
-        List<Reign> reigns = witness.reigns();
+        List<LeadershipPeriod> reigns = witness.reigns();
         long changes = interregna.stream().filter(i -> !i.isSameCandidate()).count();
         line(text, "leaderships", "%d, including %d changes to another candidate", reigns.size(), changes);
         line(
@@ -136,7 +136,7 @@ public record SoakReport(
                         : servers.before().get() + "; then "
                                 + servers.after().map(Footprint::toString).orElse("?"));
         failures().forEach(failure -> text.append("FAILED: ").append(failure).append('\n'));
-        if (isSound()) {
+        if (isPassed()) {
             text.append("passed\n");
         }
         return text.toString();
@@ -149,9 +149,12 @@ public record SoakReport(
     }
 
     private String longest() {
-        long longest = interregna.stream().mapToLong(Interregnum::nanos).max().orElse(0);
-        long quiet =
-                interregna.stream().mapToLong(Interregnum::quietNanos).max().orElse(0);
+        long longest =
+                interregna.stream().mapToLong(LeaderlessPeriod::nanos).max().orElse(0);
+        long quiet = interregna.stream()
+                .mapToLong(LeaderlessPeriod::quietNanos)
+                .max()
+                .orElse(0);
         return String.format(
                 Locale.ROOT,
                 "longest %.3f s; longest with no fault starting or ending %.3f s (limit %.3f s)",
@@ -166,7 +169,7 @@ public record SoakReport(
      */
     private Map<String, List<Double>> gaps() {
         Map<String, List<Double>> gaps = new TreeMap<>();
-        for (Interregnum each : interregna) {
+        for (LeaderlessPeriod each : interregna) {
             if (each.disturbances() == 0) {
                 String reason = each.reason().isEmpty() ? "unknown reason" : each.reason();
                 gaps.computeIfAbsent(reason, r -> new ArrayList<>()).add(each.nanos() / 1e6);

@@ -29,10 +29,10 @@ class SwarmTest {
             InetSocketAddress server = ensemble.server(1).clientAddress();
             try (Swarm writer = new Swarm(List.of(server), 1, 64 * 1024);
                     Swarm swarm = new Swarm(List.of(server), CLIENTS)) {
-                writer.serve(Question.create("/crowd", 0), 1, BOUND);
-                writer.serve(Question.createEach("/tree"), 1, BOUND);
-                writer.serve(Question.createChildren("/tree", 50, 100), 4, BOUND);
-                swarm.serve(Question.join("/crowd"), 2, BOUND);
+                writer.serve(RequestGenerator.create("/crowd", 0), 1, BOUND);
+                writer.serve(RequestGenerator.createEach("/tree"), 1, BOUND);
+                writer.serve(RequestGenerator.createChildren("/tree", 50, 100), 4, BOUND);
+                swarm.serve(RequestGenerator.join("/crowd"), 2, BOUND);
                 String seen = FourLetterWord.ask(server, "mntr", BOUND);
                 assertThat(seen)
                         .contains("zk_ephemerals_count\t" + CLIENTS)
@@ -41,21 +41,22 @@ class SwarmTest {
                 // What a server begins with are 5 znodes and the root.
                 assertThat(seen).contains("zk_znode_count\t" + (5 + 2 + 200 + CLIENTS));
 
-                swarm.serve(Question.watch("/crowd"), 1, BOUND);
-                writer.serve(Question.write("/crowd", 0), 1, BOUND);
-                swarm.awaitHeard(1, BOUND);
+                swarm.serve(RequestGenerator.watch("/crowd"), 1, BOUND);
+                writer.serve(RequestGenerator.write("/crowd", 0), 1, BOUND);
+                swarm.awaitNotifications(1, BOUND);
 
                 swarm.leave();
-                swarm.serve(Question.join("/crowd"), 2, BOUND);
+                swarm.serve(RequestGenerator.join("/crowd"), 2, BOUND);
                 assertThat(FourLetterWord.ask(server, "mntr", BOUND)).contains("zk_ephemerals_count\t" + CLIENTS);
 
-                long answers = swarm.load(Question.syncAndRead("/crowd"), 1, Duration.ZERO, Duration.ofMillis(200))
+                long answers = swarm.load(
+                                RequestGenerator.syncAndRead("/crowd"), 1, Duration.ZERO, Duration.ofMillis(200))
                         .latencies()
                         .getTotalCount();
                 assertThat(answers).isPositive();
                 ShortSession.use(server, 1);
                 assertThat(FourLetterWord.ask(server, "mntr", BOUND)).contains("zk_ephemerals_count\t" + CLIENTS);
-                assertThatThrownBy(() -> swarm.serve(Question.read("/missing"), 1, BOUND))
+                assertThatThrownBy(() -> swarm.serve(RequestGenerator.read("/missing"), 1, BOUND))
                         .hasMessage("a request was refused with error -101");
             }
         }

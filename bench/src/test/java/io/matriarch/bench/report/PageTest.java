@@ -23,15 +23,15 @@ class PageTest {
                         "2 processors",
                         Map.of("curve-servers", "each follower forces its own log"),
                         List.of(
-                                outcome(Contestant.MATRIARCH, 1, "", value(Figure.WRITES, 0, 30_000)),
-                                outcome(Contestant.MATRIARCH, 2, "", value(Figure.WRITES, 0, 50_000)),
-                                outcome(Contestant.APACHE, 1, "", value(Figure.WRITES, 0, 10_000)),
+                                outcome(Implementation.MATRIARCH, 1, "", value(ReportMetric.WRITES, 0, 30_000)),
+                                outcome(Implementation.MATRIARCH, 2, "", value(ReportMetric.WRITES, 0, 50_000)),
+                                outcome(Implementation.APACHE, 1, "", value(ReportMetric.WRITES, 0, 10_000)),
                                 outcome(
-                                        Contestant.APACHE,
+                                        Implementation.APACHE,
                                         2,
                                         "",
-                                        value(Figure.CURVE_SERVERS, 1, 9_000),
-                                        value(Figure.CURVE_SERVERS, 3, 5_000))))
+                                        value(ReportMetric.CURVE_SERVERS, 1, 9_000),
+                                        value(ReportMetric.CURVE_SERVERS, 3, 5_000))))
                 .html();
         assertThat(html)
                 .contains("<b>40,000</b> /s <small>30,000 – 50,000, CPU 12.0 µs</small>")
@@ -46,9 +46,9 @@ class PageTest {
                         "2 processors",
                         Map.of(),
                         List.of(
-                                outcome(Contestant.MATRIARCH, 1, "", value(Figure.CURVE_SERVERS, 1, 9_000)),
-                                outcome(Contestant.APACHE, 1, "", value(Figure.CURVE_SERVERS, 1, 5_000)),
-                                outcome(Contestant.APACHE, 1, "", value(Figure.WRITES, 0, 5_000))))
+                                outcome(Implementation.MATRIARCH, 1, "", value(ReportMetric.CURVE_SERVERS, 1, 9_000)),
+                                outcome(Implementation.APACHE, 1, "", value(ReportMetric.CURVE_SERVERS, 1, 5_000)),
+                                outcome(Implementation.APACHE, 1, "", value(ReportMetric.WRITES, 0, 5_000))))
                 .pictures();
         assertThat(pictures).containsOnlyKeys("curve-servers");
         Element picture = DocumentBuilderFactory.newInstance()
@@ -65,10 +65,10 @@ class PageTest {
                         "<script>alert(1)</script>",
                         Map.of("curve-servers", "<b onclick='x'>"),
                         List.of(outcome(
-                                Contestant.APACHE,
+                                Implementation.APACHE,
                                 1,
                                 "<img src=x onerror=\"y\">",
-                                value(Figure.CURVE_SERVERS, 1, 9_000))))
+                                value(ReportMetric.CURVE_SERVERS, 1, 9_000))))
                 .html();
         assertThat(html)
                 .contains(
@@ -80,23 +80,23 @@ class PageTest {
 
     @Test
     void whatWasMeasuredIsKept_andWhatBrokeOffIsNot() throws IOException {
-        Store store = new Store(directory);
-        Outcome sound = outcome(Contestant.MATRIARCH, 1, "", value(Figure.CURVE_SERVERS, 3, 7));
+        ResultStore store = new ResultStore(directory);
+        Outcome sound = outcome(Implementation.MATRIARCH, 1, "", value(ReportMetric.CURVE_SERVERS, 3, 7));
         store.keep(sound);
-        store.keep(outcome(Contestant.APACHE, 1, "no leader"));
+        store.keep(outcome(Implementation.APACHE, 1, "no leader"));
 
         assertThat(store.all()).hasSize(2).contains(sound);
-        assertThat(store.has("some", Contestant.MATRIARCH, 1, false)).isTrue();
-        assertThat(store.has("some", Contestant.MATRIARCH, 1, true)).isFalse();
-        assertThat(store.has("some", Contestant.MATRIARCH, 2, false)).isFalse();
-        assertThat(store.has("some", Contestant.APACHE, 1, false)).isFalse();
+        assertThat(store.has("some", Implementation.MATRIARCH, 1, false)).isTrue();
+        assertThat(store.has("some", Implementation.MATRIARCH, 1, true)).isFalse();
+        assertThat(store.has("some", Implementation.MATRIARCH, 2, false)).isFalse();
+        assertThat(store.has("some", Implementation.APACHE, 1, false)).isFalse();
     }
 
-    private static Outcome outcome(Contestant contestant, int run, String failure, Value... values) {
+    private static Outcome outcome(Implementation contestant, int run, String failure, Value... values) {
         return new Outcome("some", contestant, run, false, "2026-01-01T00:00:00Z", 1, 0.5, List.of(values), failure);
     }
 
-    private static Value value(Figure figure, double at, double value) {
+    private static Value value(ReportMetric figure, double at, double value) {
         return new Value(figure, at, value, 12);
     }
 }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Adoption(
         Installation installation,
-        Surroundings around,
+        SystemSetup around,
         @Nullable RunningServer running,
         @Nullable Release release,
         ServerCheck check,
@@ -43,7 +43,7 @@ record Adoption(
     static Adoption of(Path directory, Path root, @Nullable Path script) throws NoInstallationException {
         Installation installation = Installation.in(directory);
         Path zooCfg = installation.zooCfg();
-        Surroundings around = Surroundings.of(root, zooCfg);
+        SystemSetup around = SystemSetup.of(root, zooCfg);
         RunningServer running = RunningServer.of(root.resolve("proc"), zooCfg);
         Map<String, String> properties = optionsOf(running, around).properties();
         ServerCheck check = ServerCheck.of(ConfigCheck.of(zooCfg, properties, installation.unwritten()));
@@ -51,7 +51,7 @@ record Adoption(
         return new Adoption(installation, around, running, release(installation, running, root), check, script, files);
     }
 
-    private static JvmOptions optionsOf(@Nullable RunningServer running, Surroundings around) {
+    private static JvmOptions optionsOf(@Nullable RunningServer running, SystemSetup around) {
         return running == null ? around.options() : running.options();
     }
 

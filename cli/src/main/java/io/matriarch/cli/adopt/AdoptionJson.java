@@ -35,9 +35,9 @@ final class AdoptionJson {
         CheckJson.strings(root.putArray("flags"), adoption.flags());
         ServerConfig config = adoption.check().config().config().orElse(null);
         if (config != null && obstacles.isEmpty()) {
-            MoveSteps steps = new MoveSteps(adoption, config);
-            write(root.putArray("steps"), adoption.isMoved() ? List.of() : steps.there());
-            write(root.putArray("back"), steps.back());
+            MigrationSteps steps = new MigrationSteps(adoption, config);
+            write(root.putArray("steps"), adoption.isMoved() ? List.of() : steps.migration());
+            write(root.putArray("back"), steps.rollback());
         }
         CheckJson.write(root.putObject("check"), adoption.check());
         return CheckJson.text(root);
@@ -47,7 +47,7 @@ final class AdoptionJson {
         return path == null ? null : path.toString();
     }
 
-    private static void write(ArrayNode array, List<MoveSteps.Step> steps) {
+    private static void write(ArrayNode array, List<MigrationSteps.Step> steps) {
         steps.forEach(step -> array.addObject().put("what", step.what()).put("command", step.command()));
     }
 }

@@ -37,13 +37,13 @@ final class AdoptionText {
         found(adoption, config);
         differences(adoption);
         if (config != null && obstacles.isEmpty()) {
-            MoveSteps steps = new MoveSteps(adoption, config);
+            MigrationSteps steps = new MigrationSteps(adoption, config);
             if (!adoption.isMoved()) {
                 text.title(config.isStandalone() ? "Steps:" : "Steps (one server at a time, the leader last):");
-                steps(steps.there());
+                steps(steps.migration());
             }
             text.title("To roll back at any time:");
-            steps(steps.back());
+            steps(steps.rollback());
         }
         out.flush();
     }
@@ -116,7 +116,7 @@ final class AdoptionText {
         out.println("  matriarch server --check " + adoption.installation().zooCfg());
     }
 
-    private void steps(List<MoveSteps.Step> steps) {
+    private void steps(List<MigrationSteps.Step> steps) {
         for (int i = 0; i < steps.size(); i++) {
             text.sentence((i + 1) + ". " + steps.get(i).what());
             String command = steps.get(i).command();

@@ -154,7 +154,7 @@ public final class CheckText {
                 Stream.of(text.split(" ")).mapToInt(String::length).max().orElse(0);
         if (INDENT.length() + head.length() < column && column + longestWord <= width) {
             String before = INDENT + head + " ".repeat(column - INDENT.length() - head.length());
-            Wrapping.behind(before, text, width).forEach(out::println);
+            Wrapping.withPrefix(before, text, width).forEach(out::println);
         } else {
             out.println(INDENT + head);
             wrapped(INDENT.repeat(3), text);

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.cli.contact.Credentials;
-import io.matriarch.cli.explain.Chronicle;
+import io.matriarch.cli.explain.ElectionHistory;
 import io.matriarch.server.http.BodyTooLargeException;
 import io.matriarch.server.http.HttpAnswer;
 import io.matriarch.server.http.HttpRequest;
@@ -39,13 +39,13 @@ final class Api {
     /** The parser also holds each string in UTF-16. */
     private static final int JSON_EXPANSION = 6;
 
-    private final Observation observation;
-    private final Callers callers;
+    private final EnsembleMonitor observation;
+    private final SessionPool callers;
     private final Clients clients;
     private final Candidates candidates;
     private final Streams streams;
     private final boolean mayWrite;
-    private final @Nullable Rehearsal playground;
+    private final @Nullable PlaygroundRunner playground;
     private final Znodes znodes = new Znodes();
     private final WriteLimit limit;
     private final Writes writes;
@@ -58,14 +58,14 @@ final class Api {
      * @param playground null if the playground is not available
      */
     Api(
-            Observation observation,
-            Callers callers,
+            EnsembleMonitor observation,
+            SessionPool callers,
             Clients clients,
             Candidates candidates,
             Streams streams,
             boolean mayWrite,
             WriteLimit limit,
-            @Nullable Rehearsal playground) {
+            @Nullable PlaygroundRunner playground) {
         this.playground = playground;
         this.observation = observation;
         this.callers = callers;
@@ -119,7 +119,7 @@ final class Api {
         if (what.equals("sessions") && request.method().equals("DELETE")) {
             return clients.end(credentials(request), parameter(request, "session", ""));
         }
-        try (Callers.Session session = callers.session(credentials(request))) {
+        try (SessionPool.Session session = callers.session(credentials(request))) {
             return writes.answer(session.client(), what, path, request, body);
         }
     }
@@ -134,7 +134,7 @@ final class Api {
         if (what.equals("events")) {
             return events(path, request);
         }
-        try (Callers.Session session = callers.session(reader(request))) {
+        try (SessionPool.Session session = callers.session(reader(request))) {
             return look(what, path, request, session.client());
         }
     }
@@ -173,7 +173,7 @@ final class Api {
     }
 
     private JsonNode play(HttpRequest request) throws ApiException {
-        Rehearsal place = playground;
+        PlaygroundRunner place = playground;
         if (place == null) {
             throw new ApiException(
                     403,
@@ -216,13 +216,13 @@ final class Api {
                 json(
                         request,
                         request.parameter("path") == null ? candidates.list(client) : candidates.at(client, path));
-            case "leader" -> leader(request, Line.readLeader(client, path), isRaw);
+            case "leader" -> leader(request, CandidateQueue.readLeader(client, path), isRaw);
             default -> throw new ApiException(404, "NOTHING_HERE", "unknown endpoint " + PREFIX + what);
         };
     }
 
     private JsonNode election(String id) throws ApiException {
-        Chronicle chronicle = observation.chronicle();
+        ElectionHistory chronicle = observation.chronicle();
         ObjectNode election = chronicle.election(id);
         if (election == null) {
             throw new ApiException(404, "NO_ELECTION", "election " + id + " was not found in any server's journal");
@@ -230,8 +230,8 @@ final class Api {
         return election;
     }
 
-    private HttpAnswer leader(HttpRequest request, Line line, boolean isRaw) throws ApiException {
-        Line.Candidate leader = line.leader();
+    private HttpAnswer leader(HttpRequest request, CandidateQueue line, boolean isRaw) throws ApiException {
+        CandidateQueue.Candidate leader = line.leader();
         if (leader == null) {
             throw new ApiException(404, "NO_LEADER", "there are no candidates under " + line.path());
         } else if (isRaw) {
@@ -246,7 +246,7 @@ final class Api {
 
     private List<Credentials> reader(HttpRequest request) throws ApiException {
         List<Credentials> own = credentials(request);
-        return own.isEmpty() ? callers.anybody() : own;
+        return own.isEmpty() ? callers.defaultCredentials() : own;
     }
 
     private static List<Credentials> credentials(HttpRequest request) throws ApiException {

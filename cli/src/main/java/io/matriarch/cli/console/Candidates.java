@@ -30,12 +30,12 @@ final class Candidates {
     /** Search results by session id, because ACLs give each caller a different view. */
     private final Map<Long, Found> found = new HashMap<>();
 
-    private final Map<String, Deque<Reign>> reigns = new LinkedHashMap<>();
+    private final Map<String, Deque<LeaderTerm>> reigns = new LinkedHashMap<>();
 
     private record Found(List<String> paths, boolean isWhole, long atNanos) {}
 
     /** The period in which a candidate was observed as the leader. */
-    private record Reign(String name, String session, long fromMillis, long toMillis) {}
+    private record LeaderTerm(String name, String session, long fromMillis, long toMillis) {}
 
     /** Returns all elections that {@code client} can read. */
     ObjectNode list(ZooKeeper client) throws KeeperException, InterruptedException {
@@ -44,7 +44,7 @@ final class Candidates {
         ArrayNode elections = root.putArray("elections");
         long dataBytes = 0;
         for (String path : here.paths()) {
-            Line line = lineOrNull(client, path);
+            CandidateQueue line = lineOrNull(client, path);
             if (line != null && line.isElection()) {
                 dataBytes += line.all().get(0).data().length();
                 if (dataBytes > ReadLimit.MAX_DATA_BYTES && !elections.isEmpty()) {
@@ -58,16 +58,16 @@ final class Candidates {
 
     /** Returns the election at {@code path}, even if it has no candidates. */
     ObjectNode at(ZooKeeper client, String path) throws KeeperException, InterruptedException {
-        Line line = Line.read(client, path);
+        CandidateQueue line = CandidateQueue.read(client, path);
         ObjectNode node = mapper.createObjectNode();
         one(node, line);
         line.into(node.putArray("line"));
         return node;
     }
 
-    private void one(ObjectNode node, Line line) {
+    private void one(ObjectNode node, CandidateQueue line) {
         note(line);
-        Line.Candidate leader = line.leader();
+        CandidateQueue.Candidate leader = line.leader();
         node.put("path", line.path()).put("candidates", line.size());
         if (leader == null) {
             node.putNull("leader");
@@ -76,7 +76,7 @@ final class Candidates {
         }
         ArrayNode seen = node.putArray("reigns");
         synchronized (reigns) {
-            for (Reign reign : reigns.getOrDefault(line.path(), new ArrayDeque<>())) {
+            for (LeaderTerm reign : reigns.getOrDefault(line.path(), new ArrayDeque<>())) {
                 seen.addObject()
                         .put("name", reign.name())
                         .put("session", reign.session())
@@ -86,21 +86,21 @@ final class Candidates {
         }
     }
 
-    private void note(Line line) {
-        Line.Candidate leader = line.leader();
+    private void note(CandidateQueue line) {
+        CandidateQueue.Candidate leader = line.leader();
         long now = System.currentTimeMillis();
         synchronized (reigns) {
             if (leader == null || (!reigns.containsKey(line.path()) && reigns.size() >= MAX_ELECTIONS)) {
                 return;
             }
-            Deque<Reign> past = reigns.computeIfAbsent(line.path(), none -> new ArrayDeque<>());
-            Reign last = past.peekLast();
+            Deque<LeaderTerm> past = reigns.computeIfAbsent(line.path(), none -> new ArrayDeque<>());
+            LeaderTerm last = past.peekLast();
             boolean isSame = last != null && last.name().equals(leader.name());
             if (isSame) {
                 past.removeLast();
             }
             String session = ZnodeJson.hex(leader.stat().getEphemeralOwner());
-            past.addLast(new Reign(leader.name(), session, last != null && isSame ? last.fromMillis() : now, now));
+            past.addLast(new LeaderTerm(leader.name(), session, last != null && isSame ? last.fromMillis() : now, now));
             if (past.size() > MAX_REIGNS) {
                 past.removeFirst();
             }
@@ -108,13 +108,13 @@ final class Candidates {
     }
 
     /** Polls the known elections, so that leader changes are recorded between API requests. */
-    void lookAgain(ZooKeeper client) throws InterruptedException, KeeperException {
+    void poll(ZooKeeper client) throws InterruptedException, KeeperException {
         List<String> paths;
         synchronized (reigns) {
             paths = List.copyOf(reigns.keySet());
         }
         for (String path : paths) {
-            Line line = lineOrNull(client, path);
+            CandidateQueue line = lineOrNull(client, path);
             if (line != null) {
                 note(line);
             }
@@ -127,10 +127,10 @@ final class Candidates {
         }
     }
 
-    private static @Nullable Line lineOrNull(ZooKeeper client, String path)
+    private static @Nullable CandidateQueue lineOrNull(ZooKeeper client, String path)
             throws KeeperException, InterruptedException {
         try {
-            return Line.readLeader(client, path);
+            return CandidateQueue.readLeader(client, path);
         } catch (KeeperException.NoNodeException | KeeperException.NoAuthException e) {
             return null;
         }
@@ -185,7 +185,7 @@ final class Candidates {
     private record Children(boolean areCandidates, int count, List<String> first) {
         static Children of(List<String> names) {
             return new Children(
-                    !Line.order(names).isEmpty(),
+                    !CandidateQueue.order(names).isEmpty(),
                     names.size(),
                     names.stream().sorted().limit(MAX_CHILDREN).toList());
         }

@@ -19,7 +19,7 @@ final class CatchUp {
     /** The maximum number of consecutive pauses without progress. */
     private static final int MAX_PAUSES = 200;
 
-    private final Past past;
+    private final ChangeLog past;
     private final Feed feed;
     private final List<Credentials> caller;
     private final HttpStream stream;
@@ -27,7 +27,7 @@ final class CatchUp {
     private int pauses;
     private volatile boolean isClosed;
 
-    CatchUp(Past past, Feed feed, List<Credentials> caller, HttpStream stream, Position from) {
+    CatchUp(ChangeLog past, Feed feed, List<Credentials> caller, HttpStream stream, Position from) {
         this.past = past;
         this.feed = feed;
         this.caller = caller;
@@ -71,7 +71,7 @@ final class CatchUp {
         StringBuilder text = new StringBuilder();
         if (page.start() != null) {
             // The requested position is no longer in the log. Continue with the oldest part that remains.
-            at = Past.behind(page.start());
+            at = ChangeLog.after(page.start());
             text.append(feed.gap(at));
         } else {
             pauses = page.next().equals(at) ? pauses + 1 : 0;
@@ -82,13 +82,13 @@ final class CatchUp {
         }
         boolean isWhole = page.isWhole();
         if (text.isEmpty()) {
-            goOn(isWhole);
+            proceed(isWhole);
         } else {
-            stream.send(text.toString(), () -> goOn(isWhole));
+            stream.send(text.toString(), () -> proceed(isWhole));
         }
     }
 
-    private void goOn(boolean isWhole) {
+    private void proceed(boolean isWhole) {
         if (isClosed || (isWhole && feed.join(stream, at))) {
             return;
         } else if (pauses == 0) {

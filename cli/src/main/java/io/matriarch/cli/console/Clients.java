@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.cli.contact.Address;
 import io.matriarch.cli.contact.Credentials;
-import io.matriarch.cli.ensemble.Outlook;
+import io.matriarch.cli.ensemble.EnsembleOverview;
 import io.matriarch.server.admin.PageServer;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,10 +29,10 @@ final class Clients {
 
     private static final int MAX_WATCHES = 1000;
 
-    private final Observation observation;
+    private final EnsembleMonitor observation;
     private final @Nullable PageServer server;
     private final JsonMapper mapper = new JsonMapper();
-    private final Fresh<List<Client>> clients = new Fresh<>(2_000, this::read);
+    private final CachedValue<List<Client>> clients = new CachedValue<>(2_000, this::read);
     private Map<String, Client> before = Map.of();
     private List<String> untold = List.of();
     private Map<String, List<String>> ephemerals = Map.of();
@@ -50,13 +50,13 @@ final class Clients {
     }
 
     /** Creates the list. {@code server} is the server that hosts the console, or null for a standalone console. */
-    Clients(Observation observation, @Nullable PageServer server) {
+    Clients(EnsembleMonitor observation, @Nullable PageServer server) {
         this.observation = observation;
         this.server = server;
     }
 
     private List<Client> read() throws ApiException {
-        Outlook outlook = observation.outlook();
+        EnsembleOverview outlook = observation.outlook();
         List<Client> found = new ArrayList<>();
         List<String> silent = new ArrayList<>();
         Map<String, List<String>> owned = null;
@@ -170,7 +170,7 @@ final class Clients {
     private void watches(ObjectNode node, Client client) {
         List<String> paths = null;
         if (server != null) {
-            paths = Past.await(server.watchesOf(Past.number(client.session())), null);
+            paths = ChangeLog.await(server.watchesOf(ChangeLog.parseSessionId(client.session())), null);
         }
         String answer = paths == null ? observation.ask(Address.parse(client.server()), "wchc") : null;
         if (answer != null && !answer.contains("not in the whitelist")) {
@@ -197,7 +197,8 @@ final class Clients {
         } else if (!session.matches("0x[0-9a-f]{1,16}")) {
             throw ApiException.badRequest("session must be a hexadecimal id, such as 0x100001234560000");
         }
-        PageServer.End end = Past.await(server.endSession(Past.proofs(caller), Past.number(session)), null);
+        PageServer.End end =
+                ChangeLog.await(server.endSession(ChangeLog.proofs(caller), ChangeLog.parseSessionId(session)), null);
         if (end == null) {
             throw new ApiException(503, "NO_SERVER", "the server did not respond in time");
         }

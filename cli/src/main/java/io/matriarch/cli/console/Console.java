@@ -30,12 +30,12 @@ public final class Console implements HttpHandler, AutoCloseable {
     private static final int THREADS = 8;
     private static final int MAX_WAITING = 64;
     private static final int TICK_SECONDS = 10;
-    private static final long ATTENTION_NANOS = TimeUnit.HOURS.toNanos(1);
+    private static final long POLL_AFTER_REQUEST_NANOS = TimeUnit.HOURS.toNanos(1);
 
-    private final Guard guard;
+    private final RequestFilter guard;
     private final Assets assets = new Assets();
-    private final Observation observation;
-    private final Callers callers;
+    private final EnsembleMonitor observation;
+    private final SessionPool callers;
     private final Candidates candidates = new Candidates();
     private final Streams streams;
     private final Api api;
@@ -66,14 +66,14 @@ public final class Console implements HttpHandler, AutoCloseable {
             List<Address> servers,
             String name,
             String prefix,
-            Guard guard,
+            RequestFilter guard,
             boolean mayWrite,
             @Nullable PageServer server) {
         this.guard = guard;
         this.prefix = prefix;
-        this.observation = new Observation(network, servers, name);
-        this.callers = new Callers(servers, network.access());
-        this.streams = new Streams(callers, observation, workers, server == null ? null : new Past(server));
+        this.observation = new EnsembleMonitor(network, servers, name);
+        this.callers = new SessionPool(servers, network.access());
+        this.streams = new Streams(callers, observation, workers, server == null ? null : new ChangeLog(server));
         this.api = new Api(
                 observation,
                 callers,
@@ -82,7 +82,7 @@ public final class Console implements HttpHandler, AutoCloseable {
                 streams,
                 mayWrite,
                 server == null ? WriteLimit.ofThisProcess() : new WriteLimit(server.maxRequestBytes(), true),
-                prefix.isEmpty() ? new Rehearsal() : null);
+                prefix.isEmpty() ? new PlaygroundRunner() : null);
         workers.allowCoreThreadTimeOut(true);
         clock.scheduleWithFixedDelay(this::tick, 0, TICK_SECONDS, TimeUnit.SECONDS);
         clock.scheduleWithFixedDelay(this::followElections, 1, 1, TimeUnit.SECONDS);
@@ -104,7 +104,7 @@ public final class Console implements HttpHandler, AutoCloseable {
         return api.body(what, request)
                 .thenCompose(bytes -> CompletableFuture.supplyAsync(() -> look(what, request, bytes), workers))
                 .exceptionally(this::failure)
-                .thenApply(Guard::sealed);
+                .thenApply(RequestFilter::withSecurityHeaders);
     }
 
     private HttpAnswer look(String what, HttpRequest request, Bytes body) {
@@ -139,7 +139,7 @@ public final class Console implements HttpHandler, AutoCloseable {
     }
 
     private static CompletableFuture<HttpAnswer> done(HttpAnswer answer) {
-        return CompletableFuture.completedFuture(Guard.sealed(answer));
+        return CompletableFuture.completedFuture(RequestFilter.withSecurityHeaders(answer));
     }
 
     private void followElections() {
@@ -153,15 +153,15 @@ public final class Console implements HttpHandler, AutoCloseable {
     /** Releases idle resources and collects the samples for the charts of the last hour. */
     private void tick() {
         streams.tidy();
-        callers.tidy();
-        if (System.nanoTime() - askedNanos > ATTENTION_NANOS) {
+        callers.closeIdle();
+        if (System.nanoTime() - askedNanos > POLL_AFTER_REQUEST_NANOS) {
             return;
         }
         try {
             observation.sample();
             if (!candidates.isEmpty()) {
-                try (Callers.Session session = callers.session(callers.anybody())) {
-                    candidates.lookAgain(session.client());
+                try (SessionPool.Session session = callers.session(callers.defaultCredentials())) {
+                    candidates.poll(session.client());
                 }
             }
         } catch (ApiException | KeeperException e) {

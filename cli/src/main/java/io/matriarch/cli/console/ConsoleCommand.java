@@ -97,7 +97,7 @@ public final class ConsoleCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "Missing required option --servers");
         }
         String password = secret("--password", passwordSource);
-        boolean isLocal = Guard.isLoopback(address);
+        boolean isLocal = RequestFilter.isLoopback(address);
         if (!isLocal && password == null && keyStore == null) {
             throw new ParameterException(
                     spec.commandLine(),
@@ -107,7 +107,7 @@ public final class ConsoleCommand implements Callable<Integer> {
         HttpServer http = new HttpServer("matriarch-console-http");
         String title = name == null ? servers.named().get(0).toString() : name;
         try (Console console = new Console(
-                network, servers.named(), title, "", new Guard(keyStore != null, password), mayWrite, null)) {
+                network, servers.named(), title, "", new RequestFilter(keyStore != null, password), mayWrite, null)) {
             HttpPort where = new HttpPort("console port", address, port, HttpPort.DEFAULT_IDLE_MILLIS, gate());
             int bound = http.listen(where, console).join().getPort();
             tell(new HostPort(address, bound), password != null);
@@ -124,7 +124,7 @@ public final class ConsoleCommand implements Callable<Integer> {
     private void tell(HostPort where, boolean hasPassword) {
         PrintWriter out = spec.commandLine().getOut();
         out.println((keyStore == null ? "http://" : "https://") + where + "/");
-        if (!Guard.isLoopback(address)) {
+        if (!RequestFilter.isLoopback(address)) {
             out.println("The console is reachable from the network: "
                     + (hasPassword
                             ? "anyone with the password can read all data"

@@ -31,10 +31,10 @@ final class Feed implements Watcher {
     private static final int MAX_KEPT = 10_000;
     private static final int MAX_KEPT_BESIDE_LOG = 1_000;
 
-    private final Callers.Session session;
+    private final SessionPool.Session session;
     private final List<Credentials> caller;
     private final String path;
-    private final @Nullable Past past;
+    private final @Nullable ChangeLog past;
     private final JsonMapper mapper = new JsonMapper();
     private final RecentEvents kept;
     /** With the position at which each joined. A listener that comes from another server can be ahead of this feed. */
@@ -42,18 +42,22 @@ final class Feed implements Watcher {
 
     private final List<Runnable> tasks = new ArrayList<>();
     /** All listeners have been sent every event up to this position. */
-    private Position last = Past.behind(Zxid.ZERO);
+    private Position last = ChangeLog.after(Zxid.ZERO);
     /** The position of the last received event, whether or not it was sent. */
     private Position newest = last;
     /** All events after this position are buffered; null if unknown. */
     private @Nullable Position keptFrom;
 
-    private boolean isCut;
+    private boolean isDisconnected;
     private boolean isOver;
 
     /** Takes ownership of {@code session} and closes it with the feed. */
     private Feed(
-            Callers.Session session, List<Credentials> caller, String path, @Nullable Past past, AtomicLong freeBytes) {
+            SessionPool.Session session,
+            List<Credentials> caller,
+            String path,
+            @Nullable ChangeLog past,
+            AtomicLong freeBytes) {
         this.kept = new RecentEvents(past == null ? MAX_KEPT : MAX_KEPT_BESIDE_LOG, freeBytes);
         this.session = session;
         this.caller = caller;
@@ -63,12 +67,16 @@ final class Feed implements Watcher {
 
     /** Opens a feed. {@code freeBytes} is the remaining memory budget that all feeds share for recent events. */
     static Feed open(
-            Callers.Session session, List<Credentials> caller, String path, @Nullable Past past, AtomicLong freeBytes)
+            SessionPool.Session session,
+            List<Credentials> caller,
+            String path,
+            @Nullable ChangeLog past,
+            AtomicLong freeBytes)
             throws KeeperException, InterruptedException {
         Feed feed = new Feed(session, caller, path, past, freeBytes);
         session.client().addWatch(path, feed, AddWatchMode.PERSISTENT_RECURSIVE);
         if (past != null) {
-            Position now = Past.await(past.now(), null);
+            Position now = ChangeLog.await(past.now(), null);
             synchronized (feed) {
                 feed.keptFrom = now;
             }
@@ -93,7 +101,7 @@ final class Feed implements Watcher {
     String event(Change change) {
         Position place = new Position(change.zxid(), change.index() + 1);
         return event(
-                Past.id(place),
+                ChangeLog.id(place),
                 change.kind().name().toLowerCase(Locale.ROOT),
                 mapper.createObjectNode()
                         .put("path", change.path())
@@ -107,17 +115,19 @@ final class Feed implements Watcher {
     String begin(String from, @Nullable Position place, @Nullable String why) {
         ObjectNode node = mapper.createObjectNode().put("path", path).put("from", from);
         return event(
-                place == null ? null : Past.id(place), "begin", (why == null ? node : node.put("why", why)).toString());
+                place == null ? null : ChangeLog.id(place),
+                "begin",
+                (why == null ? node : node.put("why", why)).toString());
     }
 
     /** Formats an event that says events may be missing. The stream continues at {@code to}, or from now if that is null. */
     String gap(@Nullable Position to) {
         return event(
-                to == null ? null : Past.id(to),
+                to == null ? null : ChangeLog.id(to),
                 "gap",
                 mapper.createObjectNode()
                         .put("path", path)
-                        .put("from", to == null ? "now" : Past.id(to))
+                        .put("from", to == null ? "now" : ChangeLog.id(to))
                         .toString());
     }
 
@@ -125,7 +135,7 @@ final class Feed implements Watcher {
 
     /** Adds a listener. If the event {@code lastId} is still buffered, first sends the events after it. */
     synchronized void add(HttpStream stream, @Nullable String lastId) {
-        Position from = lastId == null ? null : Past.behind(lastId);
+        Position from = lastId == null ? null : ChangeLog.after(lastId);
         boolean isKnown =
                 kept.entries().stream().anyMatch(event -> event.place().equals(from));
         boolean isLost = lastId != null && !isKnown && !lastId.equals("now");
@@ -146,7 +156,7 @@ final class Feed implements Watcher {
         if (isOver) {
             stream.end();
             return true;
-        } else if (!isCut) {
+        } else if (!isDisconnected) {
             Position whole = keptFrom;
             if (whole == null || whole.zxid().isAfter(from.zxid())) {
                 return false;
@@ -199,9 +209,9 @@ final class Feed implements Watcher {
         String text = event(change);
         Position gone = kept.add(new RecentEvents.Entry(newest, text));
         if (gone != null) {
-            keptFrom = keptFrom != null && isAfter(gone, keptFrom) ? Past.behind(gone.zxid()) : keptFrom;
+            keptFrom = keptFrom != null && isAfter(gone, keptFrom) ? ChangeLog.after(gone.zxid()) : keptFrom;
         }
-        if (isCut && keptFrom != null) {
+        if (isDisconnected && keptFrom != null) {
             return; // listeners must first receive the events missed during the disconnection
         }
         last = newest;
@@ -230,15 +240,15 @@ final class Feed implements Watcher {
     /** Handles connection changes. Watches miss events while disconnected, so the feed replays them from the log or sends a gap. */
     private void stateChanged(Event.KeeperState state) {
         if (state == Event.KeeperState.Disconnected) {
-            isCut = true;
+            isDisconnected = true;
             kept.clear();
         } else if (state == Event.KeeperState.Expired || state == Event.KeeperState.Closed) {
             isOver = true;
             List.copyOf(listeners.keySet()).forEach(HttpStream::end);
-        } else if (isCut && keptFrom != null) {
+        } else if (isDisconnected && keptFrom != null) {
             afterAnswer(this::watchesAgain);
-        } else if (isCut) {
-            isCut = false;
+        } else if (isDisconnected) {
+            isDisconnected = false;
             listeners.keySet().forEach(stream -> stream.send(gap(null)));
             List.copyOf(tasks).forEach(Runnable::run);
         }
@@ -262,17 +272,17 @@ final class Feed implements Watcher {
 
     @SuppressWarnings("FutureReturnValueIgnored") // the next connection or mark retries
     private void watchesAgain() {
-        Past log = past;
+        ChangeLog log = past;
         if (log != null) {
-            log.now().thenAccept(now -> goOn(log, now));
+            log.now().thenAccept(now -> resume(log, now));
         }
     }
 
-    private synchronized void goOn(Past log, Position now) {
-        if (!isCut) {
+    private synchronized void resume(ChangeLog log, Position now) {
+        if (!isDisconnected) {
             return;
         }
-        isCut = false;
+        isDisconnected = false;
         keptFrom = now;
         Map<HttpStream, Position> missing = new LinkedHashMap<>(listeners);
         listeners.clear();
@@ -290,12 +300,12 @@ final class Feed implements Watcher {
     }
 
     private synchronized void marked(Position now) {
-        if (isCut) {
+        if (isDisconnected) {
             watchesAgain();
         } else if (isAfter(now, last)) {
             last = now;
             // A browser stores an id without data but does not dispatch an event.
-            sendToThoseBefore(now, "id: " + Past.id(now) + "\n\n");
+            sendToThoseBefore(now, "id: " + ChangeLog.id(now) + "\n\n");
         }
         List.copyOf(listeners.entrySet()).stream()
                 .filter(listener -> isAfter(listener.getValue(), now))
@@ -308,7 +318,7 @@ final class Feed implements Watcher {
      */
     @SuppressWarnings("FutureReturnValueIgnored") // the next mark retries
     void verifyPosition(HttpStream stream, Position position) {
-        Past log = past;
+        ChangeLog log = past;
         if (log != null) {
             session.client()
                     .sync(
@@ -323,7 +333,7 @@ final class Feed implements Watcher {
     }
 
     private synchronized void rewind(HttpStream stream, Position position, Position now) {
-        if (isAfter(position, now) && !isCut && position.equals(listeners.get(stream))) {
+        if (isAfter(position, now) && !isDisconnected && position.equals(listeners.get(stream))) {
             Position resumed = isAfter(last, now) ? last : now;
             listeners.put(stream, resumed);
             stream.send(gap(resumed));

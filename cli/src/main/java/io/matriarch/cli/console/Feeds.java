@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 final class Feeds {
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-    private final Callers callers;
-    private final @Nullable Past past;
+    private final SessionPool callers;
+    private final @Nullable ChangeLog past;
     private final int capacity;
     private final AtomicLong freeEventBytes =
             new AtomicLong(Runtime.getRuntime().maxMemory() / 32);
@@ -58,7 +58,7 @@ final class Feeds {
      * @param past null if there is no log to read
      * @param capacity more than the number of streams that can be open at once
      */
-    Feeds(Callers callers, @Nullable Past past, int capacity) {
+    Feeds(SessionPool callers, @Nullable ChangeLog past, int capacity) {
         this.callers = callers;
         this.past = past;
         this.capacity = capacity;
@@ -77,7 +77,7 @@ final class Feeds {
                         .min(Comparator.comparingLong(idle -> idle.releasedNanos))
                         .ifPresent(oldest -> closeIf(oldest::equals));
             }
-            Callers.Session session = callers.session(caller);
+            SessionPool.Session session = callers.session(caller);
             try {
                 slot = new Slot(Feed.open(session, caller, path, past, freeEventBytes));
             } catch (KeeperException | InterruptedException e) {

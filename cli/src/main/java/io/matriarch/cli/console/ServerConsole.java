@@ -26,7 +26,7 @@ public final class ServerConsole implements AdminPage {
                 List.of(new Address(here.host(), here.port())),
                 here.toString(),
                 prefix,
-                new Guard(isTls, settings.password()),
+                new RequestFilter(isTls, settings.password()),
                 settings.mayWrite(),
                 server);
         return new Open() {

@@ -27,9 +27,9 @@ final class Streams {
 
     private static final String TYPE = "text/event-stream";
 
-    private final Observation observation;
+    private final EnsembleMonitor observation;
     private final Executor workers;
-    private final @Nullable Past past;
+    private final @Nullable ChangeLog past;
     private final JsonMapper mapper = new JsonMapper();
     private final Feeds feeds;
     private final Semaphore freeStreams = new Semaphore(MAX_STREAMS);
@@ -43,7 +43,7 @@ final class Streams {
      * @param workers runs tasks that may block on the servers
      * @param past null if no transaction log is available
      */
-    Streams(Callers callers, Observation observation, Executor workers, @Nullable Past past) {
+    Streams(SessionPool callers, EnsembleMonitor observation, Executor workers, @Nullable ChangeLog past) {
         this.past = past;
         this.feeds = new Feeds(callers, past, MAX_FEEDS);
         callers.whenFull(feeds::closeIdle);
@@ -97,8 +97,8 @@ final class Streams {
     HttpAnswer changes(List<Credentials> caller, String path, @Nullable String lastId, boolean isChoice)
             throws ApiException, KeeperException, InterruptedException {
         return stream(caller, path, feed -> {
-            Past log = past;
-            Position now = log == null ? null : Past.await(log.now(), null);
+            ChangeLog log = past;
+            Position now = log == null ? null : ChangeLog.await(log.now(), null);
             if (log != null && now != null) {
                 return sinceThen(
                         log, feed, caller, lastId == null || lastId.equals("now") ? null : lastId, now, isChoice);
@@ -111,13 +111,13 @@ final class Streams {
     }
 
     private Consumer<HttpStream> sinceThen(
-            Past log, Feed feed, List<Credentials> caller, @Nullable String lastId, Position now, boolean isChoice)
+            ChangeLog log, Feed feed, List<Credentials> caller, @Nullable String lastId, Position now, boolean isChoice)
             throws ApiException {
-        Position from = lastId == null ? now : Past.behind(lastId);
+        Position from = lastId == null ? now : ChangeLog.after(lastId);
         if (from == null) {
             throw ApiException.badRequest("from must be a zxid such as 0x500000003, or the id of an event");
         }
-        ChangeHistory.Page first = Past.await(log.changes(caller, feed.path(), from), null);
+        ChangeHistory.Page first = ChangeLog.await(log.changes(caller, feed.path(), from), null);
         if (first == null) {
             throw new ApiException(503, "NO_LOG", "cannot read the transaction log; see the server's log for details");
         } else if (first.start() != null && isChoice) {
@@ -176,8 +176,8 @@ final class Streams {
             isDue.set(false);
             ObjectNode node = mapper.createObjectNode().put("path", path);
             try {
-                Line line = Line.readLeader(feed.client(), path);
-                Line.Candidate leader = line.leader();
+                CandidateQueue line = CandidateQueue.readLeader(feed.client(), path);
+                CandidateQueue.Candidate leader = line.leader();
                 if (leader != null) {
                     line.into(node.putObject("leader"), leader);
                 }

@@ -29,7 +29,7 @@ import org.apache.zookeeper.proto.SetDataRequest;
 /** Handles the API's write requests. Updates and deletes carry the expected version to prevent lost updates; -1 matches any version. */
 final class Writes {
     /** This many operations fit into one transaction with the server's default limits. */
-    private static final int MAX_TOGETHER = 1000;
+    private static final int MAX_MULTI_OPS = 1000;
 
     private static final int MAX_DELETED = 100_000;
 
@@ -52,7 +52,7 @@ final class Writes {
             throws ApiException, KeeperException, InterruptedException {
         String method = request.method();
         if (what.equals("multi") && method.equals("POST")) {
-            return together(client, body);
+            return multi(client, body);
         } else if (what.equals("acl") && method.equals("PUT")) {
             List<ACL> acl = JsonList.parse(body, MAX_ACL_ENTRIES, ACL_FIELDS, Writes::acl);
             int version = version(request);
@@ -137,7 +137,7 @@ final class Writes {
         long batchBytes = 0;
         for (int i = all.size() - 1; i >= 0; i--) {
             int opBytes = DELETE_OVERHEAD_BYTES + all.get(i).getBytes(StandardCharsets.UTF_8).length;
-            if (ops.size() == MAX_TOGETHER || (!ops.isEmpty() && batchBytes + opBytes > limit.maxBytes())) {
+            if (ops.size() == MAX_MULTI_OPS || (!ops.isEmpty() && batchBytes + opBytes > limit.maxBytes())) {
                 client.multi(ops);
                 ops.clear();
                 batchBytes = 0;
@@ -151,11 +151,10 @@ final class Writes {
 
     // --- multi ---
 
-    private ObjectNode together(ZooKeeper client, Bytes body)
-            throws ApiException, KeeperException, InterruptedException {
-        List<Op> ops = JsonList.parse(body, MAX_TOGETHER, OP_FIELDS, Writes::op);
+    private ObjectNode multi(ZooKeeper client, Bytes body) throws ApiException, KeeperException, InterruptedException {
+        List<Op> ops = JsonList.parse(body, MAX_MULTI_OPS, OP_FIELDS, Writes::op);
         if (ops.isEmpty()) {
-            throw ApiException.badRequest("the body must be a list of 1 to " + MAX_TOGETHER + " operations");
+            throw ApiException.badRequest("the body must be a list of 1 to " + MAX_MULTI_OPS + " operations");
         }
         ObjectNode root = mapper.createObjectNode();
         ArrayNode results = root.putArray("results");

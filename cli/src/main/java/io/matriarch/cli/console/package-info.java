@@ -1,8 +1,8 @@
 /**
  * {@code matriarch console}: a web UI and an HTTP API for an ensemble.
  *
- * <p>{@link io.matriarch.cli.console.Console} handles HTTP requests after {@link io.matriarch.cli.console.Guard} has checked them. {@link
- * io.matriarch.cli.console.Api} gets server status from {@link io.matriarch.cli.console.Observation}, and reads znodes through a session
+ * <p>{@link io.matriarch.cli.console.Console} handles HTTP requests after {@link io.matriarch.cli.console.RequestFilter} has checked them. {@link
+ * io.matriarch.cli.console.Api} gets server status from {@link io.matriarch.cli.console.EnsembleMonitor}, and reads znodes through a session
  * with the caller's credentials. The web page is in the resources.
  *
  * <p>Source: docs/console.md. May use: server.http, cli.contact, cli.ensemble, cli.explain, ZooKeeper's client.

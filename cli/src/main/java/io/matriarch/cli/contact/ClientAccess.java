@@ -19,7 +19,7 @@ public record ClientAccess(ZKClientConfig settings, List<Credentials> credential
     }
 
     /** Returns whether the client is anonymous, so that authentication cannot fail. */
-    public boolean isAnybody() {
+    public boolean isAnonymous() {
         return credentials.isEmpty() && settings.getJaasConfKey() == null;
     }
 
@@ -29,7 +29,7 @@ public record ClientAccess(ZKClientConfig settings, List<Credentials> credential
     }
 
     /** Authenticates {@code client} on its current connection and all later ones. */
-    public void present(ZooKeeper client) {
+    public void authenticate(ZooKeeper client) {
         credentials.forEach(one -> client.addAuthInfo(one.scheme(), one.secret().toByteArray()));
     }
 

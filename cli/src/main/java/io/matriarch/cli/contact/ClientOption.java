@@ -1,7 +1,7 @@
 package io.matriarch.cli.contact;
 
 import io.matriarch.candidate.TlsSocket;
-import io.matriarch.storage.SavedText;
+import io.matriarch.storage.TextFileDecoder;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -100,10 +100,11 @@ public final class ClientOption {
     private static Properties lines(Path file) {
         try {
             Properties lines = new Properties();
-            lines.load(new StringReader(SavedText.decode(Files.readAllBytes(file), StandardCharsets.UTF_8)));
+            lines.load(new StringReader(TextFileDecoder.decode(Files.readAllBytes(file), StandardCharsets.UTF_8)));
             return lines;
         } catch (IOException e) {
-            throw new IllegalArgumentException("--client-configuration " + file + ": " + SavedText.whyUnread(e), e);
+            throw new IllegalArgumentException(
+                    "--client-configuration " + file + ": " + TextFileDecoder.describeReadError(e), e);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("--client-configuration " + file + ": " + e.getMessage(), e);
         }

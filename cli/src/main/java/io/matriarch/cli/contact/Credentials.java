@@ -1,6 +1,6 @@
 package io.matriarch.cli.contact;
 
-import io.matriarch.storage.SavedText;
+import io.matriarch.storage.TextFileDecoder;
 import io.matriarch.wire.Bytes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -70,11 +70,12 @@ public record Credentials(String scheme, Bytes secret) {
             Path file = Path.of(source);
             // Remove the trailing newline that editors add.
             return Files.exists(file)
-                    ? SavedText.decode(Files.readAllBytes(file), StandardCharsets.UTF_8)
+                    ? TextFileDecoder.decode(Files.readAllBytes(file), StandardCharsets.UTF_8)
                             .replaceFirst("\\R\\z", "")
                     : null;
         } catch (IOException e) {
-            throw new IllegalArgumentException("cannot read " + source + ": " + SavedText.whyUnread(e), e);
+            throw new IllegalArgumentException(
+                    "cannot read " + source + ": " + TextFileDecoder.describeReadError(e), e);
         } catch (InvalidPathException e) {
             return null; // not a valid file name either
         }

@@ -25,7 +25,7 @@ public record Network(@Nullable InetAddress bindAddress, int timeoutMillis, Clie
 
     /** Connects to a client port, with TLS if it is configured. */
     public Socket connect(Address address) throws IOException {
-        Socket socket = connectInClearText(address);
+        Socket socket = connectPlaintext(address);
         return access.isSecure() ? TlsSocket.over(socket, address.host(), access.settings()) : socket;
     }
 
@@ -37,12 +37,12 @@ public record Network(@Nullable InetAddress bindAddress, int timeoutMillis, Clie
         if (!access.isSecure()) {
             return failure;
         }
-        String why = TlsSocket.whyNot(connectInClearText(address), address.host(), access.settings());
+        String why = TlsSocket.whyNot(connectPlaintext(address), address.host(), access.settings());
         return why == null ? failure : new IOException(why, failure);
     }
 
     /** Opens a plaintext connection with the read timeout set. */
-    public Socket connectInClearText(Address address) throws IOException {
+    public Socket connectPlaintext(Address address) throws IOException {
         InetSocketAddress to = address.resolve();
         if (to.isUnresolved()) {
             throw new IOException("cannot resolve host " + address.host());

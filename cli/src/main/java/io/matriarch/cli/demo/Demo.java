@@ -1,8 +1,8 @@
 package io.matriarch.cli.demo;
 
 import io.matriarch.candidate.Candidacy;
-import io.matriarch.cli.demo.Happenings.CandidateView;
-import io.matriarch.cli.demo.Happenings.ServerView;
+import io.matriarch.cli.demo.DemoState.CandidateView;
+import io.matriarch.cli.demo.DemoState.ServerView;
 import io.matriarch.server.ServerStartException;
 import io.matriarch.testkit.TestEnsemble;
 import java.io.IOException;
@@ -34,7 +34,7 @@ final class Demo implements AutoCloseable {
     private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final TestEnsemble ensemble;
-    private final Happenings happenings;
+    private final DemoState happenings;
     private final int servers;
     private final int candidateCount;
     private final Executor listeners;
@@ -47,7 +47,7 @@ final class Demo implements AutoCloseable {
     private volatile String stepTitle = "";
     private volatile long stepDeadlineNanos;
 
-    Demo(TestEnsemble ensemble, Happenings happenings, int servers, int candidateCount, Executor listeners) {
+    Demo(TestEnsemble ensemble, DemoState happenings, int servers, int candidateCount, Executor listeners) {
         this.ensemble = ensemble;
         this.happenings = happenings;
         this.servers = servers;
@@ -60,9 +60,9 @@ final class Demo implements AutoCloseable {
         try {
             return runSteps();
         } catch (KeeperException e) {
-            throw broken("a client request failed: " + e.getMessage());
+            throw failure("a client request failed: " + e.getMessage());
         } catch (ServerStartException e) {
-            throw broken("a server cannot start: " + e.getMessage());
+            throw failure("a server cannot start: " + e.getMessage());
         }
     }
 
@@ -91,7 +91,7 @@ final class Demo implements AutoCloseable {
     }
 
     /** Creates a failure for the current step. */
-    StepFailedException broken(String what) {
+    StepFailedException failure(String what) {
         return new StepFailedException(stepNumber, stepTitle, what);
     }
 
@@ -112,7 +112,7 @@ final class Demo implements AutoCloseable {
         ServerView view = happenings.server(leader);
         check("the server with the highest id leads, because all logs are empty", leader == quorum);
         double millis = millisBetween(happenings.server(quorum).lookingSinceNanos, view.establishedNanos);
-        cameTrue("server " + leader + " leads epoch " + view.ledEpoch + ", " + roundMillis(millis)
+        passed("server " + leader + " leads epoch " + view.ledEpoch + ", " + roundMillis(millis)
                 + " after it started the election");
         for (long sid = quorum + 1L; sid <= servers; sid++) {
             long joining = sid;
@@ -121,7 +121,7 @@ final class Demo implements AutoCloseable {
             await("server " + sid + " joins the leader", () -> isFollowing(joining, leader));
         }
         check("the leader has not changed", isSame(leader, happenings.leader()));
-        cameTrue(range(quorum + 1, servers) + " joined the existing leader without a new election");
+        passed(range(quorum + 1, servers) + " joined the existing leader without a new election");
         return new Summary.ServerElection(leader, view.ledEpoch, millis);
     }
 
@@ -141,16 +141,16 @@ final class Demo implements AutoCloseable {
         }
         awaitOrder("each candidate watches only its predecessor");
         List<String> names = List.copyOf(candidates.keySet());
-        cameTrue("candidate " + names.get(0) + " leads; each of " + range(names, 1) + " watches only its predecessor");
+        passed("candidate " + names.get(0) + " leads; each of " + range(names, 1) + " watches only its predecessor");
     }
 
     private Candidacy startCandidate(String name, long server) {
         return Candidacy.builder(ensemble.connectString(), ELECTION_PATH)
-                .hosts(() -> HostsInOrder.from(ensemble, server))
+                .hosts(() -> OrderedHostProvider.from(ensemble, server))
                 .sessionTimeout(Duration.ofMillis(SESSION_TIMEOUT_MILLIS))
                 .content("candidate " + name)
                 .executor(listeners)
-                .listener(event -> happenings.tell(new DemoEvent.CandidateTold(name, event)))
+                .listener(event -> happenings.report(new DemoEvent.CandidateTold(name, event)))
                 .start();
     }
 
@@ -163,7 +163,7 @@ final class Demo implements AutoCloseable {
         end(names.get(middle));
         awaitOrder("the next candidate watches its new predecessor");
         String before = names.get(middle - 1);
-        cameTrue(
+        passed(
                 middle + 1 < names.size()
                         ? "candidate " + names.get(middle + 1) + " now watches " + before + "; " + names.get(0)
                                 + " still leads and was not notified"
@@ -179,7 +179,7 @@ final class Demo implements AutoCloseable {
         String to = candidates.keySet().iterator().next();
         awaitOrder("candidate " + to + " leads");
         double millis = millisBetween(endedNanos, happenings.candidate(to).leadingSinceNanos);
-        cameTrue("candidate " + to + " leads, " + roundMillis(millis) + " after " + from + " started to leave");
+        passed("candidate " + to + " leads, " + roundMillis(millis) + " after " + from + " started to leave");
         return new Handover(from, to, millis);
     }
 
@@ -200,7 +200,7 @@ final class Demo implements AutoCloseable {
             throws StepFailedException, InterruptedException, IOException, KeeperException {
         step("The leading server is killed and restarted", 60_000);
         long witness = oldLeader == 1 ? 2 : 1;
-        try (Onlooker onlooker = new Onlooker(ensemble.server(witness).connectString(), SESSION_TIMEOUT_MILLIS)) {
+        try (DemoClient onlooker = new DemoClient(ensemble.server(witness).connectString(), SESSION_TIMEOUT_MILLIS)) {
             onlooker.createParent(NOTE_PATH);
             onlooker.create(NOTE_PATH + "/before-", NOTES);
             note("a client wrote " + NOTES + " znodes through server " + witness);
@@ -215,13 +215,13 @@ final class Demo implements AutoCloseable {
             double firstWriteMillis = millisSince(stoppedNanos);
             ServerView view = happenings.server(leader);
             double millis = millisBetween(stoppedNanos, view.establishedNanos);
-            cameTrue("server " + leader + " leads epoch " + view.ledEpoch + ", " + roundMillis(millis)
+            passed("server " + leader + " leads epoch " + view.ledEpoch + ", " + roundMillis(millis)
                     + " after the kill; first write after " + roundMillis(firstWriteMillis));
 
             await("every candidate has reconnected", () -> isEveryCandidateConnected(oldLeader));
             checkCandidatesUnmoved();
             String leading = candidates.keySet().iterator().next();
-            cameTrue("no session was lost; candidate " + leading + " reconnected and never stepped down");
+            passed("no session was lost; candidate " + leading + " reconnected and never stepped down");
 
             onlooker.create(NOTE_PATH + "/while-down-", NOTES);
             int znodes = bringBack(oldLeader, leader, onlooker);
@@ -251,18 +251,18 @@ final class Demo implements AutoCloseable {
         check("candidate " + leading + " never stepped down", happenings.candidate(leading).timesSteppedDown == 0);
     }
 
-    private int bringBack(long sid, long leader, Onlooker onlooker)
+    private int bringBack(long sid, long leader, DemoClient onlooker)
             throws StepFailedException, InterruptedException, IOException, KeeperException {
         note("wrote " + NOTES + " more znodes while server " + sid + " was down; restarts it");
         ensemble.server(sid).start();
         await("server " + sid + " follows server " + leader, () -> isFollowing(sid, leader));
-        try (Onlooker returned = new Onlooker(ensemble.server(sid).connectString(), SESSION_TIMEOUT_MILLIS)) {
+        try (DemoClient returned = new DemoClient(ensemble.server(sid).connectString(), SESSION_TIMEOUT_MILLIS)) {
             returned.syncWith(NOTE_PATH);
             onlooker.syncWith(NOTE_PATH);
             Map<String, Stat> expected = onlooker.tree();
             Map<String, Stat> found = returned.tree();
             check(difference(expected, found), expected.equals(found));
-            cameTrue("server " + sid + " follows and has all " + found.size() + " znodes with identical metadata");
+            passed("server " + sid + " follows and has all " + found.size() + " znodes with identical metadata");
             return found.size();
         }
     }
@@ -285,27 +285,27 @@ final class Demo implements AutoCloseable {
         stepTitle = title;
         stepDeadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(boundMillis);
         stepNumber = number;
-        happenings.tell(new DemoEvent.StepBegun(number, title, boundMillis));
+        happenings.report(new DemoEvent.StepBegun(number, title, boundMillis));
     }
 
     private void await(String what, BooleanSupplier condition) throws StepFailedException, InterruptedException {
         if (!happenings.await(stepDeadlineNanos, condition)) {
-            throw broken("timed out waiting until " + what);
+            throw failure("timed out waiting until " + what);
         }
     }
 
     private void check(String what, boolean isTrue) throws StepFailedException {
         if (!isTrue) {
-            throw broken("expected: " + what);
+            throw failure("expected: " + what);
         }
     }
 
     private void note(String text) {
-        happenings.tell(new DemoEvent.Noted(text));
+        happenings.report(new DemoEvent.Noted(text));
     }
 
-    private void cameTrue(String what) {
-        happenings.tell(new DemoEvent.CameTrue(what));
+    private void passed(String what) {
+        happenings.report(new DemoEvent.CameTrue(what));
     }
 
     /** Waits until a leader is established in an epoch after {@code epoch} and at least {@code serving} servers are serving. */

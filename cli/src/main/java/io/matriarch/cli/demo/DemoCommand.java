@@ -1,6 +1,6 @@
 package io.matriarch.cli.demo;
 
-import io.matriarch.cli.terminal.Ink;
+import io.matriarch.cli.terminal.AnsiStyle;
 import io.matriarch.cli.terminal.ShutdownHooks;
 import io.matriarch.core.election.ElectionAlgorithm;
 import io.matriarch.server.config.LeadershipSettings;
@@ -108,12 +108,12 @@ public final class DemoCommand implements Callable<Integer> {
                         spec.commandLine(), "Invalid --election-algorithm " + algorithm + ": expected 0, 1 or 3."));
         // The demo prints its own output. Server and client log lines would clutter it.
         System.setProperty("matriarch.log.level", "OFF");
-        FilesOfDemo files = keep == null ? FilesOfDemo.temporary() : FilesOfDemo.kept(emptyDirectory(keep));
+        DemoDirectory files = keep == null ? DemoDirectory.temporary() : DemoDirectory.kept(emptyDirectory(keep));
         String version = spec.root().versionProvider().getVersion()[0];
         PrintWriter out = spec.commandLine().getOut();
-        try (Happenings happenings =
-                new Happenings(isJson ? new JsonNarrator(out) : new TextNarrator(out, hasColour()))) {
-            happenings.tell(new DemoEvent.Opened(
+        try (DemoState happenings =
+                new DemoState(isJson ? new JsonNarrator(out) : new TextNarrator(out, hasColour()))) {
+            happenings.report(new DemoEvent.Opened(
                     version, servers, candidates, files.directory().toString()));
             return watched(happenings, files, elections);
         } finally {
@@ -122,13 +122,13 @@ public final class DemoCommand implements Callable<Integer> {
     }
 
     /** Runs the demo on a separate thread, so that the timeouts hold even if a call blocks forever. */
-    private int watched(Happenings happenings, FilesOfDemo files, ElectionAlgorithm elections) throws Exception {
+    private int watched(DemoState happenings, DemoDirectory files, ElectionAlgorithm elections) throws Exception {
         ExecutorService listeners = Executors.newCachedThreadPool(DemoCommand::daemon);
         TestEnsemble ensemble = TestEnsemble.prepare(
                 files.directory(),
                 servers,
                 settings -> settings.leadership(LeadershipSettings.DEFAULT.withAlgorithm(elections)),
-                (sid, event) -> happenings.tell(new DemoEvent.ServerTold(sid, event)));
+                (sid, event) -> happenings.report(new DemoEvent.ServerTold(sid, event)));
         Demo demo = new Demo(ensemble, happenings, servers, candidates, listeners);
         CompletableFuture<Integer> outcome = new CompletableFuture<>();
         Thread runner = daemon(() -> {
@@ -146,7 +146,7 @@ public final class DemoCommand implements Callable<Integer> {
         runner.start();
         while (!outcome.isDone()) {
             if (demo.isOverdue()) {
-                happenings.tell(demo.broken("the step is still blocked after its timeout")
+                happenings.report(demo.failure("the step is still blocked after its timeout")
                         .event());
                 return ExitCode.SOFTWARE;
             }
@@ -157,7 +157,7 @@ public final class DemoCommand implements Callable<Integer> {
     }
 
     /** The shutdown hook for Ctrl-C: stops the servers and deletes their files before the process exits. */
-    private void end(Thread runner, FilesOfDemo files) {
+    private void end(Thread runner, DemoDirectory files) {
         isSignalled = true;
         runner.interrupt();
         try {
@@ -168,26 +168,26 @@ public final class DemoCommand implements Callable<Integer> {
         files.end();
     }
 
-    private int run(Demo demo, Happenings happenings) throws InterruptedException {
+    private int run(Demo demo, DemoState happenings) throws InterruptedException {
         StepFailedException failure;
         try {
-            happenings.tell(new DemoEvent.Finished(demo.run()));
+            happenings.report(new DemoEvent.Finished(demo.run()));
             return ExitCode.OK;
         } catch (StepFailedException e) {
             failure = e;
         } catch (IOException | RuntimeException e) {
             // Report any other exception as a failure of the current step.
-            failure = demo.broken("unexpected error: " + e);
+            failure = demo.failure("unexpected error: " + e);
         }
         if (isSignalled) {
             return INTERRUPTED; // an interrupted call can throw any exception
         }
-        happenings.tell(failure.event());
+        happenings.report(failure.event());
         return ExitCode.SOFTWARE;
     }
 
     private boolean hasColour() {
-        return !isPlain && Ink.isWanted();
+        return !isPlain && AnsiStyle.isWanted();
     }
 
     private static Thread daemon(Runnable task) {

@@ -50,7 +50,7 @@ final class JsonNarrator implements Narrator {
     }
 
     @Override
-    public void tell(long nanos, DemoEvent event) {
+    public void print(long nanos, DemoEvent event) {
         ObjectNode line = mapper.createObjectNode();
         line.put("millis", Math.rint(nanos / 1e3) / 1e3);
         line.put("kind", event.getClass().getSimpleName());

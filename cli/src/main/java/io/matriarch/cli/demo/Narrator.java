@@ -7,5 +7,5 @@ interface Narrator {
      *
      * @param nanos the time since the demo started
      */
-    void tell(long nanos, DemoEvent event);
+    void print(long nanos, DemoEvent event);
 }

@@ -1,7 +1,7 @@
 package io.matriarch.cli.demo;
 
+import io.matriarch.cli.terminal.AnsiStyle;
 import io.matriarch.cli.terminal.Columns;
-import io.matriarch.cli.terminal.Ink;
 import io.matriarch.cli.terminal.Wrapping;
 import java.io.PrintWriter;
 import java.util.Locale;
@@ -27,29 +27,29 @@ final class TextNarrator implements Narrator {
     }
 
     @Override
-    public void tell(long nanos, DemoEvent event) {
+    public void print(long nanos, DemoEvent event) {
         if (event instanceof DemoEvent.Opened e) {
             opened(e);
         } else if (event instanceof DemoEvent.StepBegun e) {
             out.println();
-            out.println(ink(Ink.BOLD, e.number() + "  " + e.title()));
+            out.println(ink(AnsiStyle.BOLD, e.number() + "  " + e.title()));
         } else if (event instanceof DemoEvent.Noted e) {
-            line(nanos, Ink.FAINT, "demo", Ink.FAINT, e.text());
+            line(nanos, AnsiStyle.FAINT, "demo", AnsiStyle.FAINT, e.text());
         } else if (event instanceof DemoEvent.ServerTold e) {
-            String words = ServerWords.of(e.sid(), e.event());
+            String words = ServerEventText.of(e.sid(), e.event());
             if (words != null) {
-                Ink weight = ServerWords.isTurningPoint(e.event()) ? Ink.BOLD : Ink.NONE;
-                line(nanos, Ink.ofServer(e.sid()), "server " + e.sid(), weight, words);
+                AnsiStyle weight = ServerEventText.isTurningPoint(e.event()) ? AnsiStyle.BOLD : AnsiStyle.NONE;
+                line(nanos, AnsiStyle.ofServer(e.sid()), "server " + e.sid(), weight, words);
             }
         } else if (event instanceof DemoEvent.CandidateTold e) {
-            Ink weight = CandidateWords.isTurningPoint(e.event()) ? Ink.BOLD : Ink.NONE;
-            line(nanos, Ink.CANDIDATE, "candidate " + e.name(), weight, CandidateWords.of(e.event()));
+            AnsiStyle weight = CandidateEventText.isTurningPoint(e.event()) ? AnsiStyle.BOLD : AnsiStyle.NONE;
+            line(nanos, AnsiStyle.CANDIDATE, "candidate " + e.name(), weight, CandidateEventText.of(e.event()));
         } else if (event instanceof DemoEvent.CameTrue e) {
-            line(nanos, Ink.GOOD, "ok", Ink.GOOD, e.what());
+            line(nanos, AnsiStyle.GOOD, "ok", AnsiStyle.GOOD, e.what());
         } else if (event instanceof DemoEvent.StepFailed e) {
-            line(nanos, Ink.BAD, "FAILED", Ink.BAD, e.what());
+            line(nanos, AnsiStyle.BAD, "FAILED", AnsiStyle.BAD, e.what());
             out.println();
-            out.println(ink(Ink.BAD, "Step " + e.number() + " failed: " + e.title()));
+            out.println(ink(AnsiStyle.BAD, "Step " + e.number() + " failed: " + e.title()));
         } else if (event instanceof DemoEvent.Finished e) {
             finished(e.summary());
         }
@@ -57,7 +57,7 @@ final class TextNarrator implements Narrator {
     }
 
     private void opened(DemoEvent.Opened e) {
-        out.println(ink(Ink.BOLD, e.version()));
+        out.println(ink(AnsiStyle.BOLD, e.version()));
         say(e.servers() + " servers elect a leader. Then " + e.candidates() + " clients (candidates) elect a leader"
                 + " among themselves.");
         say("Everything runs in one process, with TCP on 127.0.0.1 and files in " + e.directory() + ".");
@@ -68,10 +68,10 @@ final class TextNarrator implements Narrator {
         Wrapping.of(text, width).forEach(out::println);
     }
 
-    private void line(long nanos, Ink actorInk, String actor, Ink textInk, String text) {
+    private void line(long nanos, AnsiStyle actorInk, String actor, AnsiStyle textInk, String text) {
         String time = String.format(Locale.ROOT, "%7.3f s", nanos / 1e9);
         String padded = actor + " ".repeat(Math.max(0, ACTOR_WIDTH - actor.length()));
-        String prefix = ink(Ink.FAINT, time) + "  " + ink(actorInk, padded) + " ";
+        String prefix = ink(AnsiStyle.FAINT, time) + "  " + ink(actorInk, padded) + " ";
         for (String part : Wrapping.of(text, width - TEXT_COLUMN)) {
             out.println(prefix + ink(textInk, part));
             prefix = " ".repeat(TEXT_COLUMN);
@@ -80,7 +80,7 @@ final class TextNarrator implements Narrator {
 
     private void finished(Summary s) {
         out.println();
-        out.println(ink(Ink.BOLD, "Summary"));
+        out.println(ink(AnsiStyle.BOLD, "Summary"));
         row(
                 "first server election",
                 s.first().millis(),
@@ -95,21 +95,22 @@ final class TextNarrator implements Narrator {
                 "candidate failover",
                 s.handoverMillis(),
                 s.newLeadingCandidate() + " takes over from " + s.oldLeadingCandidate());
-        Wrapping.behind(
+        Wrapping.withPrefix(
                         "  ",
                         s.sessionsKept() + " of " + s.sessionsKept() + " sessions survived. The restarted server has"
                                 + " all " + s.znodes()
                                 + " znodes.",
                         width)
                 .forEach(out::println);
-        out.println(ink(Ink.GOOD, String.format(Locale.ROOT, "  All steps passed in %.1f s.", s.totalMillis() / 1000)));
+        out.println(ink(
+                AnsiStyle.GOOD, String.format(Locale.ROOT, "  All steps passed in %.1f s.", s.totalMillis() / 1000)));
     }
 
     private void row(String what, double millis, String result) {
         out.println(String.format(Locale.ROOT, "  %-33s %7.1f ms  %s", what, millis, result));
     }
 
-    private String ink(Ink ink, String text) {
+    private String ink(AnsiStyle ink, String text) {
         return hasColour ? ink.on(text) : text;
     }
 }

@@ -61,7 +61,7 @@ public final class LogCommand extends PrintCommand {
             // The file does not have a standard log name, so no earlier logs are known. Read it on its own.
             logs = List.of(only);
         }
-        LogReading reading = new LogReading(files, snapshots, range, appearance, report);
+        LogPrinter reading = new LogPrinter(files, snapshots, range, appearance, report);
         for (int i = 0; i < logs.size(); i++) {
             StoredFile log = logs.get(i);
             // Logs before the requested file are only replayed to build the tree. They are not reported.

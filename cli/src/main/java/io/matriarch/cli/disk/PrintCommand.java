@@ -22,7 +22,7 @@ abstract class PrintCommand implements Callable<Integer> {
     ZxidRange range = new ZxidRange();
 
     @Mixin
-    Appearance appearance = new Appearance();
+    OutputOptions appearance = new OutputOptions();
 
     final FileSystem files = new RealFileSystem();
 

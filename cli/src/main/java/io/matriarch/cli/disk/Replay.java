@@ -74,7 +74,7 @@ final class Replay {
     }
 
     /** Returns whether {@code zxid} directly follows the last record, without a gap (DISK-R2). */
-    boolean goesOnWith(Zxid zxid) {
+    boolean continuesWith(Zxid zxid) {
         return last.equals(Zxid.NONE)
                 || zxid.equals(last.next())
                 || (zxid.epoch() > last.epoch() && zxid.counter() == 1);
@@ -101,7 +101,7 @@ final class Replay {
             takeAgain(file, offset, zxid, txn);
             return;
         }
-        if (!goesOnWith(zxid)) {
+        if (!continuesWith(zxid)) {
             reportGap(file, offset, zxid);
             tree = null;
         }
@@ -171,7 +171,7 @@ final class Replay {
 
     private void reportGap(StoredFile file, long offset, Zxid zxid) {
         String what = "the records between " + last + " and " + zxid + " are missing";
-        StoredFile holder = holderOfAllBefore(zxid);
+        StoredFile holder = snapshotCovering(zxid);
         findings.accept(
                 holder == null
                         ? Finding.wrong(file, offset, zxid, what, Finding.GET_A_SNAPSHOT)
@@ -181,7 +181,7 @@ final class Replay {
 
     /** Returns the oldest snapshot that contains all transactions before {@code zxid}; null if there is none. */
     @Nullable
-    StoredFile holderOfAllBefore(Zxid zxid) {
+    StoredFile snapshotCovering(Zxid zxid) {
         Zxid needed = new Zxid(zxid.value() - 1);
         for (StoredFile snapshot : snapshots) {
             if (!needed.isAfter(snapshot.zxidOrZero())) {

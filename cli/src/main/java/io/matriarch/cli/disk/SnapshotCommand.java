@@ -56,7 +56,7 @@ public final class SnapshotCommand extends PrintCommand {
         }
         List<StoredFile> logs = StoredFile.logsIn(files, logPlace == null ? directory : logPlace.toString());
         for (StoredFile snapshot : snapshots) {
-            new SnapshotReading(files, snapshot, logs, range, appearance, report).read();
+            new SnapshotPrinter(files, snapshot, logs, range, appearance, report).read();
         }
     }
 }

@@ -35,7 +35,7 @@ final class CommandGuard implements Witness {
     /** An exit status above this value means that a signal terminated the process. */
     private static final int KILLED = 128;
 
-    private final Consumer<String> complaints;
+    private final Consumer<String> errorOutput;
     private final AtomicReference<String> lastWarning = new AtomicReference<>("");
 
     private @Nullable Process shell;
@@ -44,9 +44,9 @@ final class CommandGuard implements Witness {
     private long command;
     private boolean isClosed;
 
-    /** Starts the guard shell. {@code complaints} receives error messages, one line each. */
-    CommandGuard(Consumer<String> complaints) {
-        this.complaints = complaints;
+    /** Starts the guard shell. {@code errorOutput} receives error messages, one line each. */
+    CommandGuard(Consumer<String> errorOutput) {
+        this.errorOutput = errorOutput;
         var unused = start();
     }
 
@@ -57,7 +57,7 @@ final class CommandGuard implements Witness {
     /** Starts a shell and sends it the current mark and process id. Returns whether it started. */
     private synchronized boolean start() {
         if (!isAvailable()) {
-            complaints.accept(SHELL + " not found: COMMAND will keep running if this process gets SIGKILL");
+            errorOutput.accept(SHELL + " not found: COMMAND will keep running if this process gets SIGKILL");
             return false;
         }
         List<String> line = new ArrayList<>();
@@ -75,16 +75,16 @@ final class CommandGuard implements Witness {
             shell = started;
             gone = new CompletableFuture<>();
             if (!mark.isEmpty()) {
-                tell("mark " + mark);
+                send("mark " + mark);
             }
             if (command != 0) {
-                tell("command " + command);
+                send("command " + command);
             }
             var unused = started.onExit().thenAccept(this::ended);
             return true;
         } catch (IOException e) {
-            complaints.accept("cannot start " + chosen + ", so COMMAND will keep running if this process gets SIGKILL: "
-                    + e.getMessage());
+            errorOutput.accept("cannot start " + chosen
+                    + ", so COMMAND will keep running if this process gets SIGKILL: " + e.getMessage());
             return false;
         }
     }
@@ -98,7 +98,7 @@ final class CommandGuard implements Witness {
             lost = gone;
             // Restart the shell only if a signal killed it. If it exited by itself, a new one would fail too.
             boolean isReplaced = process.exitValue() > KILLED && start();
-            complaints.accept("the guard shell, which stops COMMAND if this process gets SIGKILL, exited with status "
+            errorOutput.accept("the guard shell, which stops COMMAND if this process gets SIGKILL, exited with status "
                     + process.exitValue()
                     + (isReplaced ? "; started a new guard shell" : "; COMMAND is no longer guarded"));
         }
@@ -122,23 +122,23 @@ final class CommandGuard implements Witness {
     /** Sends the unique mark that will be in the environment of the next command and its descendants. */
     synchronized void expect(String nextMark) {
         mark = nextMark;
-        tell("mark " + nextMark);
+        send("mark " + nextMark);
     }
 
     /** Sends the id of the process that the guard must stop, together with its descendants. */
     synchronized void protect(long pid) {
         command = pid;
-        tell("command " + pid);
+        send("command " + pid);
     }
 
     /** Notifies the guard that the command and all its descendants have exited. */
     synchronized void release() {
         mark = "";
         command = 0;
-        tell("ended");
+        send("ended");
     }
 
-    private void tell(String line) {
+    private void send(String line) {
         Process running = shell;
         if (running != null) {
             try {
@@ -155,7 +155,7 @@ final class CommandGuard implements Witness {
         Process running;
         synchronized (this) {
             running = shell;
-            tell(will.line().strip());
+            send(will.line().strip());
         }
         String answer = running == null ? null : running.inputReader().readLine();
         if (!"will".equals(answer)) {
@@ -172,7 +172,7 @@ final class CommandGuard implements Witness {
     /** A will is offered again for each session and after each failure, so the same reason is reported only once. */
     private void warnOfSlowFailover(String reason) {
         if (!reason.equals(lastWarning.getAndSet(reason))) {
-            complaints.accept(
+            errorOutput.accept(
                     "no last will: if this process is killed, the next instance may lead only after the session"
                             + " timeout: "
                             + reason);
@@ -187,7 +187,7 @@ final class CommandGuard implements Witness {
     /** Revokes the will. The shell keeps guarding the command, because this is also called after it has rejected a will. */
     @Override
     public synchronized void close() {
-        tell("void");
+        send("void");
     }
 
     /** Stops the shell. If processes of the command remain, it keeps running and kills them when this process exits. */
@@ -197,7 +197,7 @@ final class CommandGuard implements Witness {
         if (running != null && mark.isEmpty()) {
             running.destroyForcibly();
         } else {
-            tell("void");
+            send("void");
         }
     }
 }

@@ -170,20 +170,21 @@ public final class ElectCommand implements Callable<Integer> {
     @Parameters(paramLabel = "COMMAND", description = "The command and its arguments, after --.")
     private List<String> command = List.of();
 
-    private final AtomicReference<LeaderEndpoint.Heard> first = new AtomicReference<>(LeaderEndpoint.Heard.NOTHING);
+    private final AtomicReference<LeaderEndpoint.KnownLeader> first =
+            new AtomicReference<>(LeaderEndpoint.KnownLeader.NOTHING);
 
     /** The cleanup actions, in reverse order of opening. */
     private final Deque<Runnable> opened = new ArrayDeque<>();
 
     @Override
     public Integer call() throws InterruptedException {
-        Service.Wishes wishes = checked();
+        CommandSupervisor.Options options = checked();
         if (System.getProperty("matriarch.log.level") == null) {
             System.setProperty("matriarch.log.level", "OFF"); // standard output belongs to COMMAND
         }
         CommandGuard guard = new CommandGuard(this::complain);
         opened.push(guard::stop);
-        Service service = new Service(wishes, guard, this::say, this::complain);
+        CommandSupervisor service = new CommandSupervisor(options, guard, this::say, this::complain);
         Thread signalled = new Thread(() -> {
             leave();
             // Otherwise the JVM would exit with the signal's status instead of COMMAND's.
@@ -196,7 +197,7 @@ public final class ElectCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--http " + http + ": " + e.getMessage());
         } catch (IllegalArgumentException e) {
             leave();
-            throw wrong(String.valueOf(e.getMessage()));
+            throw usageError(String.valueOf(e.getMessage()));
         }
         Runtime.getRuntime().addShutdownHook(signalled);
         try {
@@ -217,39 +218,39 @@ public final class ElectCommand implements Callable<Integer> {
         }
     }
 
-    private Service.Wishes checked() {
+    private CommandSupervisor.Options checked() {
         if (command.isEmpty() && http == null) {
-            throw wrong("COMMAND is missing: specify it after --");
+            throw usageError("COMMAND is missing: specify it after --");
         }
-        long fits = sessionTimeoutMillis / 4 - LedProcess.MARGIN.toMillis();
+        long fits = sessionTimeoutMillis / 4 - CommandProcess.MARGIN.toMillis();
         if (fits <= 0) {
-            throw wrong("--session-timeout is too short: it must be 1s or more");
+            throw usageError("--session-timeout is too short: it must be 1s or more");
         }
         Long grace = graceMillis;
         if (grace != null && grace > fits) {
-            throw wrong("--grace is too long: a session timeout of " + sessionTimeoutMillis + " ms leaves " + fits
+            throw usageError("--grace is too long: a session timeout of " + sessionTimeoutMillis + " ms leaves " + fits
                     + " ms to stop COMMAND before another instance can lead; use a --session-timeout of "
-                    + ((grace + LedProcess.MARGIN.toMillis()) * 4 + 999) / 1000 + "s");
+                    + ((grace + CommandProcess.MARGIN.toMillis()) * 4 + 999) / 1000 + "s");
         }
         if (healthMillis <= 0) {
-            throw wrong("--health-interval must be positive");
+            throw usageError("--health-interval must be positive");
         }
         if (healthTimeoutMillis != null && healthTimeoutMillis <= 0) {
-            throw wrong("Invalid --health-timeout " + healthTimeoutMillis
+            throw usageError("Invalid --health-timeout " + healthTimeoutMillis
                     + "ms: expected a positive duration, such as 10s.");
         }
         if (!FOR_ELECTIONS.contains(layout)) {
-            throw wrong("--layout " + layout + " is for locks and groups, not for elections");
+            throw usageError("--layout " + layout + " is for locks and groups, not for elections");
         }
         try {
             PathUtils.validatePath(path);
         } catch (IllegalArgumentException e) {
-            throw wrong("--path: " + e.getMessage());
+            throw usageError("--path: " + e.getMessage());
         }
         if (path.equals("/")) {
-            throw wrong("--path: the path cannot be /; specify a path such as /billing");
+            throw usageError("--path: the path cannot be /; specify a path such as /billing");
         }
-        return new Service.Wishes(
+        return new CommandSupervisor.Options(
                 command,
                 Duration.ofMillis(grace == null ? fits : grace),
                 isOnce,
@@ -257,11 +258,11 @@ public final class ElectCommand implements Callable<Integer> {
                 Duration.ofMillis(restMillis));
     }
 
-    private ParameterException wrong(String what) {
+    private ParameterException usageError(String what) {
         return new ParameterException(spec.commandLine(), what);
     }
 
-    private void enter(Service service, CommandGuard guard) throws IOException {
+    private void enter(CommandSupervisor service, CommandGuard guard) throws IOException {
         ExecutorService listeners = Executors.newSingleThreadExecutor(task -> {
             Thread thread = new Thread(task, "service");
             thread.setDaemon(true);
@@ -276,7 +277,7 @@ public final class ElectCommand implements Callable<Integer> {
                 .start();
         opened.push(session::close);
         ElectionFollower follower = session.follow(path)
-                .listener(leader -> first.set(new LeaderEndpoint.Heard(true, leader.orElse(null))))
+                .listener(leader -> first.set(new LeaderEndpoint.KnownLeader(true, leader.orElse(null))))
                 .start();
         opened.push(follower::close);
         AtomicReference<@Nullable Candidacy> standing = new AtomicReference<>();
@@ -290,13 +291,13 @@ public final class ElectCommand implements Callable<Integer> {
             opened.push(endpoint::close);
             say("serving GET /leader on port " + endpoint.port());
         }
-        Candidacy candidacy = stand(session, service, listeners);
+        Candidacy candidacy = join(session, service, listeners);
         standing.set(candidacy);
         opened.push(() -> service.leave(candidacy, Duration.ofMillis(sessionTimeoutMillis)));
-        service.standsAs(candidacy);
+        service.setCandidacy(candidacy);
     }
 
-    private Candidacy stand(ElectionSession session, Service service, ExecutorService listeners) {
+    private Candidacy join(ElectionSession session, CommandSupervisor service, ExecutorService listeners) {
         try {
             return withHealth(session.candidacy(path))
                     .layout(layout)
@@ -307,7 +308,7 @@ public final class ElectCommand implements Callable<Integer> {
                     .overrun(leadership -> complain("COMMAND is still running, although another instance may now lead"))
                     .start();
         } catch (IllegalArgumentException e) {
-            throw wrong(String.valueOf(e.getMessage()));
+            throw usageError(String.valueOf(e.getMessage()));
         }
     }
 
@@ -346,7 +347,7 @@ public final class ElectCommand implements Callable<Integer> {
             int port = Integer.parseInt(text.substring(colon + 1));
             return host.isEmpty() ? new InetSocketAddress(port) : new InetSocketAddress(host, port);
         } catch (IllegalArgumentException e) {
-            throw wrong("Invalid --http '" + text + "': expected [HOST]:PORT with a port of 0 to 65535.");
+            throw usageError("Invalid --http '" + text + "': expected [HOST]:PORT with a port of 0 to 65535.");
         }
     }
 

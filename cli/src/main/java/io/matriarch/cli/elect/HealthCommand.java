@@ -20,9 +20,9 @@ final class HealthCommand implements BooleanSupplier {
 
     private final String command;
     private final Duration timeout;
-    private final Consumer<String> complaints;
+    private final Consumer<String> errorOutput;
 
-    private @Nullable ProcessFamily running;
+    private @Nullable ProcessTree running;
     private volatile boolean isClosed;
 
     /** The last reported failure, or an empty string. */
@@ -33,19 +33,19 @@ final class HealthCommand implements BooleanSupplier {
      *
      * @param command the shell command
      * @param timeout the time after which the check fails and the command and its descendants are killed
-     * @param complaints receives one line for each change of the result
+     * @param errorOutput receives one line for each change of the result
      */
-    HealthCommand(String command, Duration timeout, Consumer<String> complaints) {
+    HealthCommand(String command, Duration timeout, Consumer<String> errorOutput) {
         this.command = command;
         this.timeout = timeout;
-        this.complaints = complaints;
+        this.errorOutput = errorOutput;
     }
 
     @Override
     public boolean getAsBoolean() {
         String wrong = run();
         if (!wrong.equals(told) && !wrong.equals(INTERRUPTED) && !isClosed) {
-            complaints.accept(
+            errorOutput.accept(
                     wrong.isEmpty()
                             ? "--health: healthy again; rejoining the election"
                             : "--health: " + wrong + "; leaving the election until the check passes");
@@ -84,7 +84,7 @@ final class HealthCommand implements BooleanSupplier {
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD);
         builder.environment().put(MARK_VARIABLE, mark);
         Process process = builder.start();
-        running = new ProcessFamily(process.toHandle(), mark);
+        running = new ProcessTree(process.toHandle(), mark);
         return process;
     }
 
@@ -94,7 +94,7 @@ final class HealthCommand implements BooleanSupplier {
     }
 
     private synchronized void kill() {
-        ProcessFamily family = running;
+        ProcessTree family = running;
         running = null;
         if (family != null) {
             // A process may fork between the search and the signal, so search until nothing new appears.

@@ -145,7 +145,8 @@ public final class LeaderCommand implements Callable<Integer> {
             }
             return ExitCode.USAGE;
         }
-        LineReport report = new LineReport(path, spec.commandLine().getOut(), isJson);
+        CandidateQueueReport report =
+                new CandidateQueueReport(path, spec.commandLine().getOut(), isJson);
         // The first leader seen was elected before this command started, so the time of its election is unknown.
         Member leader = first(line.members());
         report.tell(line.members(), Instant.now(), null);

@@ -40,7 +40,7 @@ final class LeaderEndpoint implements AutoCloseable {
     private final ObjectMapper json = new ObjectMapper();
     private final String election;
     private final Supplier<Optional<Leadership>> own;
-    private final Supplier<Heard> first;
+    private final Supplier<KnownLeader> first;
     private final HttpServer server;
     private final ExecutorService threads = Executors.newFixedThreadPool(THREADS, task -> {
         Thread thread = new Thread(task, "http");
@@ -49,12 +49,12 @@ final class LeaderEndpoint implements AutoCloseable {
     });
 
     /** The last known leader, or null if there is none. {@code isKnown} is false until the servers have responded. */
-    record Heard(boolean isKnown, @Nullable Member leader) {
-        static final Heard NOTHING = new Heard(false, null);
+    record KnownLeader(boolean isKnown, @Nullable Member leader) {
+        static final KnownLeader NOTHING = new KnownLeader(false, null);
     }
 
     private LeaderEndpoint(
-            InetSocketAddress address, String election, Supplier<Optional<Leadership>> own, Supplier<Heard> first)
+            InetSocketAddress address, String election, Supplier<Optional<Leadership>> own, Supplier<KnownLeader> first)
             throws IOException {
         this.election = election;
         this.own = own;
@@ -81,7 +81,7 @@ final class LeaderEndpoint implements AutoCloseable {
      * @throws IOException if the address cannot be bound
      */
     static LeaderEndpoint start(
-            InetSocketAddress address, String election, Supplier<Optional<Leadership>> own, Supplier<Heard> first)
+            InetSocketAddress address, String election, Supplier<Optional<Leadership>> own, Supplier<KnownLeader> first)
             throws IOException {
         LeaderEndpoint endpoint = new LeaderEndpoint(address, election, own, first);
         endpoint.server.start();
@@ -126,7 +126,7 @@ final class LeaderEndpoint implements AutoCloseable {
                     .put("fencingToken", Long.toString(leadership.fencingToken()))
                     .put("remainingMillis", leadership.remaining().toMillis());
         }
-        Heard heard = first.get();
+        KnownLeader heard = first.get();
         node.put("leaderKnown", heard.isKnown());
         Member leader = heard.leader();
         if (leader == null) {
@@ -135,7 +135,7 @@ final class LeaderEndpoint implements AutoCloseable {
             node.putObject("leader")
                     .put("znode", leader.path())
                     .put("term", leader.sequence())
-                    .put("data", Published.text(leader.content()));
+                    .put("data", CandidateDataText.text(leader.content()));
         }
         return json.writeValueAsBytes(node);
     }

@@ -1,7 +1,7 @@
 package io.matriarch.cli.ensemble;
 
 import io.matriarch.cli.contact.Address;
-import io.matriarch.storage.SavedText;
+import io.matriarch.storage.TextFileDecoder;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
@@ -86,10 +86,10 @@ record EnsembleMembers(Map<Long, List<Address>> quorumAddresses, Map<Long, Addre
     private static Properties load(Path file) throws CannotVerifyException {
         // Compat: ZooKeeper loads the file as a byte stream, that is, as Latin-1 with Unicode escapes.
         try {
-            String text = SavedText.decode(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
+            String text = TextFileDecoder.decode(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
             return load(new StringReader(text), file.toString());
         } catch (IOException e) {
-            throw new CannotVerifyException("cannot read " + file + ": " + SavedText.whyUnread(e));
+            throw new CannotVerifyException("cannot read " + file + ": " + TextFileDecoder.describeReadError(e));
         }
     }
 

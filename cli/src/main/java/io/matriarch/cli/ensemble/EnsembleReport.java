@@ -33,7 +33,7 @@ record EnsembleReport(List<ServerReport> servers, @Nullable Configuration config
 
     /** Queries the given servers and any other members that their configuration lists. */
     static EnsembleReport of(Network network, Map<Address, @Nullable Long> addresses) {
-        Inquiry inquiry = new Inquiry(network);
+        ServerQuery inquiry = new ServerQuery(network);
         List<ServerReport> servers = ask(inquiry, addresses);
         Configuration shown = newest(servers);
         Configuration configuration = shown != null ? shown : inquiry.members(servers);
@@ -46,7 +46,7 @@ record EnsembleReport(List<ServerReport> servers, @Nullable Configuration config
         return new EnsembleReport(sorted(named(servers, configuration)), configuration);
     }
 
-    private static List<ServerReport> ask(Inquiry inquiry, Map<Address, @Nullable Long> addresses) {
+    private static List<ServerReport> ask(ServerQuery inquiry, Map<Address, @Nullable Long> addresses) {
         List<CompletableFuture<ServerReport>> asked = new ArrayList<>();
         addresses.forEach((address, sid) ->
                 asked.add(CompletableFuture.supplyAsync(() -> inquiry.ask(address, sid), EnsembleReport::begin)));
@@ -160,7 +160,7 @@ record EnsembleReport(List<ServerReport> servers, @Nullable Configuration config
 
     /** Returns the follower or observer with the highest epoch that reports its leader's id, or null. */
     @Nullable
-    ServerReport followerThatTells() {
+    ServerReport followerReportingLeader() {
         return servers.stream()
                 .filter(server -> server.leader() != null)
                 .max(Comparator.comparingLong(ServerReport::epoch))
@@ -168,13 +168,14 @@ record EnsembleReport(List<ServerReport> servers, @Nullable Configuration config
     }
 
     /** Returns whether no server responded. */
-    boolean isSilent() {
+    boolean isUnreachable() {
         return servers.stream().allMatch(server -> server.failure() != null);
     }
 
     /** Returns whether all servers that responded are standalone. */
     boolean isStandalone() {
-        return !isSilent() && servers.stream().allMatch(server -> server.isStandalone() || server.failure() != null);
+        return !isUnreachable()
+                && servers.stream().allMatch(server -> server.isStandalone() || server.failure() != null);
     }
 
     /**
@@ -221,7 +222,7 @@ record EnsembleReport(List<ServerReport> servers, @Nullable Configuration config
      *
      * @param isDown whether to also count the servers that were queried but did not respond
      */
-    boolean isPerhapsQuorum(List<ServerReport> these, boolean isDown) {
+    boolean couldBeQuorum(List<ServerReport> these, boolean isDown) {
         Configuration members = configuration;
         if (members == null) {
             // Only the listed servers are known. A single listed server cannot be the whole ensemble.

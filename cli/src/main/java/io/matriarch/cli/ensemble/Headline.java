@@ -8,7 +8,7 @@ final class Headline {
     private Headline() {}
 
     static String of(EnsembleReport ensemble) {
-        if (ensemble.isSilent()) {
+        if (ensemble.isUnreachable()) {
             return "No server responded: the state of the ensemble is unknown";
         } else if (ensemble.isStandalone()) {
             return standalone(ensemble.servers().stream()
@@ -26,7 +26,7 @@ final class Headline {
 
     private static String leadership(EnsembleReport ensemble) {
         ServerReport leader = ensemble.leader();
-        ServerReport follower = ensemble.followerThatTells();
+        ServerReport follower = ensemble.followerReportingLeader();
         if (leader != null) {
             return leader.name() + " leads epoch " + leader.epoch();
         } else if (follower != null) {
@@ -35,7 +35,7 @@ final class Headline {
         } else if (ensemble.isLedByAnother()) {
             return "the leader was not reached";
         }
-        return ensemble.isPerhapsQuorum(List.of(), true) ? "no responding server has a leader" : "no leader";
+        return ensemble.couldBeQuorum(List.of(), true) ? "no responding server has a leader" : "no leader";
     }
 
     private static String service(EnsembleReport ensemble) {

@@ -39,7 +39,7 @@ final class MemoryObserver implements Closeable {
     private final Progress progress;
     private final int timeoutMillis;
     private String method = "";
-    private Shadow shadow = new Shadow(new DataTree());
+    private ShadowTree shadow = new ShadowTree(new DataTree());
 
     private MemoryObserver(
             QuorumSocket socket, Address leader, long leaderSid, long epoch, Progress progress, int timeoutMillis) {
@@ -63,7 +63,7 @@ final class MemoryObserver implements Closeable {
             for (Address address : member.getValue()) {
                 QuorumSocket socket = null;
                 try {
-                    socket = new QuorumSocket(network.connectInClearText(address));
+                    socket = new QuorumSocket(network.connectPlaintext(address));
                     long epoch = introduce(socket, ownId);
                     MemoryObserver observer = new MemoryObserver(
                             socket, address, member.getKey(), epoch, progress, network.timeoutMillis());
@@ -145,7 +145,7 @@ final class MemoryObserver implements Closeable {
             nodes[0] = soFar;
             progress.show(() -> "received %,d znodes".formatted(soFar));
         });
-        shadow = new Shadow(tree);
+        shadow = new ShadowTree(tree);
         method = "a snapshot at " + label;
     }
 
@@ -220,7 +220,7 @@ final class MemoryObserver implements Closeable {
         return System.nanoTime() + timeoutMillis * 1_000_000L;
     }
 
-    Shadow shadow() {
+    ShadowTree shadow() {
         return shadow;
     }
 

@@ -22,7 +22,7 @@ record RestartPlan(List<Long> order) {
      */
     static RestartPlan of(EnsembleReport ensemble) throws CannotVerifyException {
         List<String> absent = new ArrayList<>();
-        if (ensemble.isSilent()) {
+        if (ensemble.isUnreachable()) {
             throw new CannotVerifyException("restart not started: no server responded: "
                     + ensemble.servers().stream()
                             .map(server -> server.address() + ": " + server.failure())

@@ -19,11 +19,11 @@ final class RollingRestart {
 
     private static final String REFUSED = "refused: ";
 
-    private final Surroundings around;
+    private final Operations around;
     private final PrintWriter out;
 
     /** The external operations that a rolling restart needs. */
-    interface Surroundings {
+    interface Operations {
         /** Queries the current state of the ensemble. */
         EnsembleReport look();
 
@@ -37,7 +37,7 @@ final class RollingRestart {
         boolean await(int attempt) throws InterruptedException;
     }
 
-    RollingRestart(Surroundings around, PrintWriter out) {
+    RollingRestart(Operations around, PrintWriter out) {
         this.around = around;
         this.out = out;
     }

@@ -45,7 +45,7 @@ final class RollingRestartCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Mixin
-    private WhomToAsk whom;
+    private EnsembleAddressOptions whom;
 
     @Option(
             names = "--restart-command",
@@ -81,7 +81,7 @@ final class RollingRestartCommand implements Callable<Integer> {
             if (template == null) {
                 return ExitCode.OK;
             }
-            RollingRestart restart = new RollingRestart(new RealSurroundings(network, addresses, template), out);
+            RollingRestart restart = new RollingRestart(new NetworkOperations(network, addresses, template), out);
             return restart.run(plan) ? ExitCode.OK : ExitCode.SOFTWARE;
         } catch (CannotVerifyException e) {
             spec.commandLine().getErr().println(Wrapping.atTerminal(String.valueOf(e.getMessage())));
@@ -113,12 +113,12 @@ final class RollingRestartCommand implements Callable<Integer> {
                 .replace("{port}", Integer.toString(server.address().port()));
     }
 
-    private final class RealSurroundings implements RollingRestart.Surroundings {
+    private final class NetworkOperations implements RollingRestart.Operations {
         private final Network network;
         private final Map<Address, @Nullable Long> addresses;
         private final String template;
 
-        RealSurroundings(Network network, Map<Address, @Nullable Long> addresses, String template) {
+        NetworkOperations(Network network, Map<Address, @Nullable Long> addresses, String template) {
             this.network = network;
             this.addresses = addresses;
             this.template = template;

@@ -27,7 +27,7 @@ final class SafeToStopCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Mixin
-    private WhomToAsk whom;
+    private EnsembleAddressOptions whom;
 
     @Parameters(paramLabel = "ID", description = "The server id, as in its myid file.")
     private long sid;
@@ -40,7 +40,7 @@ final class SafeToStopCommand implements Callable<Integer> {
         } catch (CannotVerifyException e) {
             return unknown(String.valueOf(e.getMessage()));
         }
-        if (ensemble.isSilent()) {
+        if (ensemble.isUnreachable()) {
             return unknown("no server responded");
         } else if (ensemble.isStandalone()) {
             spec.commandLine()

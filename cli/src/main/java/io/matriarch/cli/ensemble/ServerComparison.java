@@ -133,72 +133,74 @@ final class ServerComparison {
     }
 
     private void compare(Probe probe, Reply reply) throws CannotVerifyException {
-        Znode ours = tree().find(probe.path);
+        Znode expected = tree().find(probe.path);
         if (reply.err() == ErrorCode.NO_AUTH) {
-            notAllowed(probe, ours);
+            notAllowed(probe, expected);
         } else if (reply.err() == ErrorCode.NO_NODE) {
-            if (ours != null) {
-                differ(probe.path, "missing", Showing.stat(ours.stat()), "no such znode");
+            if (expected != null) {
+                differ(probe.path, "missing", ValueFormat.stat(expected.stat()), "no such znode");
             }
         } else if (reply.err() != ErrorCode.OK) {
-            throw new CannotVerifyException(session.server() + " failed a read of " + Showing.text(probe.path)
+            throw new CannotVerifyException(session.server() + " failed a read of " + ValueFormat.text(probe.path)
                     + " with " + ErrorCode.name(reply.err()));
         } else if (reply.body() instanceof Response.Data data) {
-            compareData(probe.path, ours, data.data(), data.stat());
+            compareData(probe.path, expected, data.data(), data.stat());
         } else if (reply.body() instanceof Response.StatOnly exists) {
-            compareStat(probe.path, ours, exists.stat());
+            compareStat(probe.path, expected, exists.stat());
         } else if (reply.body() instanceof Response.AclList acl) {
-            compareAcl(probe.path, ours, acl.acl());
+            compareAcl(probe.path, expected, acl.acl());
         } else if (reply.body() instanceof Response.Children children) {
-            descend(probe.path, ours, children.names());
+            descend(probe.path, expected, children.names());
         }
     }
 
-    private void notAllowed(Probe probe, @Nullable Znode ours) {
+    private void notAllowed(Probe probe, @Nullable Znode expected) {
         unreadable.add(probe.path);
         if (probe.kind == Kind.DATA) {
             probes.addFirst(new Probe(Kind.STAT, probe.path));
         } else if (probe.kind == Kind.CHILDREN) {
-            descend(probe.path, ours, List.of());
+            descend(probe.path, expected, List.of());
         }
     }
 
-    private void compareData(String path, @Nullable Znode ours, @Nullable Bytes data, Stat stat) {
-        if (ours != null && !isUsage(path) && !Objects.equals(ours.data(), data)) {
+    private void compareData(String path, @Nullable Znode expected, @Nullable Bytes data, Stat stat) {
+        if (expected != null && !isUsage(path) && !Objects.equals(expected.data(), data)) {
             differ(
                     path,
                     "data",
-                    Showing.data(ours.data()) + " " + Showing.stat(ours.stat()),
-                    Showing.data(data) + " " + Showing.stat(stat));
+                    ValueFormat.data(expected.data()) + " " + ValueFormat.stat(expected.stat()),
+                    ValueFormat.data(data) + " " + ValueFormat.stat(stat));
         }
-        compareStat(path, ours, stat);
+        compareStat(path, expected, stat);
     }
 
-    private void compareStat(String path, @Nullable Znode ours, Stat stat) {
-        if (ours == null) {
-            differ(path, "not expected", "no such znode", Showing.stat(stat));
+    private void compareStat(String path, @Nullable Znode expected, Stat stat) {
+        if (expected == null) {
+            differ(path, "not expected", "no such znode", ValueFormat.stat(stat));
             return;
         }
         comparedCount += isDescending ? 1 : 0;
-        if (!isUsage(path) && !ours.stat().equals(stat)) {
-            differ(path, "Stat", Showing.stat(ours.stat()), Showing.stat(stat));
+        if (!isUsage(path) && !expected.stat().equals(stat)) {
+            differ(path, "Stat", ValueFormat.stat(expected.stat()), ValueFormat.stat(stat));
         }
-        if (isDescending && (stat.numChildren() > 0 || ours.childCount() > 0)) {
+        if (isDescending && (stat.numChildren() > 0 || expected.childCount() > 0)) {
             probes.addFirst(new Probe(Kind.CHILDREN, path));
         }
         probes.addFirst(new Probe(Kind.ACL, path));
     }
 
-    private void compareAcl(String path, @Nullable Znode ours, List<Acl> acl) {
-        if (ours != null && !ours.acl().equals(acl) && !masked(ours.acl()).equals(acl)) {
-            differ(path, "ACL", Showing.acl(ours.acl()), Showing.acl(acl));
+    private void compareAcl(String path, @Nullable Znode expected, List<Acl> acl) {
+        if (expected != null
+                && !expected.acl().equals(acl)
+                && !masked(expected.acl()).equals(acl)) {
+            differ(path, "ACL", ValueFormat.acl(expected.acl()), ValueFormat.acl(acl));
         }
     }
 
-    private void descend(String path, @Nullable Znode ours, List<String> names) {
+    private void descend(String path, @Nullable Znode expected, List<String> names) {
         Set<String> all = new LinkedHashSet<>(names);
-        if (ours != null) {
-            all.addAll(ours.childNames());
+        if (expected != null) {
+            all.addAll(expected.childNames());
         }
         String prefix = path.equals("/") ? "/" : path + "/";
         for (String name : all) {

@@ -36,7 +36,7 @@ record ServerReport(
         long epoch,
         Zxid zxid,
         int clients,
-        @Nullable Force force,
+        @Nullable FsyncLatency force,
         @Nullable PeerAnswer standing,
         long aheadMicros,
         long errorMicros,
@@ -47,7 +47,7 @@ record ServerReport(
             .thenComparingLong(server -> server.sid() == null ? Long.MIN_VALUE : server.sid());
 
     /** The fsync latency of the transaction log. For ZooKeeper servers, the average is used as the median. */
-    record Force(long medianMicros, long maxMicros) {}
+    record FsyncLatency(long medianMicros, long maxMicros) {}
 
     /** Creates a report without warnings. */
     ServerReport(
@@ -60,7 +60,7 @@ record ServerReport(
             long epoch,
             Zxid zxid,
             int clients,
-            @Nullable Force force,
+            @Nullable FsyncLatency force,
             @Nullable PeerAnswer standing,
             long aheadMicros,
             long errorMicros) {

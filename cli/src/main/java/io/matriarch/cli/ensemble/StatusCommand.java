@@ -38,7 +38,7 @@ final class StatusCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Mixin
-    private WhomToAsk whom;
+    private EnsembleAddressOptions whom;
 
     @Option(names = "--json", description = "Print one JSON object.")
     private boolean isJson;
@@ -54,16 +54,18 @@ final class StatusCommand implements Callable<Integer> {
             spec.commandLine().getErr().println(e.getMessage());
             return ExitCode.USAGE;
         }
-        Forecast forecast = ensemble.leader() == null ? null : Forecast.ifKnown(ensemble, journals(network, ensemble));
-        List<String> concerns = Concerns.of(ensemble, forecast);
+        FailoverForecast forecast =
+                ensemble.leader() == null ? null : FailoverForecast.ifKnown(ensemble, journals(network, ensemble));
+        List<String> concerns = EnsembleWarnings.of(ensemble, forecast);
         print(out, ensemble, forecast, concerns);
-        if (ensemble.isSilent()) {
+        if (ensemble.isUnreachable()) {
             return ExitCode.USAGE;
         }
         return concerns.isEmpty() ? ExitCode.OK : ExitCode.SOFTWARE;
     }
 
-    private void print(PrintWriter out, EnsembleReport ensemble, @Nullable Forecast forecast, List<String> concerns) {
+    private void print(
+            PrintWriter out, EnsembleReport ensemble, @Nullable FailoverForecast forecast, List<String> concerns) {
         if (isJson) {
             out.println(new StatusJson().of(ensemble, forecast, concerns));
             out.flush();

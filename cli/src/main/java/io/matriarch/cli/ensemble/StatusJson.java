@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class StatusJson {
     private final JsonMapper mapper = new JsonMapper();
 
-    String of(EnsembleReport ensemble, @Nullable Forecast forecast, List<String> concerns) {
+    String of(EnsembleReport ensemble, @Nullable FailoverForecast forecast, List<String> concerns) {
         try {
             return mapper.writeValueAsString(node(ensemble, forecast, concerns));
         } catch (JsonProcessingException e) {
@@ -22,11 +22,11 @@ final class StatusJson {
         }
     }
 
-    ObjectNode node(EnsembleReport ensemble, @Nullable Forecast forecast, List<String> concerns) {
+    ObjectNode node(EnsembleReport ensemble, @Nullable FailoverForecast forecast, List<String> concerns) {
         ObjectNode root = mapper.createObjectNode();
         ServerReport leader = ensemble.leader();
         // A follower may report the id of a leader that was not reached.
-        ServerReport follower = leader == null ? ensemble.followerThatTells() : null;
+        ServerReport follower = leader == null ? ensemble.followerReportingLeader() : null;
         root.put("leader", leader != null ? leader.sid() : follower != null ? follower.leader() : null);
         root.put("epoch", leader != null ? (Long) leader.epoch() : follower != null ? follower.epoch() : null);
         root.put("voters", ensemble.voterCount());
@@ -62,7 +62,7 @@ final class StatusJson {
         long lag = leader == null || server.isStandalone() ? 0 : SafeToStop.lag(leader, server);
         node.put("lag", lag == Long.MAX_VALUE ? null : lag);
         node.put("clients", server.clients());
-        ServerReport.Force force = server.force();
+        ServerReport.FsyncLatency force = server.force();
         node.put("forceMedianMicros", force == null ? null : force.medianMicros());
         node.put("forceMaxMicros", force == null ? null : force.maxMicros());
         PeerAnswer standing = server.standing();
@@ -79,7 +79,7 @@ final class StatusJson {
         }
     }
 
-    private static void forecast(ObjectNode node, Forecast forecast) {
+    private static void forecast(ObjectNode node, FailoverForecast forecast) {
         ServerReport successor = forecast.successor();
         node.put("leader", successor == null ? null : successor.sid());
         node.put("canLead", successor != null);

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Prints the ensemble status: a table that fits the terminal, the failover forecast and the warnings. */
 final class StatusText {
-    private static final String OURS = "matriarch-";
+    private static final String MATRIARCH_PREFIX = "matriarch-";
     /** The total width of the mandatory columns, excluding the server name. */
     private static final int OTHER_COLUMNS = 59;
 
@@ -26,7 +26,7 @@ final class StatusText {
         this.out = out;
     }
 
-    void print(EnsembleReport ensemble, @Nullable Forecast forecast, List<String> concerns) {
+    void print(EnsembleReport ensemble, @Nullable FailoverForecast forecast, List<String> concerns) {
         ServerReport leader = ensemble.leader();
         say("", Headline.of(ensemble));
         List<ServerReport> answered = ensemble.servers().stream()
@@ -55,8 +55,9 @@ final class StatusText {
         table.numbers("epoch", each(servers, server -> Long.toString(server.epoch())));
         table.text("zxid", each(servers, server -> server.zxid().toString()));
         table.numbers("lag", each(servers, server -> lag(leader, server)));
-        table.numbers("fsync ms", each(servers, server -> millis(server.force(), ServerReport.Force::medianMicros)));
-        table.numbers("max ms", each(servers, server -> millis(server.force(), ServerReport.Force::maxMicros)));
+        table.numbers(
+                "fsync ms", each(servers, server -> millis(server.force(), ServerReport.FsyncLatency::medianMicros)));
+        table.numbers("max ms", each(servers, server -> millis(server.force(), ServerReport.FsyncLatency::maxMicros)));
         table.numbers("clients", each(servers, server -> Integer.toString(server.clients())));
         table.text("version", each(servers, server -> shortVersion(server.version())));
         boolean isWithoutVersions = table.dropIfWiderThan(width, "version");
@@ -119,13 +120,14 @@ final class StatusText {
     /** Shortens a version. Removes the ZooKeeper compatibility version from Matriarch's, and the commit hash from ZooKeeper's. */
     private static String shortVersion(String version) {
         int dash = version.indexOf('-');
-        int ours = version.indexOf(OURS);
-        return ours >= 0
-                ? "matriarch " + version.substring(ours + OURS.length())
+        int prefixAt = version.indexOf(MATRIARCH_PREFIX);
+        return prefixAt >= 0
+                ? "matriarch " + version.substring(prefixAt + MATRIARCH_PREFIX.length())
                 : dash < 0 ? version : version.substring(0, dash);
     }
 
-    private static String millis(ServerReport.@Nullable Force force, Function<ServerReport.Force, Long> figure) {
+    private static String millis(
+            ServerReport.@Nullable FsyncLatency force, Function<ServerReport.FsyncLatency, Long> figure) {
         if (force == null) {
             return "-";
         }
@@ -134,6 +136,6 @@ final class StatusText {
     }
 
     private void say(String head, String text) {
-        Wrapping.behind(head, text, width).forEach(out::println);
+        Wrapping.withPrefix(head, text, width).forEach(out::println);
     }
 }

@@ -40,7 +40,7 @@ final class TransferLeaderCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Mixin
-    private WhomToAsk whom;
+    private EnsembleAddressOptions whom;
 
     @Option(names = "--to", paramLabel = "ID", required = true, description = "Server id of the new leader.")
     private long target;

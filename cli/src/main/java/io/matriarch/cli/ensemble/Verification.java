@@ -40,11 +40,11 @@ final class Verification {
     void followLeader(int seconds) throws CannotVerifyException, InterruptedException {
         long endNanos = System.nanoTime() + seconds * 1_000_000_000L;
         openAndCloseSession();
-        long patienceNanos = clientAddresses.isEmpty() ? endNanos : observer.deadlineNanos();
-        Shadow shadow = observer.shadow();
+        long timeoutNanos = clientAddresses.isEmpty() ? endNanos : observer.deadlineNanos();
+        ShadowTree shadow = observer.shadow();
         while (System.nanoTime() - endNanos < 0
                 || (shadow.comparedCount() + shadow.withoutDigestCount() == 0
-                        && System.nanoTime() - patienceNanos < 0)) {
+                        && System.nanoTime() - timeoutNanos < 0)) {
             observer.applyNext(System.nanoTime() + LOOK_EVERY_NANOS);
             progress.show(() -> "followed to %s, %,d digests compared"
                     .formatted(shadow.tree().lastApplied(), shadow.comparedCount()));

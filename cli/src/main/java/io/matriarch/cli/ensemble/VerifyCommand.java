@@ -153,7 +153,7 @@ final class VerifyCommand implements Callable<Integer> {
         }
     }
 
-    private int verdict(Shadow shadow, Verification verification, VerifyReport report)
+    private int verdict(ShadowTree shadow, Verification verification, VerifyReport report)
             throws CannotVerifyException, InterruptedException {
         report.digest(shadow);
         if (isFull || shadow.comparedCount() == 0) {

@@ -32,7 +32,7 @@ final class VerifyReport {
     }
 
     void joined(MemoryObserver observer, long ownId) {
-        Shadow shadow = observer.shadow();
+        ShadowTree shadow = observer.shadow();
         print(
                 "joined %s, server %d, in epoch %d as observer %d; received %s, %,d znodes"
                         .formatted(
@@ -51,26 +51,29 @@ final class VerifyReport {
                         "znodes", shadow.tree().nodeCount()));
     }
 
-    void doubtful(Shadow shadow) {
-        Shadow.Mismatch mismatch = Objects.requireNonNull(shadow.mismatch());
+    void doubtful(ShadowTree shadow) {
+        ShadowTree.Mismatch mismatch = Objects.requireNonNull(shadow.mismatch());
         print(
                 "digest differs after %s, but the snapshot was taken during writes: requesting a new snapshot"
                         .formatted(mismatch.zxid()),
                 fields("kind", "doubtful", "zxid", mismatch.zxid().toString()));
     }
 
-    void digest(Shadow shadow) {
-        Shadow.Mismatch mismatch = shadow.mismatch();
+    void digest(ShadowTree shadow) {
+        ShadowTree.Mismatch mismatch = shadow.mismatch();
         if (mismatch != null) {
             print(
                     "digest DIFFERS after %s: the leader reports %s, the observer computes %s"
-                            .formatted(mismatch.zxid(), Showing.hex(mismatch.leaders()), Showing.hex(mismatch.ours())),
+                            .formatted(
+                                    mismatch.zxid(),
+                                    ValueFormat.hex(mismatch.leaders()),
+                                    ValueFormat.hex(mismatch.local())),
                     fields(
                             "kind", "digest",
                             "equal", false,
                             "zxid", mismatch.zxid().toString(),
-                            "leaderDigest", Showing.hex(mismatch.leaders()),
-                            "digest", Showing.hex(mismatch.ours())));
+                            "leaderDigest", ValueFormat.hex(mismatch.leaders()),
+                            "digest", ValueFormat.hex(mismatch.local())));
         } else if (shadow.lastEqual() != null) {
             print(
                     "digest equal after each of the %,d transactions compared, the last %s"
@@ -117,7 +120,7 @@ final class VerifyReport {
         print(
                 "  %s  %s\n    at the leader  %s\n    here           %s"
                         .formatted(
-                                Showing.text(difference.path()),
+                                ValueFormat.text(difference.path()),
                                 difference.what(),
                                 difference.atLeader(),
                                 difference.atServer()),
@@ -134,9 +137,9 @@ final class VerifyReport {
         print("NOT COMPARED: " + why, fields("kind", "notCompared", "why", why));
     }
 
-    void result(@Nullable Boolean isEqual, Shadow shadow) {
+    void result(@Nullable Boolean isEqual, ShadowTree shadow) {
         String zxid = shadow.tree().lastApplied().toString();
-        String digest = Showing.hex(shadow.tree().digest());
+        String digest = ValueFormat.hex(shadow.tree().digest());
         String word = isEqual == null ? "not verified" : isEqual ? "equal" : "NOT EQUAL";
         print(
                 "%s at zxid %s, %,d znodes, digest %s"

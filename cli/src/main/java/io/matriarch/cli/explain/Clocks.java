@@ -22,11 +22,11 @@ final class Clocks {
     /** The clock resolution: a process reads its start time from a clock with millisecond precision. */
     private static final long GRAIN_MICROS = 1000;
 
-    private final Map<Way, Long> least = new HashMap<>();
+    private final Map<Direction, Long> least = new HashMap<>();
 
-    private record Way(long from, long to) {}
+    private record Direction(long from, long to) {}
 
-    private record Word(long from, long to, PeerState state, TraceEvent.Vote vote) {}
+    private record SentVote(long from, long to, PeerState state, TraceEvent.Vote vote) {}
 
     /**
      * The estimated offset of one server's clock.
@@ -47,7 +47,7 @@ final class Clocks {
      * @param known offsets from an earlier estimate, used for the reference server if available
      * @return the offset of each server, all relative to the same reference
      */
-    static Map<Long, Offset> compare(Collection<Term> terms, Map<Long, Offset> known) {
+    static Map<Long, Offset> compare(Collection<ServerEpisode> terms, Map<Long, Offset> known) {
         Clocks clocks = new Clocks();
         clocks.read(terms);
         Set<Long> servers = new TreeSet<>();
@@ -70,25 +70,25 @@ final class Clocks {
         return found;
     }
 
-    private void read(Collection<Term> terms) {
-        Map<Word, Long> told = new HashMap<>();
-        for (Term term : terms) {
-            for (Moment moment : term.moments()) {
+    private void read(Collection<ServerEpisode> terms) {
+        Map<SentVote, Long> told = new HashMap<>();
+        for (ServerEpisode term : terms) {
+            for (TimedEvent moment : term.moments()) {
                 if (moment.event() instanceof JournalEntry.Told word) {
-                    Word key = new Word(moment.sid(), word.to().value(), word.state(), word.vote());
+                    SentVote key = new SentVote(moment.sid(), word.to().value(), word.state(), word.vote());
                     // A vote may be sent several times. Use the first send time, because no copy was received before
                     // it.
                     told.merge(key, moment.micros(), Math::min);
                 }
             }
         }
-        for (Term term : terms) {
-            for (Moment moment : term.moments()) {
+        for (ServerEpisode term : terms) {
+            for (TimedEvent moment : term.moments()) {
                 if (moment.event() instanceof TraceEvent.VoteReceived word) {
-                    Word key = new Word(word.from().value(), moment.sid(), word.state(), word.vote());
+                    SentVote key = new SentVote(word.from().value(), moment.sid(), word.state(), word.vote());
                     Long at = told.get(key);
                     if (at != null) {
-                        least.merge(new Way(key.from(), key.to()), moment.micros() - at, Math::min);
+                        least.merge(new Direction(key.from(), key.to()), moment.micros() - at, Math::min);
                     }
                 }
             }
@@ -121,8 +121,8 @@ final class Clocks {
     }
 
     private @Nullable Offset between(long a, Offset ofA, long b) {
-        Long there = least.get(new Way(a, b));
-        Long back = least.get(new Way(b, a));
+        Long there = least.get(new Direction(a, b));
+        Long back = least.get(new Direction(b, a));
         if (there == null || back == null) {
             return null;
         }

@@ -26,17 +26,17 @@ import org.jspecify.annotations.Nullable;
 record Election(
         @Nullable Long epoch,
         @Nullable Long leader,
-        List<Term> participants,
-        List<Term> later,
-        List<Term> before,
+        List<ServerEpisode> participants,
+        List<ServerEpisode> later,
+        List<ServerEpisode> before,
         Map<Long, Clocks.Offset> offsets,
         JournalEntry.Roster roster,
         @Nullable Long establishedMicros) {
 
     /** Returns a copy with the servers' current terms in {@code more} added to {@code later}. */
-    Election withLater(List<Term> more) {
-        List<Term> all = new ArrayList<>(later);
-        more.stream().filter(Term::isLast).forEach(all::add);
+    Election withLater(List<ServerEpisode> more) {
+        List<ServerEpisode> all = new ArrayList<>(later);
+        more.stream().filter(ServerEpisode::isLast).forEach(all::add);
         return new Election(epoch, leader, participants, all, before, offsets, roster, establishedMicros);
     }
 
@@ -48,7 +48,7 @@ record Election(
         boolean hasServed = participants.stream().anyMatch(term -> !term.isStart());
         return participants.stream()
                 .filter(term -> !(hasServed && term.isStart()))
-                .mapToLong(Term::fromMicros)
+                .mapToLong(ServerEpisode::fromMicros)
                 .min()
                 .orElseThrow();
     }
@@ -58,27 +58,30 @@ record Election(
         Long established = establishedMicros;
         return established != null
                 ? established
-                : participants.stream().mapToLong(Term::servingMicros).max().orElseThrow();
+                : participants.stream()
+                        .mapToLong(ServerEpisode::servingMicros)
+                        .max()
+                        .orElseThrow();
     }
 
     /** Returns the participants' events until they started serving, in time order. Ties keep their journal order. */
-    List<Moment> moments() {
+    List<TimedEvent> moments() {
         return participants.stream()
                 .flatMap(term -> term.search().stream())
-                .sorted(Comparator.comparingLong(Moment::micros))
+                .sorted(Comparator.comparingLong(TimedEvent::micros))
                 .toList();
     }
 
     /** Returns the election events of this kind from the leader's journal, or from all journals if the leader has none. */
-    <E extends Record> Stream<Moment> ofDeciders(Class<E> kind) {
-        List<Term> leaders = participants.stream()
+    <E extends Record> Stream<TimedEvent> ofDeciders(Class<E> kind) {
+        List<ServerEpisode> leaders = participants.stream()
                 .filter(term -> Long.valueOf(term.sid()).equals(leader))
                 .toList();
         return (leaders.isEmpty() ? participants : leaders)
                 .stream()
                         .flatMap(term -> term.search().stream())
                         .filter(moment -> kind.isInstance(moment.event()))
-                        .sorted(Comparator.comparingLong(Moment::micros));
+                        .sorted(Comparator.comparingLong(TimedEvent::micros));
     }
 
     /**
@@ -86,8 +89,8 @@ record Election(
      * decision for that leader.
      */
     @Nullable
-    Moment decision() {
-        Stream<Moment> decisions = ofDeciders(TraceEvent.LeaderDecided.class)
+    TimedEvent decision() {
+        Stream<TimedEvent> decisions = ofDeciders(TraceEvent.LeaderDecided.class)
                 .filter(moment ->
                         moment.event() instanceof TraceEvent.LeaderDecided decided && isForLeader(decided.vote()));
         return isLeaderHeard()
@@ -97,8 +100,8 @@ record Election(
 
     /** Returns the event in which the server that made the {@link #decision} saw a quorum, or null. */
     @Nullable
-    Moment quorum() {
-        Moment decision = decision();
+    TimedEvent quorum() {
+        TimedEvent decision = decision();
         return ofDeciders(TraceEvent.QuorumAgreed.class)
                 .filter(moment -> moment.event() instanceof TraceEvent.QuorumAgreed agreed
                         && isForLeader(agreed.vote())
@@ -110,7 +113,7 @@ record Election(
 
     /** Returns the winning vote, or null. */
     TraceEvent.@Nullable Vote winner() {
-        Moment decision = decision();
+        TimedEvent decision = decision();
         return decision == null ? null : ((TraceEvent.LeaderDecided) decision.event()).vote();
     }
 
@@ -125,7 +128,7 @@ record Election(
 
     /** Returns this server's term, or null if it did not participate or has no journal. */
     @Nullable
-    Term participant(long sid) {
+    ServerEpisode participant(long sid) {
         return participants.stream()
                 .filter(term -> term.sid() == sid)
                 .findFirst()

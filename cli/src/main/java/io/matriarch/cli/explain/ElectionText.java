@@ -88,7 +88,7 @@ final class ElectionText {
     private void summary() {
         lines.add(title(election));
         if (!phases.isEmpty() && election.establishedMicros() != null && !election.isJoinOnly()) {
-            lines.addAll(Wrapping.behind("  ", duration(), width));
+            lines.addAll(Wrapping.withPrefix("  ", duration(), width));
         }
         lines.add("");
         labelled("Trigger", String.join(" ", reasons.trigger()));
@@ -99,12 +99,12 @@ final class ElectionText {
             labelled(label, "server " + other.sid() + ": " + other.reason() + ".");
             label = "";
         }
-        for (Term term : election.later()) {
+        for (ServerEpisode term : election.later()) {
             labelled("Later", later(term));
         }
     }
 
-    private String later(Term term) {
+    private String later(ServerEpisode term) {
         String server = "server " + term.sid();
         return term.epoch() == null
                 ? server + " has been looking since " + Instants.offset(term.fromMicros() - zeroMicros)
@@ -133,7 +133,7 @@ final class ElectionText {
     }
 
     private void labelled(String label, String text) {
-        lines.addAll(Wrapping.behind(String.format(Locale.ROOT, "  %-" + LABEL_WIDTH + "s", label), text, width));
+        lines.addAll(Wrapping.withPrefix(String.format(Locale.ROOT, "  %-" + LABEL_WIDTH + "s", label), text, width));
     }
 
     private void phaseTable() {
@@ -163,24 +163,25 @@ final class ElectionText {
     private void story() {
         lines.add("");
         lines.add(String.format(Locale.ROOT, "  %9s  server", "ms"));
-        List<Moment> moments = told(election);
+        List<TimedEvent> moments = told(election);
         moments.stream().limit(MAX_LINES).forEach(moment -> {
             String head = String.format(
                     Locale.ROOT, "  %9s  %-6d  ", Instants.offset(moment.micros() - zeroMicros), moment.sid());
-            lines.addAll(Wrapping.behind(head, String.valueOf(Sentences.of(moment.sid(), moment.event())), width));
+            lines.addAll(Wrapping.withPrefix(
+                    head, String.valueOf(JournalEventText.of(moment.sid(), moment.event())), width));
         });
         more(moments.size());
     }
 
     /** Returns the events to show: the end of the previous leader, the election, synchronization and the first write. */
-    static List<Moment> told(Election election) {
-        List<Moment> moments = new ArrayList<>(election.moments());
-        for (Term term : election.before()) {
+    static List<TimedEvent> told(Election election) {
+        List<TimedEvent> moments = new ArrayList<>(election.moments());
+        for (ServerEpisode term : election.before()) {
             term.service().stream()
                     .filter(moment -> isEnd(moment.event()) && moment.micros() <= election.endMicros())
                     .forEach(moments::add);
         }
-        for (Term term : election.participants()) {
+        for (ServerEpisode term : election.participants()) {
             term.service().stream()
                     .filter(moment -> moment.event() instanceof TraceEvent.LearnerSynced)
                     .filter(moment -> moment.micros() <= election.endMicros())
@@ -189,11 +190,11 @@ final class ElectionText {
         election.participants().stream()
                 .flatMap(term -> term.service().stream())
                 .filter(moment -> moment.event() instanceof TraceEvent.FirstCommit)
-                .min(Comparator.comparingLong(Moment::micros))
+                .min(Comparator.comparingLong(TimedEvent::micros))
                 .ifPresent(moments::add);
         return moments.stream()
-                .filter(moment -> Sentences.of(moment.sid(), moment.event()) != null)
-                .sorted(Comparator.comparingLong(Moment::micros))
+                .filter(moment -> JournalEventText.of(moment.sid(), moment.event()) != null)
+                .sorted(Comparator.comparingLong(TimedEvent::micros))
                 .toList();
     }
 
@@ -216,7 +217,7 @@ final class ElectionText {
                     row.what(),
                     Long.toString(vote.round()),
                     isOfNobody(vote.leader()) ? "-" : Long.toString(vote.peerEpoch()),
-                    isOfNobody(vote.leader()) ? "-" : Sentences.zxid(vote.zxid()),
+                    isOfNobody(vote.leader()) ? "-" : JournalEventText.zxid(vote.zxid()),
                     isOfNobody(vote.leader()) ? "-" : vote.leader().toString(),
                     row.why()));
         });
@@ -231,7 +232,7 @@ final class ElectionText {
             String at, String sid, String what, String round, String epoch, String zxid, String leader, String why) {
         String head = String.format(
                 Locale.ROOT, "  %9s  %-6s %-10s %5s %5s %12s %3s  ", at, sid, what, round, epoch, zxid, leader);
-        return Wrapping.behind(head, why, width).stream()
+        return Wrapping.withPrefix(head, why, width).stream()
                 .map(String::stripTrailing)
                 .toList();
     }

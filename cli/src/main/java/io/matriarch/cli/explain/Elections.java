@@ -20,23 +20,23 @@ final class Elections {
     private final JournalEntry.Roster roster;
     private final Map<Long, Clocks.Offset> overall;
     /** The terms by epoch, with aligned clocks. */
-    private final Map<Long, List<Term>> ofEpoch = new TreeMap<>();
+    private final Map<Long, List<ServerEpisode>> ofEpoch = new TreeMap<>();
 
     private final Map<Long, Map<Long, Clocks.Offset>> offsets = new TreeMap<>();
-    private final List<Term> fruitless = new ArrayList<>();
+    private final List<ServerEpisode> fruitless = new ArrayList<>();
 
     private Elections(Collection<Journal> journals) {
-        List<Term> terms = new ArrayList<>();
-        journals.forEach(journal -> terms.addAll(Term.of(journal)));
+        List<ServerEpisode> terms = new ArrayList<>();
+        journals.forEach(journal -> terms.addAll(ServerEpisode.of(journal)));
         roster = journals.stream()
                 .map(Journal::roster)
                 .max(Comparator.comparingInt(members -> members.voters().size()))
                 .orElseThrow();
         overall = Clocks.compare(terms, Map.of());
-        Map<Long, List<Term>> raw = new TreeMap<>();
-        List<Term> rawFruitless =
+        Map<Long, List<ServerEpisode>> raw = new TreeMap<>();
+        List<ServerEpisode> rawFruitless =
                 terms.stream().filter(term -> term.epoch() == null).toList();
-        for (Term term : terms) {
+        for (ServerEpisode term : terms) {
             Long epoch = term.epoch();
             if (epoch == null) {
                 fruitless.add(shifted(term, overall));
@@ -45,7 +45,7 @@ final class Elections {
             }
         }
         raw.forEach((epoch, group) -> {
-            List<Term> speaking = new ArrayList<>(group);
+            List<ServerEpisode> speaking = new ArrayList<>(group);
             speaking.addAll(rawFruitless);
             Map<Long, Clocks.Offset> here = Clocks.compare(speaking, overall);
             offsets.put(epoch, here);
@@ -58,14 +58,14 @@ final class Elections {
         return journals.isEmpty() ? List.of() : new Elections(journals).find();
     }
 
-    private static Term shifted(Term term, Map<Long, Clocks.Offset> by) {
+    private static ServerEpisode shifted(ServerEpisode term, Map<Long, Clocks.Offset> by) {
         return term.earlierBy(by.getOrDefault(term.sid(), Clocks.Offset.UNKNOWN).aheadMicros());
     }
 
     private List<Election> find() {
         List<Election> found = new ArrayList<>();
-        List<Term> before = List.of();
-        for (Map.Entry<Long, List<Term>> group : ofEpoch.entrySet()) {
+        List<ServerEpisode> before = List.of();
+        for (Map.Entry<Long, List<ServerEpisode>> group : ofEpoch.entrySet()) {
             found.add(election(group.getKey(), group.getValue(), before));
             before = group.getValue();
         }
@@ -78,16 +78,17 @@ final class Elections {
         return found;
     }
 
-    private Election election(long epoch, List<Term> group, List<Term> before) {
+    private Election election(long epoch, List<ServerEpisode> group, List<ServerEpisode> before) {
         long established = establishedMicros(group);
-        List<Term> participants = new ArrayList<>();
-        List<Term> later = new ArrayList<>();
-        for (Term term : bySidThenTime(group)) {
+        List<ServerEpisode> participants = new ArrayList<>();
+        List<ServerEpisode> later = new ArrayList<>();
+        for (ServerEpisode term : bySidThenTime(group)) {
             boolean isFirstOfServer = participants.stream().noneMatch(other -> other.sid() == term.sid());
             (isFirstOfServer && term.fromMicros() <= established ? participants : later).add(term);
         }
-        long from = participants.stream().mapToLong(Term::fromMicros).min().orElse(established);
-        for (Term term : List.copyOf(fruitless)) {
+        long from =
+                participants.stream().mapToLong(ServerEpisode::fromMicros).min().orElse(established);
+        for (ServerEpisode term : List.copyOf(fruitless)) {
             boolean hasPart = participants.stream().anyMatch(other -> other.sid() == term.sid());
             if (term.fromMicros() <= established && term.servingMicros() >= from && !hasPart) {
                 participants.add(term);
@@ -108,48 +109,50 @@ final class Elections {
                 established);
     }
 
-    private Election unfinished(List<Term> before) {
+    private Election unfinished(List<ServerEpisode> before) {
         return new Election(null, null, lastOfEach(fruitless), List.of(), before, overall, roster, null);
     }
 
-    private static List<Term> lastOfEach(List<Term> terms) {
-        Map<Long, Term> last = new TreeMap<>();
-        for (Term term : bySidThenTime(terms)) {
+    private static List<ServerEpisode> lastOfEach(List<ServerEpisode> terms) {
+        Map<Long, ServerEpisode> last = new TreeMap<>();
+        for (ServerEpisode term : bySidThenTime(terms)) {
             last.put(term.sid(), term);
         }
         return List.copyOf(last.values());
     }
 
     /** Returns whether the server is probably still serving: this is its last term, and it recorded no shutdown. */
-    private static boolean isServing(Term term) {
+    private static boolean isServing(ServerEpisode term) {
         return term.isLast()
                 && term.service().stream().noneMatch(moment -> moment.event() instanceof JournalEntry.Stopped);
     }
 
-    private static List<Term> bySidThenTime(Collection<Term> terms) {
+    private static List<ServerEpisode> bySidThenTime(Collection<ServerEpisode> terms) {
         return terms.stream()
-                .sorted(Comparator.comparingLong(Term::sid).thenComparingLong(Term::fromMicros))
+                .sorted(Comparator.comparingLong(ServerEpisode::sid).thenComparingLong(ServerEpisode::fromMicros))
                 .toList();
     }
 
     /** Returns when the leader was established according to its own journal, or else when the first server started serving. */
-    private static long establishedMicros(List<Term> group) {
+    private static long establishedMicros(List<ServerEpisode> group) {
         return group.stream()
                 .filter(term ->
                         term.search().get(term.searchLength() - 1).event() instanceof TraceEvent.LeaderEstablished)
-                .mapToLong(Term::servingMicros)
+                .mapToLong(ServerEpisode::servingMicros)
                 .findFirst()
-                .orElseGet(() ->
-                        group.stream().mapToLong(Term::servingMicros).min().orElseThrow());
+                .orElseGet(() -> group.stream()
+                        .mapToLong(ServerEpisode::servingMicros)
+                        .min()
+                        .orElseThrow());
     }
 
-    private static @Nullable Long leaderOf(List<Term> group) {
-        for (Term term : group) {
+    private static @Nullable Long leaderOf(List<ServerEpisode> group) {
+        for (ServerEpisode term : group) {
             if (term.search().get(term.searchLength() - 1).event() instanceof TraceEvent.LeaderEstablished) {
                 return term.sid();
             }
         }
-        for (Term term : group) {
+        for (ServerEpisode term : group) {
             Long followed = term.last(event -> event instanceof TraceEvent.LeaderDecided decided
                     ? decided.vote().leader().value()
                     : null);

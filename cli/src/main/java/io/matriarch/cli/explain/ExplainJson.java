@@ -36,11 +36,11 @@ final class ExplainJson {
                     .put("toMicros", phase.toMicros());
         }
         ArrayNode story = root.putArray("story");
-        for (Moment moment : ElectionText.told(election)) {
+        for (TimedEvent moment : ElectionText.told(election)) {
             story.addObject()
                     .put("atMicros", moment.micros())
                     .put("server", moment.sid())
-                    .put("text", Sentences.of(moment.sid(), moment.event()));
+                    .put("text", JournalEventText.of(moment.sid(), moment.event()));
         }
         votes(root.putArray("votes"), election);
         clocks(root.putArray("clocks"), election);
@@ -66,7 +66,7 @@ final class ExplainJson {
             others.addObject().put("server", other.sid()).put("reason", other.reason());
         }
         ArrayNode later = root.putArray("later");
-        for (Term term : election.later()) {
+        for (ServerEpisode term : election.later()) {
             later.addObject()
                     .put("server", term.sid())
                     .put("fromMicros", term.fromMicros())

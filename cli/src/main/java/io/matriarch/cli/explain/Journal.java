@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param moments the entries in order, on the server's clock; clock adjustments during a process's lifetime are subtracted
  * @param notes warnings for the reader, such as clock adjustments and missing entries
  */
-record Journal(long sid, String source, JournalEntry.Roster roster, List<Moment> moments, List<String> notes) {
+record Journal(long sid, String source, JournalEntry.Roster roster, List<TimedEvent> moments, List<String> notes) {
     private static final String END = "{\"kind\":\"end\"}";
 
     /** The maximum size of a journal file with the default limits. */
@@ -57,13 +57,13 @@ record Journal(long sid, String source, JournalEntry.Roster roster, List<Moment>
      * @throws IOException if the text does not identify the server that wrote it
      */
     static Journal read(String text, String source) throws IOException {
-        return new Reading(source).read(text);
+        return new Parser(source).read(text);
     }
 
-    private static final class Reading {
+    private static final class Parser {
         private final JournalDecoder decoder = new JournalDecoder();
         private final String source;
-        private final List<Moment> moments = new ArrayList<>();
+        private final List<TimedEvent> moments = new ArrayList<>();
         private final List<String> notes = new ArrayList<>();
         private JournalEntry.@Nullable Roster roster;
         private long sid;
@@ -71,7 +71,7 @@ record Journal(long sid, String source, JournalEntry.Roster roster, List<Moment>
         private long unreadable;
         private boolean hasEnded;
 
-        Reading(String source) {
+        Parser(String source) {
             this.source = source;
         }
 
@@ -119,7 +119,7 @@ record Journal(long sid, String source, JournalEntry.Roster roster, List<Moment>
                 notes.add("is missing " + left.count() + " entries before " + Instants.full(decoded.atMicros())
                         + ": they could not be written to disk");
             }
-            moments.add(new Moment(sid, decoded.atMicros() - clockSetMicros, event));
+            moments.add(new TimedEvent(sid, decoded.atMicros() - clockSetMicros, event));
         }
     }
 }

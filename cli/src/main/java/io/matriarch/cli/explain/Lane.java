@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** The states of one server during an election, as consecutive intervals that cover the displayed time range. */
 final class Lane {
     /** A server state, with its color and legend label. */
-    enum Doing {
+    enum State {
         LOOKING("#f2b134", "looking for a leader"),
         DISCOVERY("#a9d6f5", "discovery"),
         SYNCHRONIZATION("#3d8fd1", "synchronization"),
@@ -23,19 +23,19 @@ final class Lane {
         final String colour;
         final String words;
 
-        Doing(String colour, String words) {
+        State(String colour, String words) {
             this.colour = colour;
             this.words = words;
         }
     }
 
-    record Interval(long fromMicros, long toMicros, Doing doing) {}
+    record Interval(long fromMicros, long toMicros, State doing) {}
 
     private final Election election;
     private final long sid;
     private final long endMicros;
     private final List<Interval> intervals = new ArrayList<>();
-    private Doing doing = Doing.UNKNOWN;
+    private State doing = State.UNKNOWN;
     private long sinceMicros;
 
     private Lane(Election election, long sid, long fromMicros, long endMicros) {
@@ -52,20 +52,20 @@ final class Lane {
     }
 
     private void fill() {
-        Term term = election.participant(sid);
-        Term late = election.later().stream()
+        ServerEpisode term = election.participant(sid);
+        ServerEpisode late = election.later().stream()
                 .filter(one -> one.sid() == sid)
                 .findFirst()
                 .orElse(null);
-        Moment stop = stop();
+        TimedEvent stop = stop();
         boolean wasLeading = Long.valueOf(sid).equals(Phase.previousLeader(election));
         if (term != null) {
-            doing = term.isStart() ? Doing.DOWN : wasLeading ? Doing.LEADING : served();
+            doing = term.isStart() ? State.DOWN : wasLeading ? State.LEADING : served();
             term.moments().forEach(this::take);
         } else if (stop != null || late != null || wasLeading) {
-            doing = wasLeading ? Doing.LEADING : Doing.FOLLOWING;
+            doing = wasLeading ? State.LEADING : State.FOLLOWING;
             Long lastSign = Phase.lastSignMicros(election);
-            change(stop != null ? stop.micros() : lastSign == null ? sinceMicros : lastSign, Doing.DOWN);
+            change(stop != null ? stop.micros() : lastSign == null ? sinceMicros : lastSign, State.DOWN);
         }
         if (late != null) {
             late.moments().forEach(this::take);
@@ -75,11 +75,11 @@ final class Lane {
         intervals.removeIf(interval -> interval.toMicros() <= interval.fromMicros());
     }
 
-    private Doing served() {
-        return election.isVoter(sid) ? Doing.FOLLOWING : Doing.OBSERVING;
+    private State served() {
+        return election.isVoter(sid) ? State.FOLLOWING : State.OBSERVING;
     }
 
-    private @Nullable Moment stop() {
+    private @Nullable TimedEvent stop() {
         return election.before().stream()
                 .filter(term -> term.sid() == sid)
                 .flatMap(term -> term.service().stream())
@@ -88,30 +88,30 @@ final class Lane {
                 .orElse(null);
     }
 
-    private void take(Moment moment) {
+    private void take(TimedEvent moment) {
         Record event = moment.event();
         if (event instanceof TraceEvent.ElectionStarted || event instanceof TraceEvent.LeaderLost) {
-            change(moment.micros(), Doing.LOOKING);
+            change(moment.micros(), State.LOOKING);
         } else if (event instanceof JournalEntry.Stopped) {
-            change(moment.micros(), Doing.DOWN);
+            change(moment.micros(), State.DOWN);
         } else if (event instanceof TraceEvent.PhaseEntered entered) {
             change(moment.micros(), doingIn(entered.phase()));
         } else if (event instanceof TraceEvent.LeaderEstablished) {
-            change(moment.micros(), Doing.LEADING);
+            change(moment.micros(), State.LEADING);
         } else if (event instanceof TraceEvent.RoleChanged changed && changed.to() == PeerState.LOOKING) {
-            change(moment.micros(), Doing.LOOKING);
+            change(moment.micros(), State.LOOKING);
         }
     }
 
-    private Doing doingIn(String phase) {
+    private State doingIn(String phase) {
         return switch (phase) {
-            case "discovery" -> Doing.DISCOVERY;
-            case "synchronization" -> Doing.SYNCHRONIZATION;
+            case "discovery" -> State.DISCOVERY;
+            case "synchronization" -> State.SYNCHRONIZATION;
             default -> served();
         };
     }
 
-    private void change(long atMicros, Doing next) {
+    private void change(long atMicros, State next) {
         long at = Math.min(Math.max(atMicros, sinceMicros), endMicros);
         if (next != doing) {
             intervals.add(new Interval(sinceMicros, at, doing));

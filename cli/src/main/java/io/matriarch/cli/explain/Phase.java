@@ -101,12 +101,12 @@ record Phase(String name, long fromMicros, long toMicros) {
     private static @Nullable Long leaderBefore(Election election) {
         return election.before().stream()
                 .filter(term -> term.first(TraceEvent.LeaderEstablished.class) != null)
-                .map(Term::sid)
+                .map(ServerEpisode::sid)
                 .findFirst()
                 .orElse(null);
     }
 
-    private static Stream<Moment> losses(Election election) {
+    private static Stream<TimedEvent> losses(Election election) {
         return election.participants().stream()
                 .flatMap(term -> term.search().stream())
                 .filter(moment -> moment.event() instanceof TraceEvent.LeaderLost);
@@ -114,7 +114,7 @@ record Phase(String name, long fromMicros, long toMicros) {
 
     /** Returns when the previous leader stopped or stepped down, according to its own journal. */
     static OptionalLong ownEndMicros(Election election, long leader) {
-        Term participating = election.participant(leader);
+        ServerEpisode participating = election.participant(leader);
         if (participating != null
                 && isResignation(participating.moments().get(0).event())) {
             return OptionalLong.of(participating.fromMicros());
@@ -123,7 +123,7 @@ record Phase(String name, long fromMicros, long toMicros) {
                 .filter(term -> term.sid() == leader)
                 .flatMap(term -> term.service().stream())
                 .filter(moment -> moment.event() instanceof JournalEntry.Stopped)
-                .mapToLong(Moment::micros)
+                .mapToLong(TimedEvent::micros)
                 .max();
     }
 
@@ -135,7 +135,7 @@ record Phase(String name, long fromMicros, long toMicros) {
         return election.moments().stream()
                 .filter(moment -> moment.event() instanceof TraceEvent.ElectionStarted
                         && moment.micros() >= election.firstLookMicros())
-                .mapToLong(Moment::micros)
+                .mapToLong(TimedEvent::micros)
                 .min();
     }
 
@@ -154,17 +154,17 @@ record Phase(String name, long fromMicros, long toMicros) {
                 .filter(term -> term.sid() == sid)
                 .flatMap(term -> term.search().stream())
                 .filter(moment -> moment.event() instanceof TraceEvent.ElectionStarted)
-                .mapToLong(Moment::micros);
+                .mapToLong(TimedEvent::micros);
         LongStream heard = election.moments().stream()
                 .filter(moment -> moment.event() instanceof TraceEvent.VoteReceived word
                         && word.from().value() == sid
                         && word.state() == PeerState.LOOKING)
-                .mapToLong(Moment::micros);
+                .mapToLong(TimedEvent::micros);
         return LongStream.concat(own, heard).min().stream();
     }
 
     private static OptionalLong decidedMicros(Election election) {
-        Moment decision = election.decision();
+        TimedEvent decision = election.decision();
         return decision == null ? OptionalLong.empty() : OptionalLong.of(decision.micros());
     }
 
@@ -173,7 +173,7 @@ record Phase(String name, long fromMicros, long toMicros) {
                 .filter(moment -> moment.event() instanceof TraceEvent.PhaseEntered entered
                         && entered.phase().equals(SYNCHRONIZATION)
                         && Long.valueOf(entered.epoch()).equals(election.epoch()))
-                .mapToLong(Moment::micros)
+                .mapToLong(TimedEvent::micros)
                 .min();
     }
 
@@ -182,7 +182,7 @@ record Phase(String name, long fromMicros, long toMicros) {
                 .flatMap(term -> term.service().stream())
                 .filter(moment -> moment.event() instanceof TraceEvent.FirstCommit commit
                         && Long.valueOf(commit.epoch()).equals(election.epoch()))
-                .mapToLong(Moment::micros)
+                .mapToLong(TimedEvent::micros)
                 .min();
     }
 }

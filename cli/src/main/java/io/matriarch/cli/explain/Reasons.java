@@ -46,20 +46,21 @@ final class Reasons {
     }
 
     private String withoutLeader() {
-        long started = election.participants().stream().filter(Term::isStart).count();
+        long started =
+                election.participants().stream().filter(ServerEpisode::isStart).count();
         return started == election.participants().size()
                 ? "The servers started without a leader."
                 : "No previous leader is known.";
     }
 
     private String endOf(long leader) {
-        Term participating = election.participant(leader);
+        ServerEpisode participating = election.participant(leader);
         Record first =
                 participating == null ? null : participating.moments().get(0).event();
         if (first instanceof TraceEvent.RoleChanged changed && Phase.isResignation(changed)) {
             return "It stepped down: " + changed.reason() + ".";
         }
-        Term before = election.before().stream()
+        ServerEpisode before = election.before().stream()
                 .filter(term -> term.sid() == leader)
                 .reduce((earlier, late) -> late)
                 .orElse(null);
@@ -89,7 +90,7 @@ final class Reasons {
 
     /** Returns a sentence that says when the quorum formed. */
     String quorumSentence() {
-        Moment seen = election.quorum();
+        TimedEvent seen = election.quorum();
         if (election.isSuccession()) {
             return "No election: the previous leader transferred leadership to server " + election.leader() + ".";
         } else if (seen == null) {
@@ -104,14 +105,14 @@ final class Reasons {
 
     /** Returns a sentence that says how long, and for which servers, the decision waited after the quorum formed. */
     String waitSentence() {
-        Moment decided = election.decision();
+        TimedEvent decided = election.decision();
         if (election.isSuccession()) {
             return "Only until a quorum followed the new leader.";
         } else if (decided == null) {
             return "No decision was reached.";
         }
         TraceEvent.LeaderDecided decision = (TraceEvent.LeaderDecided) decided.event();
-        Moment quorum = election.quorum();
+        TimedEvent quorum = election.quorum();
         String waited = quorum == null ? "" : Instants.span(decided.micros() - quorum.micros());
         return switch (decision.rule()) {
             case ALL_HEARD -> "None: all voters had voted, and none had a better vote (ELECTION-F1).";
@@ -127,11 +128,11 @@ final class Reasons {
     }
 
     /** Returns the voters from which the deciding server had received no vote at the time of its decision. */
-    private Set<Long> unheard(Moment decided) {
+    private Set<Long> unheard(TimedEvent decided) {
         Set<Long> unheard = new TreeSet<>();
         election.roster().voters().forEach(voter -> unheard.add(voter.value()));
         unheard.remove(decided.sid());
-        Term term = election.participant(decided.sid());
+        ServerEpisode term = election.participant(decided.sid());
         if (term != null) {
             term.search().stream()
                     .filter(moment -> moment.micros() <= decided.micros()
@@ -170,7 +171,7 @@ final class Reasons {
     }
 
     private String whyNot(long sid, TraceEvent.@Nullable Vote winner) {
-        Moment own = ownVote(sid);
+        TimedEvent own = ownVote(sid);
         String unreachable = unreachable(sid);
         if (election.isSuccession()) {
             return "it was not the target of the transfer";
@@ -185,14 +186,14 @@ final class Reasons {
         }
         TraceEvent.Vote vote = voteIn(own);
         if (winner == null) {
-            return "its vote was " + Sentences.vote(vote);
+            return "its vote was " + JournalEventText.vote(vote);
         }
-        return "its vote " + Sentences.vote(vote) + " " + comparison(vote, winner, own);
+        return "its vote " + JournalEventText.vote(vote) + " " + comparison(vote, winner, own);
     }
 
     /** Returns the reason if other servers could not follow this server or it withdrew as a candidate, and null otherwise. */
     private @Nullable String unreachable(long sid) {
-        for (Moment moment : election.moments()) {
+        for (TimedEvent moment : election.moments()) {
             Record event = moment.event();
             if (event instanceof TraceEvent.LeaderUnreachable e && e.leader().value() == sid) {
                 return "server " + moment.sid() + " could not follow it for " + e.triedMillis() + " ms: " + e.problem();
@@ -212,7 +213,7 @@ final class Reasons {
         return null;
     }
 
-    private String comparison(TraceEvent.Vote vote, TraceEvent.Vote winner, Moment own) {
+    private String comparison(TraceEvent.Vote vote, TraceEvent.Vote winner, TimedEvent own) {
         if (vote.peerEpoch() < winner.peerEpoch()) {
             return "has an older epoch";
         } else if (vote.peerEpoch() == winner.peerEpoch() && winner.zxid().isAfter(vote.zxid())) {
@@ -227,17 +228,17 @@ final class Reasons {
                 && vote.leader().compareTo(winner.leader()) < 0) {
             return "has the same history and a lower server id";
         }
-        Moment decided = election.decision();
+        TimedEvent decided = election.decision();
         return decided != null && own.micros() > decided.micros()
                 ? "is better, but arrived " + Instants.span(own.micros() - decided.micros()) + " after the decision"
                 : "is better, but was not counted: another leader was designated, or it was not a candidate";
     }
 
     /** Returns the server's initial vote for itself, from its own journal or as first received by another server. */
-    private @Nullable Moment ownVote(long sid) {
-        Term term = election.participant(sid);
+    private @Nullable TimedEvent ownVote(long sid) {
+        ServerEpisode term = election.participant(sid);
         if (term != null) {
-            Moment started = term.first(TraceEvent.ElectionStarted.class);
+            TimedEvent started = term.first(TraceEvent.ElectionStarted.class);
             return started != null && voteIn(started).leader().value() == sid ? started : null;
         }
         return election.moments().stream()
@@ -245,17 +246,17 @@ final class Reasons {
                         && word.from().value() == sid
                         && word.vote().leader().value() == sid
                         && word.state() == PeerState.LOOKING)
-                .min(Comparator.comparingLong(Moment::micros))
+                .min(Comparator.comparingLong(TimedEvent::micros))
                 .orElse(null);
     }
 
-    private static TraceEvent.Vote voteIn(Moment moment) {
+    private static TraceEvent.Vote voteIn(TimedEvent moment) {
         return moment.event() instanceof TraceEvent.ElectionStarted started
                 ? started.ownVote()
                 : ((TraceEvent.VoteReceived) moment.event()).vote();
     }
 
-    private String offset(Moment moment) {
+    private String offset(TimedEvent moment) {
         return Instants.offset(moment.micros() - zeroMicros);
     }
 }

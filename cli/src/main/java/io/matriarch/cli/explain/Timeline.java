@@ -136,7 +136,7 @@ final class Timeline {
         svg.text(20, y + 50, role, "font-size=\"11\" fill=\"#555\"");
         for (Lane.Interval interval : Lane.of(election, sid, fromMicros, toMicros)) {
             double x = scale.at(interval.fromMicros());
-            String fill = interval.doing() == Lane.Doing.DOWN ? "url(#none)" : interval.doing().colour;
+            String fill = interval.doing() == Lane.State.DOWN ? "url(#none)" : interval.doing().colour;
             svg.rect(
                     x,
                     y + 28,
@@ -147,12 +147,12 @@ final class Timeline {
     }
 
     private void marks(long sid, double y) {
-        Term term = election.participant(sid);
+        ServerEpisode term = election.participant(sid);
         if (term == null) {
             return;
         }
         double free = LEFT - 20;
-        for (Moment moment : term.search()) {
+        for (TimedEvent moment : term.search()) {
             if (!isMarked(moment.event())) {
                 continue;
             }
@@ -198,8 +198,8 @@ final class Timeline {
     // --- vote arrows -----------------------------------------------------------------------------------------------
 
     private void arrows() {
-        for (Term term : election.participants()) {
-            List<Moment> moments = term.search();
+        for (ServerEpisode term : election.participants()) {
+            List<TimedEvent> moments = term.search();
             for (int i = 0; i < moments.size(); i++) {
                 if (moments.get(i).event() instanceof TraceEvent.VoteReceived word
                         && lanes.containsKey(word.from().value())) {
@@ -210,18 +210,18 @@ final class Timeline {
     }
 
     /** Returns whether this notification made the receiver change its vote. */
-    static boolean changesVote(List<Moment> moments, int heard, TraceEvent.VoteReceived word) {
+    static boolean changesVote(List<TimedEvent> moments, int heard, TraceEvent.VoteReceived word) {
         return heard + 1 < moments.size()
                 && moments.get(heard + 1).event() instanceof TraceEvent.VoteChanged changed
                 && changed.because().equals(word.from());
     }
 
-    private void arrow(Moment heard, TraceEvent.VoteReceived word, boolean isTurning) {
+    private void arrow(TimedEvent heard, TraceEvent.VoteReceived word, boolean isTurning) {
         double x = scale.at(heard.micros());
         if (x > WIDTH - RIGHT) {
             return;
         }
-        Moment told = told(election, heard, word);
+        TimedEvent told = told(election, heard, word);
         double fromX = told == null ? x : Math.min(scale.at(told.micros()), x);
         double from = lanes.get(word.from().value()) + 28 + BAR / 2;
         double to = lanes.get(heard.sid()) + 28 + BAR / 2;
@@ -233,13 +233,13 @@ final class Timeline {
     }
 
     /** Returns the sender's entry for a received vote, or null if the sender has no journal. */
-    static @Nullable Moment told(Election election, Moment heard, TraceEvent.VoteReceived word) {
-        Term term = election.participant(word.from().value());
+    static @Nullable TimedEvent told(Election election, TimedEvent heard, TraceEvent.VoteReceived word) {
+        ServerEpisode term = election.participant(word.from().value());
         if (term == null) {
             return null;
         }
-        Moment told = null;
-        for (Moment moment : term.moments()) {
+        TimedEvent told = null;
+        for (TimedEvent moment : term.moments()) {
             boolean isIt = moment.event() instanceof JournalEntry.Told one
                     && one.to().value() == heard.sid()
                     && one.state() == word.state()
@@ -255,12 +255,12 @@ final class Timeline {
     private double legend(double top) {
         double x = LEFT - 90;
         double y = top;
-        for (Lane.Doing doing : Lane.Doing.values()) {
+        for (Lane.State doing : Lane.State.values()) {
             if (x + 40 + 6.6 * doing.words.length() > WIDTH) {
                 x = LEFT - 90;
                 y += 24;
             }
-            String fill = doing == Lane.Doing.DOWN ? "url(#none)" : doing.colour;
+            String fill = doing == Lane.State.DOWN ? "url(#none)" : doing.colour;
             svg.rect(x, y - 10, 22, 12, "fill=\"" + fill + "\" stroke=\"#777\" stroke-width=\"0.5\"");
             svg.text(x + 28, y, doing.words, "font-size=\"12\"");
             x += 46 + 6.6 * doing.words.length();

@@ -19,7 +19,7 @@ record VoteRow(long micros, long sid, String what, TraceEvent.Vote vote, String 
     /** Returns every vote that was cast, received or changed in an election, in time order. */
     static List<VoteRow> of(Election election) {
         List<VoteRow> rows = new ArrayList<>();
-        for (Moment moment : election.moments()) {
+        for (TimedEvent moment : election.moments()) {
             Record event = moment.event();
             if (event instanceof TraceEvent.ElectionStarted e) {
                 rows.add(new VoteRow(moment.micros(), moment.sid(), "casts", e.ownVote(), e.trigger()));

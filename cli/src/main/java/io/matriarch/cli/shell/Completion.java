@@ -14,7 +14,7 @@ import org.jline.reader.ParsedLine;
 /** Completes command names, options and znode paths. */
 final class Completion implements Completer {
     /** The maximum time that completion waits for the server. */
-    private static final int PATIENCE_MILLIS = 1_000;
+    private static final int TIMEOUT_MILLIS = 1_000;
     /** The maximum number of paths to suggest. */
     private static final int MAX_OFFERED = 500;
 
@@ -68,7 +68,7 @@ final class Completion implements Completer {
                             (code, path, context, names) ->
                                     answer.complete(names == null ? Collections.emptyList() : names),
                             null);
-            return answer.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS).stream()
+            return answer.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS).stream()
                     .sorted()
                     .toList();
         } catch (ShellException | IllegalArgumentException | TimeoutException | ExecutionException e) {

@@ -1,6 +1,6 @@
 package io.matriarch.cli.shell;
 
-import io.matriarch.storage.SavedText;
+import io.matriarch.storage.TextFileDecoder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -80,7 +80,7 @@ final class MemberCommands {
                 fields.put("stat", StatLines.fields(stat));
                 text += "\n" + StatLines.text(shell.screen(), stat);
             }
-            shell.screen().tell(text, fields);
+            shell.screen().printResult(text, fields);
         }
     }
 
@@ -114,7 +114,7 @@ final class MemberCommands {
                     return String.valueOf(members);
                 }
                 try {
-                    return SavedText.decode(Files.readAllBytes(source), StandardCharsets.UTF_8)
+                    return TextFileDecoder.decode(Files.readAllBytes(source), StandardCharsets.UTF_8)
                             .lines()
                             .map(String::strip)
                             .filter(line -> line.startsWith("server.")
@@ -123,7 +123,7 @@ final class MemberCommands {
                             .collect(Collectors.joining(","));
                 } catch (IOException e) {
                     throw ShellException.failed(
-                            "FILE", "reconfig: cannot read " + source + ": " + SavedText.whyUnread(e));
+                            "FILE", "reconfig: cannot read " + source + ": " + TextFileDecoder.describeReadError(e));
                 }
             }
         }
@@ -158,7 +158,7 @@ final class MemberCommands {
                 fields.put("stat", StatLines.fields(stat));
                 text += "\n" + StatLines.text(shell.screen(), stat);
             }
-            shell.screen().tell(text, fields);
+            shell.screen().printResult(text, fields);
         }
 
         private long from() throws ShellException {

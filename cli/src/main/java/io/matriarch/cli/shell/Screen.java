@@ -2,7 +2,7 @@ package io.matriarch.cli.shell;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.matriarch.cli.terminal.Ink;
+import io.matriarch.cli.terminal.AnsiStyle;
 import io.matriarch.cli.terminal.Wrapping;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -45,34 +45,34 @@ final class Screen {
     }
 
     /** Prints a result: {@code fields} in JSON mode, otherwise {@code text} unless it is empty. */
-    synchronized void tell(String text, Map<String, ?> fields) {
+    synchronized void printResult(String text, Map<String, ?> fields) {
         if (isJson() || !text.isEmpty()) {
-            tellLine(text, fields);
+            printLine(text, fields);
         }
     }
 
-    /** Like {@link #tell}, but prints empty text as an empty line. */
-    synchronized void tellLine(String text, Map<String, ?> fields) {
+    /** Like {@link #printResult}, but prints empty text as an empty line. */
+    synchronized void printLine(String text, Map<String, ?> fields) {
         out.println(isJson() ? json(fields) : text);
         out.flush();
     }
 
     /** Prints an asynchronous notification, such as a watch event. */
-    synchronized void happened(String text, Map<String, ?> fields) {
+    synchronized void printNotification(String text, Map<String, ?> fields) {
         Consumer<String> printer = above;
         if (isJson()) {
-            tell("", fields);
+            printResult("", fields);
         } else if (printer != null) {
-            printer.accept(ink(Ink.SERVER_B, text));
+            printer.accept(ink(AnsiStyle.SERVER_B, text));
         } else {
-            tell(ink(Ink.SERVER_B, text), fields);
+            printResult(ink(AnsiStyle.SERVER_B, text), fields);
         }
     }
 
     /** Prints a note to standard error, except in JSON mode. */
     synchronized void remark(String text) {
         if (!isJson()) {
-            err.println(ink(Ink.FAINT, text));
+            err.println(ink(AnsiStyle.FAINT, text));
             err.flush();
         }
     }
@@ -82,12 +82,12 @@ final class Screen {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("error", kind);
         fields.put("message", text);
-        err.println(isJson() ? json(fields) : ink(Ink.BAD, Wrapping.atTerminal(text)));
+        err.println(isJson() ? json(fields) : ink(AnsiStyle.BAD, Wrapping.atTerminal(text)));
         err.flush();
     }
 
     /** Colors {@code text} if colors are enabled. */
-    String ink(Ink ink, String text) {
+    String ink(AnsiStyle ink, String text) {
         return style == Style.COLOURED ? ink.on(text) : text;
     }
 

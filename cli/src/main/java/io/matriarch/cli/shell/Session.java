@@ -22,7 +22,7 @@ final class Session implements AutoCloseable {
     private static final int FIRST_LOOK_MILLIS = 1_000;
 
     private final Screen screen;
-    private final Terms terms;
+    private final ConnectOptions terms;
     private String servers;
     private volatile @Nullable ZooKeeperAdmin zooKeeper;
     private volatile boolean printsWatches = true;
@@ -36,9 +36,10 @@ final class Session implements AutoCloseable {
      * @param isReadOnly whether to accept a read-only server
      * @param access the TLS settings and credentials
      */
-    record Terms(int timeoutMillis, int waitMillis, boolean isPatient, boolean isReadOnly, ClientAccess access) {}
+    record ConnectOptions(
+            int timeoutMillis, int waitMillis, boolean isPatient, boolean isReadOnly, ClientAccess access) {}
 
-    Session(Screen screen, Terms terms, String servers) {
+    Session(Screen screen, ConnectOptions terms, String servers) {
         this.screen = screen;
         this.terms = terms;
         this.servers = servers;
@@ -77,7 +78,7 @@ final class Session implements AutoCloseable {
         close();
         servers = hosts;
         CountDownLatch connected = new CountDownLatch(1);
-        Addresses addresses = Addresses.of(hosts, terms.access);
+        ServerProbe addresses = ServerProbe.of(hosts, terms.access);
         ZooKeeperAdmin opening;
         try {
             opening = new ZooKeeperAdmin(
@@ -89,11 +90,11 @@ final class Session implements AutoCloseable {
         } catch (IOException e) {
             throw ShellException.failed("CANNOT_CONNECT", "cannot open a client for " + hosts + ": " + e.getMessage());
         }
-        terms.access.present(opening);
+        terms.access.authenticate(opening);
         zooKeeper = opening;
         boolean isOpen = connected.await(Math.min(FIRST_LOOK_MILLIS, terms.waitMillis), TimeUnit.MILLISECONDS);
         int left = terms.waitMillis - FIRST_LOOK_MILLIS;
-        if (!isOpen && left > 0 && (terms.isPatient || addresses.isAnybodyThere())) {
+        if (!isOpen && left > 0 && (terms.isPatient || addresses.isAnyListening())) {
             isOpen = connected.await(left, TimeUnit.MILLISECONDS);
         }
         if (!isOpen) {
@@ -105,14 +106,14 @@ final class Session implements AutoCloseable {
 
     /** Sends a request to detect rejected credentials, which the client reports only by closing the session. */
     private void requireLogin(ZooKeeperAdmin opened) throws ShellException, InterruptedException {
-        if (terms.access.isAnybody()) {
+        if (terms.access.isAnonymous()) {
             return;
         }
         try {
             opened.exists("/", false);
         } catch (AuthFailedException | SessionClosedRequireAuthException e) {
             close();
-            throw Refusal.of(e, "/");
+            throw ErrorMessages.of(e, "/");
         } catch (KeeperException e) {
             // The next command reports the error if it persists.
         }
@@ -126,15 +127,15 @@ final class Session implements AutoCloseable {
         if (event.getType() != Watcher.Event.EventType.None) {
             watchFired(event);
         } else if (event.getState() == Watcher.Event.KeeperState.Expired) {
-            screen.happened(
+            screen.printNotification(
                     "The session expired, and its ephemeral znodes were deleted: run connect to open a new one",
                     Map.of("session", "EXPIRED"));
         } else if (event.getState() == Watcher.Event.KeeperState.AuthFailed && isAlive()) {
-            screen.happened(
+            screen.printNotification(
                     "SASL login with the JAAS configuration failed; continuing without SASL",
                     Map.of("login", "FAILED"));
         } else if (event.getState() == Watcher.Event.KeeperState.Disconnected) {
-            screen.happened("Connection lost; reconnecting", Map.of("session", "DISCONNECTED"));
+            screen.printNotification("Connection lost; reconnecting", Map.of("session", "DISCONNECTED"));
         }
     }
 
@@ -152,7 +153,7 @@ final class Session implements AutoCloseable {
         fields.put("watch", event.getType().name());
         fields.put("path", event.getPath());
         fields.put("zxid", "0x" + Long.toHexString(event.getZxid()));
-        screen.happened(
+        screen.printNotification(
                 "\nWATCHER::\n\nWatchedEvent state:" + event.getState() + " type:" + event.getType() + " path:"
                         + screen.safe(String.valueOf(event.getPath())) + " zxid: " + event.getZxid(),
                 fields);

@@ -76,7 +76,7 @@ final class Shell {
     /** Like {@link #execute(String)}, but prefixes error messages with {@code where}. */
     int execute(String line, String where) {
         try {
-            List<String> words = Words.of(line);
+            List<String> words = LineTokenizer.of(line);
             if (!words.isEmpty()) {
                 history.add(line.strip());
                 run(words);
@@ -104,7 +104,7 @@ final class Shell {
 
     /** Executes a line from the history for {@code redo}. */
     void again(String line) throws ShellException, InterruptedException {
-        run(Words.of(line));
+        run(LineTokenizer.of(line));
     }
 
     private int failed(ShellException e, String where) {
@@ -127,7 +127,7 @@ final class Shell {
         } catch (ParameterException e) {
             throw ShellException.usage(entry.name() + ": " + wrong(e) + "; usage: " + entry.synopsis());
         } catch (KeeperException e) {
-            throw Refusal.of(e, verb.subject());
+            throw ErrorMessages.of(e, verb.subject());
         } catch (IllegalArgumentException e) {
             Matcher illegal = ILLEGAL_PATH.matcher(String.valueOf(e.getMessage()));
             if (!illegal.matches()) {

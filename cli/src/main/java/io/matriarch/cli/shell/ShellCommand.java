@@ -2,7 +2,7 @@ package io.matriarch.cli.shell;
 
 import io.matriarch.cli.contact.ClientAccess;
 import io.matriarch.cli.contact.ClientOption;
-import io.matriarch.cli.terminal.Ink;
+import io.matriarch.cli.terminal.AnsiStyle;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -107,9 +107,9 @@ public final class ShellCommand implements Callable<Integer> {
         requirePositive("--timeout", timeoutMillis);
         requirePositive("--wait", waitMillis == null ? DEFAULT_WAIT_MILLIS : waitMillis);
         PrintWriter out = spec.commandLine().getOut();
-        boolean hasColour = !isPlain && Ink.isWanted();
+        boolean hasColour = !isPlain && AnsiStyle.isWanted();
         Screen.Style style = isJson ? Screen.Style.JSON : hasColour ? Screen.Style.COLOURED : Screen.Style.PLAIN;
-        Screen screen = new Screen(out, spec.commandLine().getErr(), style, Ink.isTerminal());
+        Screen screen = new Screen(out, spec.commandLine().getErr(), style, AnsiStyle.isTerminal());
         try (Session session = new Session(screen, terms(), servers)) {
             Shell shell =
                     new Shell(session, screen, spec.root().versionProvider().getVersion()[0]);
@@ -138,7 +138,7 @@ public final class ShellCommand implements Callable<Integer> {
             return shell.execute(command);
         }
         if (isInteractive) {
-            return new Interaction(shell).run();
+            return new InteractivePrompt(shell).run();
         }
         BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         return new Script(shell, isKeepingGoing).run(lines);
@@ -150,8 +150,8 @@ public final class ShellCommand implements Callable<Integer> {
                 .isEmpty();
     }
 
-    private Session.Terms terms() throws ShellException {
-        return new Session.Terms(
+    private Session.ConnectOptions terms() throws ShellException {
+        return new Session.ConnectOptions(
                 timeoutMillis,
                 waitMillis == null ? DEFAULT_WAIT_MILLIS : waitMillis,
                 waitMillis != null,

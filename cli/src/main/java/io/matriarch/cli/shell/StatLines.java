@@ -1,6 +1,6 @@
 package io.matriarch.cli.shell;
 
-import io.matriarch.cli.terminal.Ink;
+import io.matriarch.cli.terminal.AnsiStyle;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -15,7 +15,9 @@ final class StatLines {
     static String text(Screen screen, Stat stat) {
         StringJoiner lines = new StringJoiner("\n");
         Map<String, Object> fields = fields(stat);
-        zkCliNames().forEach((field, name) -> lines.add(screen.ink(Ink.FAINT, name + " =") + " " + fields.get(field)));
+        zkCliNames()
+                .forEach(
+                        (field, name) -> lines.add(screen.ink(AnsiStyle.FAINT, name + " =") + " " + fields.get(field)));
         return lines.toString();
     }
 

@@ -5,7 +5,7 @@ import org.apache.zookeeper.KeeperException;
 /** A shell command, with picocli annotations for its options. Each invocation uses a new instance. */
 interface Verb {
     /**
-     * Runs the command and prints the results. {@link Refusal} converts a {@link KeeperException} to a message.
+     * Runs the command and prints the results. {@link ErrorMessages} converts a {@link KeeperException} to a message.
      *
      * @throws ShellException if the command fails with its own message
      */

@@ -44,63 +44,79 @@ final class Verbs {
     private Verbs() {}
 
     static {
-        add("ls", "ls [-s] [-w] [-R] PATH", "List children; -s with Stat, -w watch, -R recursive.", Reading.Ls::new);
-        add("ls2", "ls2 [-w] [-R] PATH", "The old name of ls -s.", Reading.Ls::withStat);
+        add(
+                "ls",
+                "ls [-s] [-w] [-R] PATH",
+                "List children; -s with Stat, -w watch, -R recursive.",
+                ReadCommands.Ls::new);
+        add("ls2", "ls2 [-w] [-R] PATH", "The old name of ls -s.", ReadCommands.Ls::withStat);
         add(
                 "get",
                 "get [-s] [-w] [-b] [-x] PATH",
                 "Show data; -s with Stat, -w watch, -b as base64, -x as hex dump.",
-                Reading.Get::new);
-        add("stat", "stat [-w] PATH", "Show the Stat; -w watch.", Reading.ShowStat::new);
-        add("getAllChildrenNumber", "getAllChildrenNumber PATH", "Count all descendants.", Reading.CountBelow::new);
-        add("getEphemerals", "getEphemerals [PATH]", "List this session's ephemeral znodes.", Reading.Ephemerals::new);
+                ReadCommands.Get::new);
+        add("stat", "stat [-w] PATH", "Show the Stat; -w watch.", ReadCommands.ShowStat::new);
+        add(
+                "getAllChildrenNumber",
+                "getAllChildrenNumber PATH",
+                "Count all descendants.",
+                ReadCommands.CountBelow::new);
+        add(
+                "getEphemerals",
+                "getEphemerals [PATH]",
+                "List this session's ephemeral znodes.",
+                ReadCommands.Ephemerals::new);
         add(
                 "create",
                 "create [-s] [-e] [-c] [-t TTL] PATH [DATA] [ACL]",
                 "Create a znode; -s sequential, -e ephemeral, -c container, -t TTL in ms.",
-                Writing.Create::new);
+                WriteCommands.Create::new);
         add(
                 "set",
                 "set [-s] [-v VERSION] [-b] PATH DATA",
                 "Replace data; -s with Stat, -v expected version, -b DATA is base64.",
-                Writing.Overwrite::new);
-        add("delete", "delete [-v VERSION] PATH", "Delete a znode; -v expected version.", Writing.Delete::new);
+                WriteCommands.Overwrite::new);
+        add("delete", "delete [-v VERSION] PATH", "Delete a znode; -v expected version.", WriteCommands.Delete::new);
         add(
                 "deleteall",
                 "deleteall [-b BATCH] PATH",
                 "Delete a znode and its descendants; -b batch size.",
-                Writing.DeleteAll::new);
-        add("sync", "sync PATH", "Wait until this server has caught up with the leader.", Writing.Sync::new);
-        add("getAcl", "getAcl [-s] PATH", "Show the ACL; -s with Stat.", Access.GetAcl::new);
+                WriteCommands.DeleteAll::new);
+        add("sync", "sync PATH", "Wait until this server has caught up with the leader.", WriteCommands.Sync::new);
+        add("getAcl", "getAcl [-s] PATH", "Show the ACL; -s with Stat.", AclCommands.GetAcl::new);
         add(
                 "setAcl",
                 "setAcl [-s] [-v VERSION] [-R] PATH ACL",
                 "Replace the ACL; -s with Stat, -v expected ACL version, -R recursive.",
-                Access.SetAcl::new);
-        add("addauth", "addauth SCHEME [AUTH]", "Authenticate this session.", Access.AddAuth::new);
-        add("whoami", "whoami", "Show this session's authenticated identities.", Access.WhoAmI::new);
+                AclCommands.SetAcl::new);
+        add("addauth", "addauth SCHEME [AUTH]", "Authenticate this session.", AclCommands.AddAuth::new);
+        add("whoami", "whoami", "Show this session's authenticated identities.", AclCommands.WhoAmI::new);
         add(
                 "addWatch",
                 "addWatch [-m MODE] PATH",
                 "Add a watch; MODE is PERSISTENT or PERSISTENT_RECURSIVE (default).",
-                Watching.AddWatch::new);
+                WatchCommands.AddWatch::new);
         add(
                 "removewatches",
                 "removewatches [-c|-d|-a|-p|-r] [-l] PATH",
                 "Remove child, data, any, persistent or recursive watches; -l also offline.",
-                Watching.RemoveWatches::new);
+                WatchCommands.RemoveWatches::new);
         add(
                 "printwatches",
                 "printwatches [on|off]",
                 "Turn printing of watch events on or off.",
-                Watching.PrintWatches::new);
+                WatchCommands.PrintWatches::new);
         add(
                 "setquota",
                 "setquota -n|-b|-N|-B VALUE PATH",
                 "Limit znodes (-n, hard -N) or bytes (-b, hard -B).",
-                Limiting.SetQuota::new);
-        add("listquota", "listquota PATH", "Show the quota and current usage.", Limiting.ListQuota::new);
-        add("delquota", "delquota [-n|-b|-N|-B] PATH", "Remove one limit or the whole quota.", Limiting.DelQuota::new);
+                QuotaCommands.SetQuota::new);
+        add("listquota", "listquota PATH", "Show the quota and current usage.", QuotaCommands.ListQuota::new);
+        add(
+                "delquota",
+                "delquota [-n|-b|-N|-B] PATH",
+                "Remove one limit or the whole quota.",
+                QuotaCommands.DelQuota::new);
         add(
                 "config",
                 "config [-c] [-w] [-s]",
@@ -111,13 +127,13 @@ final class Verbs {
                 "reconfig [-s] [-v VERSION] [-file FILE | -members LIST] [-add LIST] [-remove IDS]",
                 "Change the members; -v expected configuration version, in hex.",
                 MemberCommands.Reconfig::new);
-        add("connect", "connect [SERVERS]", "Close the session and open a new one.", Steering.Connect::new);
-        add("close", "close", "Close the session.", Steering.Close::new);
-        add("history", "history", "Show recent commands.", Steering.History::new);
-        add("redo", "redo N", "Repeat command N from the history.", Steering.Redo::new);
-        add("version", "version", "Show versions.", Steering.ShowVersion::new);
-        add("help", "help [COMMAND]", "List commands, or explain one.", Steering.Help::new);
-        add("quit", "quit", "Close the session and exit.", Steering.Quit::new);
+        add("connect", "connect [SERVERS]", "Close the session and open a new one.", ControlCommands.Connect::new);
+        add("close", "close", "Close the session.", ControlCommands.Close::new);
+        add("history", "history", "Show recent commands.", ControlCommands.History::new);
+        add("redo", "redo N", "Repeat command N from the history.", ControlCommands.Redo::new);
+        add("version", "version", "Show versions.", ControlCommands.ShowVersion::new);
+        add("help", "help [COMMAND]", "List commands, or explain one.", ControlCommands.Help::new);
+        add("quit", "quit", "Close the session and exit.", ControlCommands.Quit::new);
     }
 
     private static void add(String name, String synopsis, String what, Supplier<Verb> verb) {

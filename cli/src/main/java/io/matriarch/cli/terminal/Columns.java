@@ -3,16 +3,16 @@ package io.matriarch.cli.terminal;
 /** The line width of human-readable output. */
 public final class Columns {
     /** The maximum width, also used when the output is not a terminal. Longer lines are hard to read. */
-    public static final int MOST = 100;
+    public static final int MAX = 100;
 
     /** The minimum width that the tables need. */
-    public static final int FEWEST = 60;
+    public static final int MIN = 60;
 
     private Columns() {}
 
     /** Returns the terminal width detected by bin/matriarch, clamped to the minimum and maximum. */
     public static int ofTerminal() {
-        int columns = Integer.getInteger("matriarch.columns", MOST);
-        return columns <= 0 ? MOST : Math.max(FEWEST, Math.min(MOST, columns));
+        int columns = Integer.getInteger("matriarch.columns", MAX);
+        return columns <= 0 ? MAX : Math.max(MIN, Math.min(MAX, columns));
     }
 }

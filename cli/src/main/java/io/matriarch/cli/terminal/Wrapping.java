@@ -51,7 +51,7 @@ public final class Wrapping {
     }
 
     /** Wraps {@code text} with {@code head} as the prefix of the first line and a hanging indent. {@code width} includes the prefix. */
-    public static List<String> behind(String head, String text, int width) {
+    public static List<String> withPrefix(String head, String text, int width) {
         List<String> lines = new ArrayList<>();
         String before = head;
         for (String line : of(text, width - head.length())) {

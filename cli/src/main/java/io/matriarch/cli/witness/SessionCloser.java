@@ -22,10 +22,10 @@ import org.apache.zookeeper.client.StaticHostProvider;
 
 /** Closes the sessions of dead processes: resumes each session with its password, then sends closeSession. */
 final class SessionCloser {
-    private static final int PATIENCE_MILLIS = 3000;
+    private static final int TIMEOUT_MILLIS = 3000;
     private static final int PAUSE_MILLIS = 250;
 
-    private static final int REHEARSALS = 50;
+    private static final int WARM_UP_RUNS = 50;
 
     private static final int CONNECT_BYTES = 45;
     private static final int REQUEST_BYTES = 8;
@@ -54,23 +54,23 @@ final class SessionCloser {
     }
 
     /** Warms up the closing code against a local dummy socket, because the first run takes ten times as long as later runs. */
-    static void rehearse() throws IOException {
+    static void warmUp() throws IOException {
         try (ServerSocket own = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            own.setSoTimeout(PATIENCE_MILLIS);
+            own.setSoTimeout(TIMEOUT_MILLIS);
             Thread server = new Thread(() -> answerAll(own), "rehearsal");
             server.setDaemon(true);
             server.start();
             LastWill none = new LastWill(0, new byte[16], 1, List.of(), false);
-            SessionCloser rehearsing = new SessionCloser(Runnable::run, ClientAccess.plain());
-            for (int i = 0; i < REHEARSALS; i++) {
-                rehearsing.closeAt(none, new InetSocketAddress(own.getInetAddress(), own.getLocalPort()));
+            SessionCloser closer = new SessionCloser(Runnable::run, ClientAccess.plain());
+            for (int i = 0; i < WARM_UP_RUNS; i++) {
+                closer.closeAt(none, new InetSocketAddress(own.getInetAddress(), own.getLocalPort()));
             }
         }
     }
 
     private static void answerAll(ServerSocket own) {
         try {
-            for (int i = 0; i < REHEARSALS; i++) {
+            for (int i = 0; i < WARM_UP_RUNS; i++) {
                 try (Socket client = own.accept()) {
                     client.getOutputStream().write(client.getInputStream().read());
                 }
@@ -90,14 +90,16 @@ final class SessionCloser {
         long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(will.timeoutMillis());
         CompletableFuture<Boolean> isAnswered = new CompletableFuture<>();
         List<CompletableFuture<Void>> attempts = will.servers().stream()
-                .map(server -> CompletableFuture.runAsync(() -> insist(will, server, endNanos, isAnswered), threads))
+                .map(server ->
+                        CompletableFuture.runAsync(() -> closeWithRetries(will, server, endNanos, isAnswered), threads))
                 .toList();
         var unused = CompletableFuture.allOf(attempts.toArray(CompletableFuture<?>[]::new))
                 .thenRun(() -> isAnswered.complete(false));
         return isAnswered.join();
     }
 
-    private void insist(LastWill will, InetSocketAddress server, long endNanos, CompletableFuture<Boolean> isAnswered) {
+    private void closeWithRetries(
+            LastWill will, InetSocketAddress server, long endNanos, CompletableFuture<Boolean> isAnswered) {
         while (!isAnswered.isDone() && System.nanoTime() < endNanos) {
             if (closeAt(will, server)) {
                 isAnswered.complete(true);
@@ -115,8 +117,8 @@ final class SessionCloser {
     /** Returns whether the server responded, which means that the session was closed or no longer existed. */
     private boolean closeAt(LastWill will, InetSocketAddress server) {
         try {
-            if (!access.isAnybody() && will.isSecure() == access.isSecure()) {
-                return closeAsSomebody(will, server);
+            if (!access.isAnonymous() && will.isSecure() == access.isSecure()) {
+                return closeAuthenticated(will, server);
             }
             try (Socket socket = connect(will, server)) {
                 socket.getOutputStream().write(frames(will));
@@ -131,8 +133,8 @@ final class SessionCloser {
         Socket socket = new Socket();
         try {
             socket.setTcpNoDelay(true);
-            socket.connect(new InetSocketAddress(server.getHostString(), server.getPort()), PATIENCE_MILLIS);
-            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket.connect(new InetSocketAddress(server.getHostString(), server.getPort()), TIMEOUT_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
             return will.isSecure() ? TlsSocket.over(socket, server.getHostString(), access.settings()) : socket;
         } catch (IOException e) {
             socket.close();
@@ -141,7 +143,7 @@ final class SessionCloser {
     }
 
     /** Closes the session with the ZooKeeper client, which supports authentication but takes a few hundred milliseconds longer. */
-    private boolean closeAsSomebody(LastWill will, InetSocketAddress server) throws IOException {
+    private boolean closeAuthenticated(LastWill will, InetSocketAddress server) throws IOException {
         CompletableFuture<Boolean> isThere = new CompletableFuture<>();
         ZooKeeper client = new ZooKeeper(
                 server.getHostString() + ":" + server.getPort(),
@@ -157,8 +159,8 @@ final class SessionCloser {
                 new StaticHostProvider(List.of(server)),
                 access.settings());
         try {
-            access.present(client);
-            if (isThere.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)) {
+            access.authenticate(client);
+            if (isThere.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) {
                 client.exists("/", false); // fails if the server rejects the credentials
             }
             return true;

@@ -78,7 +78,7 @@ final class WitnessService implements AutoCloseable {
             socket.close();
             throw e;
         }
-        SessionCloser.rehearse();
+        SessionCloser.warmUp();
         WitnessService service = new WitnessService(path, socket, access, words);
         service.threads.execute(service::accept);
         return service;

@@ -224,9 +224,9 @@ class ConsoleTest {
     @Test
     void changesAndLeadershipAreTold() throws Exception {
         create("/live", "", CreateMode.PERSISTENT);
-        try (Listener changes = new Listener(console.port, "events?path=/live", null);
-                Listener leader = new Listener(console.port, "events?leader=/live", null);
-                Listener elections = new Listener(console.port, "events", null)) {
+        try (EventStreamClient changes = new EventStreamClient(console.port, "events?path=/live", null);
+                EventStreamClient leader = new EventStreamClient(console.port, "events?leader=/live", null);
+                EventStreamClient elections = new EventStreamClient(console.port, "events", null)) {
             assertThat(changes.next()).contains("event: begin", "\"from\":\"now\"");
             assertThat(leader.next()).contains("event: leader", "\"leader\":null");
             assertThat(elections.next()).contains("event: election", "\"epoch\":");
@@ -236,7 +236,7 @@ class ConsoleTest {
             assertThat(leader.next()).contains("\"data\":\"me\"");
             client.setData("/live", new byte[1], -1);
             String id = created.replaceFirst("(?s).*id: (\\S+).*", "$1");
-            try (Listener late = new Listener(console.port, "events?path=/live", id)) {
+            try (EventStreamClient late = new EventStreamClient(console.port, "events?path=/live", id)) {
                 assertThat(late.next()).contains("\"from\":\"" + id);
                 assertThat(late.next()).contains("event: changed", "\"path\":\"/live\"");
             }

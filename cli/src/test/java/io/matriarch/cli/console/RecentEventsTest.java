@@ -12,7 +12,7 @@ class RecentEventsTest {
 
     private static long fill(RecentEvents events) {
         for (int i = 1; i <= 1000; i++) {
-            events.add(new RecentEvents.Entry(Past.behind(new Zxid(i)), "x".repeat(1000)));
+            events.add(new RecentEvents.Entry(ChangeLog.after(new Zxid(i)), "x".repeat(1000)));
         }
         return events.entries().stream()
                 .mapToLong(RecentEvents.Entry::sizeBytes)

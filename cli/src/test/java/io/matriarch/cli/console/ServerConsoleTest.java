@@ -72,8 +72,8 @@ class ServerConsoleTest {
         return server.server().orElseThrow().adminPort();
     }
 
-    private Listener listen(String question, String headers) throws IOException {
-        return new Listener("/console/api/v1/events?" + question, headers, port(ensemble.server(1)));
+    private EventStreamClient listen(String question, String headers) throws IOException {
+        return new EventStreamClient("/console/api/v1/events?" + question, headers, port(ensemble.server(1)));
     }
 
     private HttpResponse<String> ask(String method, String question) throws Exception {
@@ -120,7 +120,7 @@ class ServerConsoleTest {
                 Op.create("/a/1", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT),
                 Op.create("/a/2", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT)));
         String afterFirst;
-        try (Listener anybody = listen("path=/a&from=" + from, "")) {
+        try (EventStreamClient anybody = listen("path=/a&from=" + from, "")) {
             assertThat(anybody.next()).contains("event: begin", "\"from\":\"" + from);
             String first = anybody.next();
             assertThat(first).contains("event: created", "/a/1");
@@ -129,14 +129,14 @@ class ServerConsoleTest {
             client.delete("/a/1", -1);
             assertThat(anybody.next()).contains("event: deleted", "/a/1");
         }
-        try (Listener herself = listen("path=/a&from=" + from, ANN)) {
+        try (EventStreamClient herself = listen("path=/a&from=" + from, ANN)) {
             assertThat(herself.next()).contains("event: begin");
             assertThat(herself.next()).contains("event: changed", "/a/hers");
             assertThat(herself.next()).contains("event: deleted", "/a/hers");
             assertThat(herself.next()).contains("event: created", "/a/1");
         }
         // The id counts more than what the address still says.
-        try (Listener back = listen("path=/a&from=" + from, "Last-Event-ID: " + afterFirst + "\r\n")) {
+        try (EventStreamClient back = listen("path=/a&from=" + from, "Last-Event-ID: " + afterFirst + "\r\n")) {
             assertThat(back.next()).contains("event: begin");
             assertThat(back.next()).contains("event: created", "/a/2");
             assertThat(back.next()).contains("event: deleted", "/a/1");
@@ -168,7 +168,7 @@ class ServerConsoleTest {
         HttpResponse<String> refused = ask("GET", "events?path=/a&from=0x2");
         assertThat(refused.statusCode()).isEqualTo(410);
         assertThat(refused.body()).contains("TOO_OLD", "followed " + ZnodeJson.hex(first - 1));
-        try (Listener back = listen("path=/a", "Last-Event-ID: 0x2-0\r\n")) {
+        try (EventStreamClient back = listen("path=/a", "Last-Event-ID: 0x2-0\r\n")) {
             assertThat(back.next()).contains("event: begin");
             assertThat(back.next()).contains("event: gap", ZnodeJson.hex(first - 1));
             assertThat(back.next()).contains("event: changed", ZnodeJson.hex(first));
@@ -183,7 +183,7 @@ class ServerConsoleTest {
         client = new ZooKeeper(
                 ensemble.server(2).connectString() + "," + ensemble.server(3).connectString(), 30_000, event -> {});
         create("/a");
-        Listener listener = listen("path=/a", "");
+        EventStreamClient listener = listen("path=/a", "");
         try {
             assertThat(listener.next()).contains("event: begin");
             create("/a/before");
@@ -223,8 +223,8 @@ class ServerConsoleTest {
         start(1);
         create("/a");
         String name = "/a/" + "n".repeat(4000);
-        try (Listener slow = listen("path=/a", "");
-                Listener other = listen("path=/a", "")) {
+        try (EventStreamClient slow = listen("path=/a", "");
+                EventStreamClient other = listen("path=/a", "")) {
             assertThat(slow.next()).contains("event: begin");
             assertThat(other.next()).contains("event: begin");
             int count = 2_000;
@@ -277,14 +277,15 @@ class ServerConsoleTest {
         client = new ZooKeeper(leader.connectString(), 30_000, event -> {});
         create("/a");
         String events = "/console/api/v1/events?path=/a";
-        try (Listener early = new Listener(events, "", port(lagging));
-                Listener first = new Listener(events, "", port(leader))) {
+        try (EventStreamClient early = new EventStreamClient(events, "", port(lagging));
+                EventStreamClient first = new EventStreamClient(events, "", port(leader))) {
             assertThat(early.next()).contains("event: begin");
             assertThat(first.next()).contains("event: begin");
             ensemble.link(leader, lagging).silence();
             create("/a/seen");
             String id = idOf(first.next());
-            try (Listener resumed = new Listener(events, "Last-Event-ID: " + id + "\r\n", port(lagging))) {
+            try (EventStreamClient resumed =
+                    new EventStreamClient(events, "Last-Event-ID: " + id + "\r\n", port(lagging))) {
                 assertThat(resumed.next()).contains("event: begin");
                 ensemble.heal();
                 create("/a/new");
@@ -297,7 +298,7 @@ class ServerConsoleTest {
     void anIdFromAnotherHistoryGetsAGap() throws Exception {
         start(1);
         create("/a");
-        try (Listener listener = listen("path=/a", "Last-Event-ID: 0x7f00000001-0\r\n")) {
+        try (EventStreamClient listener = listen("path=/a", "Last-Event-ID: 0x7f00000001-0\r\n")) {
             assertThat(listener.next()).contains("event: begin");
             assertThat(listener.next()).contains("event: gap");
             create("/a/new");
@@ -325,7 +326,7 @@ class ServerConsoleTest {
                 }
             }
         }
-        try (Listener listener = listen("path=/a&from=" + from, "")) {
+        try (EventStreamClient listener = listen("path=/a&from=" + from, "")) {
             assertThat(listener.next()).contains("event: begin");
             for (int i = 0; i < damaged; i++) {
                 assertThat(listener.next()).contains("/a/" + i + "-");
@@ -347,7 +348,7 @@ class ServerConsoleTest {
     void closedStreamsDoNotBlockNewOnes_andTheirWatchesAreRemoved() throws Exception {
         start(1);
         for (int i = 0; i < 300; i++) {
-            try (Listener listener = listen("path=/p" + i, "")) {
+            try (EventStreamClient listener = listen("path=/p" + i, "")) {
                 assertThat(listener.next()).contains("event: begin");
             }
         }
@@ -361,7 +362,7 @@ class ServerConsoleTest {
     void closedStreamsOfManyCallersDoNotBlockNewOnes() throws Exception {
         start(1);
         for (int i = 0; i < 40; i++) {
-            try (Listener listener = listen("path=/a", "X-ZooKeeper-Auth: digest:user" + i + ":secret\r\n")) {
+            try (EventStreamClient listener = listen("path=/a", "X-ZooKeeper-Auth: digest:user" + i + ":secret\r\n")) {
                 assertThat(listener.next()).contains("event: begin");
             }
         }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class JsonNarratorTest {
     private static String told(DemoEvent event) {
         StringWriter text = new StringWriter();
-        new JsonNarrator(new PrintWriter(text)).tell(2_500_000, event);
+        new JsonNarrator(new PrintWriter(text)).print(2_500_000, event);
         return text.toString();
     }
 

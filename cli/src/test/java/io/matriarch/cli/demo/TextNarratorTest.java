@@ -67,7 +67,7 @@ class TextNarratorTest {
         TextNarrator narrator = new TextNarrator(new PrintWriter(text), hasColour);
         long nanos = 0;
         for (DemoEvent event : STORY) {
-            narrator.tell(nanos, event);
+            narrator.print(nanos, event);
             nanos += 1_500_000;
         }
         return text.toString();

@@ -63,7 +63,7 @@ class CommandGuardTest {
                 .orElseThrow();
         try {
             owner.getOutputStream().close();
-            assertThat(new ProcessFamily(command, UUID.randomUUID().toString()).isGoneWithin(Duration.ofSeconds(20)))
+            assertThat(new ProcessTree(command, UUID.randomUUID().toString()).isGoneWithin(Duration.ofSeconds(20)))
                     .as("the command was killed")
                     .isTrue();
             assertThat(warnings).singleElement().asString().contains("TLS");

@@ -157,7 +157,7 @@ class ElectProcessTest {
 
     private static void assertKilled(ProcessHandle process) throws InterruptedException {
         try {
-            assertThat(new ProcessFamily(process, UUID.randomUUID().toString()).isGoneWithin(Duration.ofSeconds(20)))
+            assertThat(new ProcessTree(process, UUID.randomUUID().toString()).isGoneWithin(Duration.ofSeconds(20)))
                     .as("process %s has ended", process)
                     .isTrue();
         } finally {
@@ -230,7 +230,7 @@ class ElectProcessTest {
         first.process().destroy();
         second.await("leading in term");
         assertThat(get(secondPort).statusCode()).isEqualTo(200);
-        assertThat(first.status()).isEqualTo(Service.TERMINATED);
+        assertThat(first.status()).isEqualTo(CommandSupervisor.TERMINATED);
     }
 
     private static HttpResponse<String> get(int port) throws IOException, InterruptedException {

@@ -123,7 +123,7 @@ class LeaderCommandTest {
 
     @Test
     void whatIsPublished_reachesNoTerminalAsItIs() {
-        LineReport report = new LineReport("/race", new PrintWriter(out), false);
+        CandidateQueueReport report = new CandidateQueueReport("/race", new PrintWriter(out), false);
         byte[] hostile = "\u001b[2Jx".getBytes(StandardCharsets.UTF_8);
         report.tell(
                 List.of(

@@ -25,7 +25,7 @@ final class RunningElect {
     /** Whoever is started in the background by a shell without job control ignores Ctrl-C, and so do all below it. */
     private static final List<String> HEARING_CTRL_C = hearingCtrlC();
 
-    private static final int PATIENCE_SECONDS = 40;
+    private static final int TIMEOUT_SECONDS = 40;
 
     private final Process process;
     private final BlockingQueue<String> said = new LinkedBlockingQueue<>();
@@ -102,11 +102,11 @@ final class RunningElect {
     }
 
     private String next() throws InterruptedException {
-        return said.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        return said.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
     int status() throws InterruptedException {
-        assertThat(process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS))
+        assertThat(process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS))
                 .as("it has ended")
                 .isTrue();
         return process.exitValue();

@@ -67,7 +67,7 @@ class FullTreeTest {
     }
 
     private static String consoleWarnings(Network network, Address address) {
-        return Outlook.of(network, Map.of(address, 1L))
+        return EnsembleOverview.of(network, Map.of(address, 1L))
                 .json(List.of())
                 .path("warnings")
                 .toString();

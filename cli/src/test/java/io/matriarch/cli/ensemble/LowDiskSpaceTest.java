@@ -44,7 +44,7 @@ class LowDiskSpaceTest {
                     .contains("low disk space", ensemble.server(1).dataDir().toString());
 
             Address address = Address.parse(ensemble.server(1).connectString());
-            Outlook outlook = Outlook.of(new Network(null, 10_000), Map.of(address, 1L));
+            EnsembleOverview outlook = EnsembleOverview.of(new Network(null, 10_000), Map.of(address, 1L));
             assertThat(outlook.json(List.of()).path("warnings").toString()).contains("low disk space");
         }
     }

@@ -86,7 +86,7 @@ final class Reports {
                 5,
                 new Zxid(zxid),
                 4,
-                new ServerReport.Force(1000, 8000),
+                new ServerReport.FsyncLatency(1000, 8000),
                 standing,
                 0,
                 100);
@@ -128,7 +128,7 @@ final class Reports {
                 server.epoch(),
                 server.zxid(),
                 server.clients(),
-                new ServerReport.Force(60_000, 2_500_000),
+                new ServerReport.FsyncLatency(60_000, 2_500_000),
                 server.standing(),
                 0,
                 100);

@@ -70,7 +70,7 @@ class RollingRestartTest {
     // --- its execution, on what servers say --------------------------------------------------------------------------
 
     /** Shows one report after the other, the last for ever. */
-    private static final class Script implements RollingRestart.Surroundings {
+    private static final class Script implements RollingRestart.Operations {
         private final Deque<EnsembleReport> reports;
         private final List<Long> restarted = new ArrayList<>();
         private int exit;
@@ -204,7 +204,7 @@ class RollingRestartTest {
     }
 
     /** The command's work, done in this process. */
-    private static final class Real implements RollingRestart.Surroundings {
+    private static final class Real implements RollingRestart.Operations {
         private final TestEnsemble ensemble;
         private final Map<Address, @Nullable Long> addresses = new LinkedHashMap<>();
         private final List<Long> restarted = new ArrayList<>();

@@ -28,13 +28,13 @@ import org.junit.jupiter.api.Test;
 class StatusTest {
     private static final long ZXID = 0x5_0000_2000L;
 
-    private static Forecast forecast(EnsembleReport ensemble) {
-        return Forecast.of(ensemble, Objects.requireNonNull(ensemble.leader()), List.of());
+    private static FailoverForecast forecast(EnsembleReport ensemble) {
+        return FailoverForecast.of(ensemble, Objects.requireNonNull(ensemble.leader()), List.of());
     }
 
     private static List<String> concerns(ServerReport... servers) {
         EnsembleReport report = ensemble(servers);
-        return Concerns.of(report, report.leader() == null ? null : forecast(report));
+        return EnsembleWarnings.of(report, report.leader() == null ? null : forecast(report));
     }
 
     @Test
@@ -55,7 +55,7 @@ class StatusTest {
                         leader is detected within 800 ms.
                         """);
         assertThat(out.toString().lines()).allMatch(line -> line.length() <= 100);
-        assertThat(Concerns.of(report, forecast(report))).isEmpty();
+        assertThat(EnsembleWarnings.of(report, forecast(report))).isEmpty();
     }
 
     @Test
@@ -65,7 +65,7 @@ class StatusTest {
         System.setProperty("matriarch.columns", "80");
         try {
             new StatusText(new PrintWriter(out))
-                    .print(report, forecast(report), Concerns.of(ensemble(leading(3, ZXID)), null));
+                    .print(report, forecast(report), EnsembleWarnings.of(ensemble(leading(3, ZXID)), null));
         } finally {
             System.clearProperty("matriarch.columns");
         }
@@ -131,10 +131,10 @@ class StatusTest {
                         "server 3 was not queried: add its client address to --servers, or use --config");
         assertThat(headline(leading(3, ZXID)))
                 .isEqualTo("Server 3 leads epoch 5; 1 of 3 voters serving, 2 not queried");
-        assertThat(Forecast.ifKnown(ensemble(leading(3, ZXID)), List.of()))
+        assertThat(FailoverForecast.ifKnown(ensemble(leading(3, ZXID)), List.of()))
                 .as("whether the others are a quorum is not known")
                 .isNull();
-        assertThat(Forecast.ifKnown(ensemble(down(1), down(2), leading(3, ZXID)), List.of()))
+        assertThat(FailoverForecast.ifKnown(ensemble(down(1), down(2), leading(3, ZXID)), List.of()))
                 .as("they were asked, and are not there")
                 .isNotNull();
     }
@@ -164,7 +164,7 @@ class StatusTest {
         assertThat(headline(follower)).isEqualTo("The leader was not reached; 1 of 3 voters serving, 2 not queried");
         EnsembleReport old = new EnsembleReport(List.of(apache(1, PeerState.FOLLOWING, "3.9.5", ZXID)), null);
         assertThat(Headline.of(old)).isEqualTo("The leader was not reached; 1 of the 1 listed voters serving");
-        assertThat(Concerns.of(old, null))
+        assertThat(EnsembleWarnings.of(old, null))
                 .containsExactly("the leader was not reached: list all servers with --servers, or use --config");
     }
 
@@ -180,11 +180,11 @@ class StatusTest {
     void silenceIsNoOutageAndAStandaloneServerIsHealthy() {
         EnsembleReport silent = new EnsembleReport(List.of(down(1)), null);
         assertThat(Headline.of(silent)).isEqualTo("No server responded: the state of the ensemble is unknown");
-        assertThat(Concerns.of(silent, null)).containsExactly("server 1 did not respond: Connection refused");
+        assertThat(EnsembleWarnings.of(silent, null)).containsExactly("server 1 did not respond: Connection refused");
 
         EnsembleReport alone = new EnsembleReport(List.of(standalone()), null);
         assertThat(Headline.of(alone)).isEqualTo("The server at zk1:2181 is standalone and serving");
-        assertThat(Concerns.of(alone, null)).isEmpty();
+        assertThat(EnsembleWarnings.of(alone, null)).isEmpty();
     }
 
     @Test
@@ -243,7 +243,7 @@ class StatusTest {
 
     @Test
     void pastElectionsTellHowLongItTakes() {
-        Forecast seen = new Forecast(following(2, ZXID), null, List.of(8_000L, 12_340L, 250_000L), 0);
+        FailoverForecast seen = new FailoverForecast(following(2, ZXID), null, List.of(8_000L, 12_340L, 250_000L), 0);
 
         assertThat(seen.text(leading(3, ZXID)))
                 .isEqualTo(
@@ -308,13 +308,13 @@ class StatusTest {
 
     @Test
     void releasesWithKnownDefectsAreConcerns() {
-        assertThat(Concerns.defectOf("3.9.5-cb09b")).isNull();
-        assertThat(Concerns.defectOf("3.8.5")).isNull();
-        assertThat(Concerns.defectOf("3.9.2")).isNull();
-        assertThat(Concerns.defectOf(Reports.OURS)).isNull();
-        assertThat(Concerns.defectOf("3.8.4-1234")).contains("power failure");
-        assertThat(Concerns.defectOf("3.5.10")).contains("power failure");
-        assertThat(Concerns.defectOf("3.9.3")).contains("4925");
+        assertThat(EnsembleWarnings.defectOf("3.9.5-cb09b")).isNull();
+        assertThat(EnsembleWarnings.defectOf("3.8.5")).isNull();
+        assertThat(EnsembleWarnings.defectOf("3.9.2")).isNull();
+        assertThat(EnsembleWarnings.defectOf(Reports.OURS)).isNull();
+        assertThat(EnsembleWarnings.defectOf("3.8.4-1234")).contains("power failure");
+        assertThat(EnsembleWarnings.defectOf("3.5.10")).contains("power failure");
+        assertThat(EnsembleWarnings.defectOf("3.9.3")).contains("4925");
         assertThat(concerns(apache(1, PeerState.FOLLOWING, "3.7.2-ab", ZXID), following(2, ZXID), leading(3, ZXID)))
                 .singleElement()
                 .asString()

@@ -23,7 +23,7 @@ class ElectionsTest {
     private static final class Diary {
         private final long sid;
         private final long aheadMillis;
-        private final List<Moment> moments = new ArrayList<>();
+        private final List<TimedEvent> moments = new ArrayList<>();
 
         Diary(long sid, long aheadMillis) {
             this.sid = sid;
@@ -31,7 +31,7 @@ class ElectionsTest {
         }
 
         Diary at(long millis, Record event) {
-            moments.add(new Moment(sid, (millis + aheadMillis) * 1000, event));
+            moments.add(new TimedEvent(sid, (millis + aheadMillis) * 1000, event));
             return this;
         }
 
@@ -151,8 +151,8 @@ class ElectionsTest {
                                 .serves(905, 2))
                 .get(0);
 
-        assertThat(election.participants()).extracting(Term::sid).containsExactly(1L, 2L);
-        assertThat(election.later()).extracting(Term::sid).containsExactly(3L);
+        assertThat(election.participants()).extracting(ServerEpisode::sid).containsExactly(1L, 2L);
+        assertThat(election.later()).extracting(ServerEpisode::sid).containsExactly(3L);
         assertThat(ElectionText.of(election))
                 .contains("  Later      server 3 joined at +905.00 ms, after looking for 5.00 ms.");
     }
@@ -325,7 +325,7 @@ class ElectionsTest {
                         + "{\"atMicros\":4,\"kind\":\"stopped\",\"reason\":\"x\",\"more\":7}\n{\"kind\":\"end\"}\n",
                 "zk1:2181");
 
-        assertThat(journal.moments()).containsExactly(new Moment(1, 4, new JournalEntry.Stopped("x")));
+        assertThat(journal.moments()).containsExactly(new TimedEvent(1, 4, new JournalEntry.Stopped("x")));
         assertThat(journal.notes())
                 .containsExactly("has 3 entries that were skipped: incomplete or from another release");
     }

@@ -26,15 +26,15 @@ class GoldenTest {
     private static final Pattern X = Pattern.compile(" x[12]?=\"(-?[0-9.]+)\"");
 
     @ParameterizedTest
-    @ValueSource(strings = {Recorded.KILLED, Recorded.STOPPED, Recorded.MIXED})
+    @ValueSource(strings = {RecordedJournals.KILLED, RecordedJournals.STOPPED, RecordedJournals.MIXED})
     void tellsTheStoryInAHundredColumns(String name) throws IOException {
         List<String> told = new ArrayList<>();
-        for (Election election : Elections.in(Recorded.journals(name))) {
+        for (Election election : Elections.in(RecordedJournals.journals(name))) {
             told.addAll(Wrapping.of(WhyLeads.of(election).orElse("-"), 100));
             told.addAll(ElectionText.of(election));
             told.add("");
         }
-        Path expected = Recorded.directory(name).resolve("expected.txt");
+        Path expected = RecordedJournals.directory(name).resolve("expected.txt");
         if (Boolean.getBoolean("matriarch.rewrite")) {
             Files.write(expected, told);
         }
@@ -44,11 +44,11 @@ class GoldenTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {Recorded.KILLED, Recorded.STOPPED, Recorded.MIXED})
+    @ValueSource(strings = {RecordedJournals.KILLED, RecordedJournals.STOPPED, RecordedJournals.MIXED})
     void tellsItInEightyColumnsToo(String name) throws IOException {
         System.setProperty("matriarch.columns", "80");
         try {
-            for (Election election : Elections.in(Recorded.journals(name))) {
+            for (Election election : Elections.in(RecordedJournals.journals(name))) {
                 assertThat(ElectionText.of(election))
                         .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80));
             }
@@ -58,9 +58,9 @@ class GoldenTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {Recorded.KILLED, Recorded.STOPPED, Recorded.MIXED})
+    @ValueSource(strings = {RecordedJournals.KILLED, RecordedJournals.STOPPED, RecordedJournals.MIXED})
     void jsonHasTheSame(String name) throws IOException {
-        Election election = Recorded.last(name);
+        Election election = RecordedJournals.last(name);
         JsonNode json = new JsonMapper().readTree(new ExplainJson().of(election));
 
         assertThat(json.path("title").asText()).isEqualTo(ElectionText.title(election));
@@ -73,9 +73,9 @@ class GoldenTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {Recorded.KILLED, Recorded.STOPPED, Recorded.MIXED})
+    @ValueSource(strings = {RecordedJournals.KILLED, RecordedJournals.STOPPED, RecordedJournals.MIXED})
     void pictureIsWellFormedAndHasALaneForEachServerAndStaysInItsFrame(String name) throws Exception {
-        String svg = Timeline.of(Recorded.last(name));
+        String svg = Timeline.of(RecordedJournals.last(name));
 
         DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(new InputSource(new StringReader(svg)));
         assertThat(svg).contains(">server 1<", ">server 2<", ">server 3<", ">voting<", "adopted vote");

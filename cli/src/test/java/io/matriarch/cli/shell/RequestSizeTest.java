@@ -21,7 +21,7 @@ class RequestSizeTest {
 
     @Test
     void aRequestOfTheLimitIsTakenAndOneByteMoreIsRefusedHere(TestServer server) throws Exception {
-        Session.Terms terms = new Session.Terms(10_000, 20_000, true, false, ClientAccess.plain());
+        Session.ConnectOptions terms = new Session.ConnectOptions(10_000, 20_000, true, false, ClientAccess.plain());
         try (Session session = new Session(screen, terms, server.connectString())) {
             session.connect(server.connectString());
             Shell shell = new Shell(session, screen, "Matriarch under test");

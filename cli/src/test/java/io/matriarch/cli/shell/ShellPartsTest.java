@@ -35,7 +35,7 @@ class ShellPartsTest {
 
     @BeforeEach
     void connect(TestServer server) throws Exception {
-        Session.Terms terms = new Session.Terms(10_000, 20_000, true, false, ClientAccess.plain());
+        Session.ConnectOptions terms = new Session.ConnectOptions(10_000, 20_000, true, false, ClientAccess.plain());
         session = new Session(screen, terms, server.connectString());
         session.connect(server.connectString());
         shell = new Shell(session, screen, "Matriarch under test");

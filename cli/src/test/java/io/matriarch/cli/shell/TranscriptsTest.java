@@ -45,7 +45,7 @@ class TranscriptsTest {
         StringWriter errors = new StringWriter();
         Screen screen = new Screen(new PrintWriter(all), new PrintWriter(errors), Screen.Style.PLAIN, false);
         // Two of the commands look for servers where there are none, for as long as that.
-        Session.Terms terms = new Session.Terms(10_000, 5_000, true, false, ClientAccess.plain());
+        Session.ConnectOptions terms = new Session.ConnectOptions(10_000, 5_000, true, false, ClientAccess.plain());
         try (Session session = new Session(screen, terms, servers)) {
             session.connect(servers);
             Shell shell = new Shell(session, screen, "Matriarch under test");

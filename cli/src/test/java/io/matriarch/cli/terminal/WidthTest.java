@@ -13,7 +13,7 @@ class WidthTest {
         assertThat(Wrapping.of("aaaaaaa bb", 5)).containsExactly("aaaaaaa", "bb");
         assertThat(Wrapping.of("aa  bb", 4)).containsExactly("aa", "bb");
         assertThat(Wrapping.of("", 5)).containsExactly("");
-        assertThat(Wrapping.behind("x: ", "aa bb cc", 8)).containsExactly("x: aa bb", "   cc");
+        assertThat(Wrapping.withPrefix("x: ", "aa bb cc", 8)).containsExactly("x: aa bb", "   cc");
     }
 
     @Test
@@ -30,12 +30,12 @@ class WidthTest {
 
     @Test
     void columns_areThoseOfTheTerminalWithinBounds() {
-        assertThat(Columns.ofTerminal()).as("a pipe").isEqualTo(Columns.MOST);
+        assertThat(Columns.ofTerminal()).as("a pipe").isEqualTo(Columns.MAX);
         assertThat(with("80")).isEqualTo(80);
-        assertThat(with("400")).isEqualTo(Columns.MOST);
-        assertThat(with("12")).isEqualTo(Columns.FEWEST);
-        assertThat(with("0")).as("a terminal that does not know").isEqualTo(Columns.MOST);
-        assertThat(with("")).isEqualTo(Columns.MOST);
+        assertThat(with("400")).isEqualTo(Columns.MAX);
+        assertThat(with("12")).isEqualTo(Columns.MIN);
+        assertThat(with("0")).as("a terminal that does not know").isEqualTo(Columns.MAX);
+        assertThat(with("")).isEqualTo(Columns.MAX);
     }
 
     @Test

@@ -1,6 +1,6 @@
 package io.matriarch.compat.candidates;
 
-import io.matriarch.bench.candidates.Cable;
+import io.matriarch.bench.candidates.FaultyProxy;
 import io.matriarch.compat.Kazoo;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -12,12 +12,12 @@ import java.nio.charset.StandardCharsets;
 /** kazoo's Election, in a Python process: {@code kazoo_contender.py}. */
 final class KazooContender implements Contender {
     private final String name;
-    private final Cable cable;
+    private final FaultyProxy cable;
     private final Witness witness;
     private final Process process;
     private final PrintWriter commands;
 
-    KazooContender(String name, Cable cable, String path, Witness witness) throws IOException {
+    KazooContender(String name, FaultyProxy cable, String path, Witness witness) throws IOException {
         this.name = name;
         this.cable = cable;
         this.witness = witness;
@@ -57,7 +57,7 @@ final class KazooContender implements Contender {
     }
 
     @Override
-    public Cable cable() {
+    public FaultyProxy cable() {
         return cable;
     }
 

@@ -3,7 +3,7 @@ package io.matriarch.compat.candidates;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.matriarch.bench.candidates.Cable;
+import io.matriarch.bench.candidates.FaultyProxy;
 import io.matriarch.bench.ensemble.EnsembleProcess;
 import io.matriarch.bench.ensemble.Flavour;
 import io.matriarch.candidate.Layout;
@@ -52,7 +52,7 @@ class MixedCandidatesMatrix {
 
     /** How the other library's contenders are made. */
     private interface Maker {
-        Contender enter(String name, Cable cable, String path, Witness witness) throws Exception;
+        Contender enter(String name, FaultyProxy cable, String path, Witness witness) throws Exception;
     }
 
     @AfterEach
@@ -113,8 +113,8 @@ class MixedCandidatesMatrix {
         observer.create(path, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         for (int i = 0; i < CONTENDERS; i++) {
             int size = ensemble.servers().size();
-            Cable cable =
-                    new Cable(ensemble.server(1 + i % size).clientAddress().getPort());
+            FaultyProxy cable = new FaultyProxy(
+                    ensemble.server(1 + i % size).clientAddress().getPort());
             contenders.add(
                     i % 2 == 0
                             ? OurContender.enter("ours" + i, cable, path, layout, witness)
@@ -134,7 +134,7 @@ class MixedCandidatesMatrix {
         }
         for (int i = 0; i < 2; i++) {
             awaitTheFirstLeads(path, contenders.get(i));
-            contenders.get(i).cable().silence();
+            contenders.get(i).cable().dropTraffic();
             awaitTheFirstLeads(path, contenders.get(i + 1));
             contenders.get(i).cable().heal();
             await("it stands again").atMost(BOUND).until(() -> line(path).size() == CONTENDERS);

@@ -39,11 +39,11 @@ enum Recipe {
         @Override
         void use(ElectionSession mine, ElectionSession other, String path) throws Exception {
             Candidacy first = mine.candidacy(path).start();
-            assertThat(first.awaitLeadership(PATIENCE)).isPresent();
+            assertThat(first.awaitLeadership(TIMEOUT)).isPresent();
             Candidacy second = other.candidacy(path).start();
             assertThat(second.awaitLeadership(SHORT)).isEmpty();
             first.close();
-            assertThat(second.awaitLeadership(PATIENCE)).isPresent();
+            assertThat(second.awaitLeadership(TIMEOUT)).isPresent();
             second.close();
         }
     },
@@ -85,11 +85,11 @@ enum Recipe {
     SEMAPHORE {
         @Override
         void use(ElectionSession mine, ElectionSession other, String path) throws Exception {
-            HeldLock first = mine.semaphore(path, 2).tryAcquire(PATIENCE).orElseThrow();
-            HeldLock second = other.semaphore(path, 2).tryAcquire(PATIENCE).orElseThrow();
+            HeldLock first = mine.semaphore(path, 2).tryAcquire(TIMEOUT).orElseThrow();
+            HeldLock second = other.semaphore(path, 2).tryAcquire(TIMEOUT).orElseThrow();
             assertThat(other.semaphore(path, 2).tryAcquire(SHORT)).isEmpty();
             first.close();
-            other.semaphore(path, 2).tryAcquire(PATIENCE).orElseThrow().close();
+            other.semaphore(path, 2).tryAcquire(TIMEOUT).orElseThrow().close();
             second.close();
         }
     },
@@ -97,12 +97,12 @@ enum Recipe {
         @Override
         void use(ElectionSession mine, ElectionSession other, String path) throws Exception {
             HeldLocks both = mine.multiLock(List.of(path + "/b", path + "/a"))
-                    .tryAcquire(PATIENCE)
+                    .tryAcquire(TIMEOUT)
                     .orElseThrow();
             assertThat(other.lock(path + "/b").tryAcquire(SHORT)).isEmpty();
             both.close();
-            other.lock(path + "/a").tryAcquire(PATIENCE).orElseThrow().close();
-            other.lock(path + "/b").tryAcquire(PATIENCE).orElseThrow().close();
+            other.lock(path + "/a").tryAcquire(TIMEOUT).orElseThrow().close();
+            other.lock(path + "/b").tryAcquire(TIMEOUT).orElseThrow().close();
         }
     },
     COUNTER {
@@ -124,7 +124,7 @@ enum Recipe {
                 queue.add(id, bytes(id));
             }
             for (int i = 0; i < 2; i++) {
-                WorkQueue.Item item = queue.take(PATIENCE).orElseThrow();
+                WorkQueue.Item item = queue.take(TIMEOUT).orElseThrow();
                 done.add(item.id());
                 assertThat(item.done()).isTrue();
             }
@@ -173,11 +173,11 @@ enum Recipe {
                     assertThat(known.remove(event.path())).isTrue();
                 }
             });
-            await().atMost(PATIENCE).until(() -> known.contains(path + "/a"));
+            await().atMost(TIMEOUT).until(() -> known.contains(path + "/a"));
             KeptZnode second = other.keep(path + "/b", bytes("b"));
-            await().atMost(PATIENCE).until(() -> known.contains(path + "/b"));
+            await().atMost(TIMEOUT).until(() -> known.contains(path + "/b"));
             first.close();
-            await().atMost(PATIENCE).until(() -> !known.contains(path + "/a"));
+            await().atMost(TIMEOUT).until(() -> !known.contains(path + "/a"));
             second.close();
             watch.close();
         }
@@ -205,10 +205,10 @@ enum Recipe {
         void use(ElectionSession mine, ElectionSession other, String path) throws Exception {
             Barrier here = mine.barrier(path, 2);
             Barrier there = other.barrier(path, 2);
-            CompletableFuture<Boolean> party = inBackground(() -> there.enter(PATIENCE) && there.leave(PATIENCE));
-            assertThat(here.enter(PATIENCE)).isTrue();
-            assertThat(here.leave(PATIENCE)).isTrue();
-            assertThat(party.get(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+            CompletableFuture<Boolean> party = inBackground(() -> there.enter(TIMEOUT) && there.leave(TIMEOUT));
+            assertThat(here.enter(TIMEOUT)).isTrue();
+            assertThat(here.leave(TIMEOUT)).isTrue();
+            assertThat(party.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
         }
     },
     JOB {
@@ -217,7 +217,7 @@ enum Recipe {
             Schedule schedule = Schedule.every(Duration.ofMillis(200));
             List<Instant> runs = new CopyOnWriteArrayList<>();
             ScheduledJob job = mine.job(path, schedule, runs::add);
-            await().atMost(PATIENCE).until(() -> runs.size() >= 3);
+            await().atMost(TIMEOUT).until(() -> runs.size() >= 3);
             job.close();
             for (int i = 1; i < runs.size(); i++) {
                 assertThat(runs.get(i)).isEqualTo(schedule.next(runs.get(i - 1)));
@@ -230,11 +230,11 @@ enum Recipe {
             List<String> parts = List.of("a", "b", "c", "d");
             Shares here = mine.share(path, parts, (part, leadership) -> new CountDownLatch(1).await());
             Shares there = other.share(path, parts, (part, leadership) -> new CountDownLatch(1).await());
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() -> here.parts().size() == 2 && there.parts().size() == 2);
             assertThat(here.parts()).doesNotContainAnyElementsOf(there.parts());
             here.close();
-            await().atMost(PATIENCE).until(() -> there.parts().size() == parts.size());
+            await().atMost(TIMEOUT).until(() -> there.parts().size() == parts.size());
             there.close();
         }
     },
@@ -251,7 +251,7 @@ enum Recipe {
         }
     };
 
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
     private static final Duration SHORT = Duration.ofMillis(200);
 
     /** Something that may fail. */
@@ -271,16 +271,16 @@ enum Recipe {
         HeldLock held = mine.acquire();
         assertThat(others.tryAcquire(SHORT)).isEmpty();
         held.close();
-        Optional<HeldLock> next = others.tryAcquire(PATIENCE);
+        Optional<HeldLock> next = others.tryAcquire(TIMEOUT);
         assertThat(next.orElseThrow().fencingToken()).isGreaterThan(held.fencingToken());
         next.orElseThrow().close();
     }
 
     private static <T> void awaitNext(BlockingQueue<T> seen, T wanted) throws InterruptedException {
-        T next = seen.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        T next = seen.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         while (!wanted.equals(next)) {
             assertThat(next).as("what is told while waiting for " + wanted).isNotNull();
-            next = seen.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            next = seen.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         }
     }
 

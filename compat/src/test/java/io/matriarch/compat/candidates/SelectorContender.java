@@ -1,6 +1,6 @@
 package io.matriarch.compat.candidates;
 
-import io.matriarch.bench.candidates.Cable;
+import io.matriarch.bench.candidates.FaultyProxy;
 import java.util.concurrent.Semaphore;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.recipes.leader.LeaderSelector;
@@ -9,13 +9,13 @@ import org.apache.curator.framework.recipes.leader.LeaderSelectorListenerAdapter
 /** Curator's LeaderSelector, which queues again by itself. */
 final class SelectorContender extends LeaderSelectorListenerAdapter implements Contender {
     private final String name;
-    private final Cable cable;
+    private final FaultyProxy cable;
     private final Witness witness;
     private final CuratorFramework client;
     private final LeaderSelector selector;
     private final Semaphore resignations = new Semaphore(0);
 
-    SelectorContender(String name, Cable cable, String path, Witness witness) {
+    SelectorContender(String name, FaultyProxy cable, String path, Witness witness) {
         this.name = name;
         this.cable = cable;
         this.witness = witness;
@@ -42,7 +42,7 @@ final class SelectorContender extends LeaderSelectorListenerAdapter implements C
     }
 
     @Override
-    public Cable cable() {
+    public FaultyProxy cable() {
         return cable;
     }
 

@@ -75,7 +75,7 @@ class ClockFaults {
         try {
             for (ServerProcess server : ensemble.servers()) {
                 machines.add(MachineFaults.in(server.directory()));
-                server.startBehind(machines.get(server.sid() - 1).words());
+                server.startWithWrapper(machines.get(server.sid() - 1).words());
             }
             ensemble.awaitServing(Addresses.START_BOUND);
             connect(ensemble);

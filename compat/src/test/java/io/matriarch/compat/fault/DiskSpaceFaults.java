@@ -38,7 +38,7 @@ class DiskSpaceFaults {
         try {
             for (ServerProcess server : ensemble.servers()) {
                 disks.add(SmallDisk.over(server.directory().resolve("data"), "myid", DISK_MEGABYTES));
-                server.startBehind(disks.get(server.sid() - 1).words());
+                server.startWithWrapper(disks.get(server.sid() - 1).words());
             }
             ensemble.awaitServing(Addresses.START_BOUND);
             try (JudgedClients clients =
@@ -62,7 +62,7 @@ class DiskSpaceFaults {
         clients.awaitReplies(REPLIES);
 
         disk.free();
-        victim.startBehind(disk.words());
+        victim.startWithWrapper(disk.words());
         victim.awaitServing(Addresses.START_BOUND);
         ensemble.awaitServing(Addresses.START_BOUND);
         clients.awaitReplies(REPLIES);

@@ -140,7 +140,7 @@ class ForceFaults {
             LastLine.await(victim, "Input/output error");
             judged.awaitReplies(REPLIES);
             machine(victim).mend();
-            victim.startBehind(machine(victim).words());
+            victim.startWithWrapper(machine(victim).words());
             ensemble.awaitServing(Addresses.START_BOUND);
             judged.awaitReplies(REPLIES);
             judged.judge();
@@ -155,7 +155,7 @@ class ForceFaults {
         for (ServerProcess server : ensemble.servers()) {
             Path directory = server.directory();
             machines.add(MachineFaults.in(directory));
-            server.startBehind(machine(server).words());
+            server.startWithWrapper(machine(server).words());
         }
         ensemble.awaitServing(Addresses.START_BOUND);
         return ensemble;

@@ -164,24 +164,25 @@ final class RecordingClient implements Runnable {
         int count = 1 + random.nextInt(MOST_AT_ONCE);
         while (requests.size() < count) {
             String key = keys.next(random);
-            int chance = isReader ? FIRST_READ + random.nextInt(BEHIND_READS - FIRST_READ) : random.nextInt(PERCENT);
-            if (chance < 20) {
+            int randomSource =
+                    isReader ? FIRST_READ + random.nextInt(BEHIND_READS - FIRST_READ) : random.nextInt(PERCENT);
+            if (randomSource < 20) {
                 requests.add(create(key, 0));
-            } else if (chance < 45) {
+            } else if (randomSource < 45) {
                 requests.add(new Request.SetData(key, value(), -1));
-            } else if (chance < 55) {
+            } else if (randomSource < 55) {
                 requests.add(new Request.Delete(key, -1));
-            } else if (chance < 75) {
+            } else if (randomSource < 75) {
                 requests.add(new Request.Sync(key));
                 requests.add(new Request.GetData(key, false));
-            } else if (chance < 88) {
+            } else if (randomSource < 88) {
                 requests.add(new Request.GetData(key, true));
-            } else if (chance < 92) {
+            } else if (randomSource < 92) {
                 requests.add(new Request.Exists(key, true));
-            } else if (chance < 95) {
+            } else if (randomSource < 95) {
                 requests.add(create(key + "-e" + client, EPHEMERAL));
             } else {
-                requests.add(new Request.GetChildren(keys.parent(), chance < 97, true));
+                requests.add(new Request.GetChildren(keys.parent(), randomSource < 97, true));
             }
         }
         ask(connection, requests);

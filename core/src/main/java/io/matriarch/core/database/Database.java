@@ -55,7 +55,7 @@ public final class Database {
     }
 
     /** Sets the listener, replacing the previous one. */
-    public void tell(Listener other) {
+    public void setListener(Listener other) {
         listener = other;
     }
 

@@ -58,7 +58,7 @@ public abstract class DatagramElection implements Election {
 
     /** Always steps down. Votes carry no epoch, so a long history from an old epoch may have won. */
     @Override
-    public final boolean givesWay(Now now) {
+    public final boolean stepsDownForNewerHistory(Now now) {
         reachability.isOutdone(now);
         return true;
     }

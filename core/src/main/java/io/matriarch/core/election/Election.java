@@ -51,14 +51,14 @@ public interface Election {
     default void answer(ServerId from, Notification n, PeerState ourState, Decision decision) {}
 
     /** Replies, if required, to a datagram that arrived while this server is not looking. */
-    default void answer(Event.DatagramReceived datagram, Settled settled) {}
+    default void answer(Event.DatagramReceived datagram, LeaderReport settled) {}
 
     /**
      * Called when this server was elected but a learner has a newer history.
      *
      * @return whether this server must step down, because votes do not reveal the difference and would elect it again
      */
-    default boolean givesWay(Now now) {
+    default boolean stepsDownForNewerHistory(Now now) {
         return false;
     }
 }

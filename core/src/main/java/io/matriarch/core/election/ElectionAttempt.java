@@ -48,7 +48,7 @@ public interface ElectionAttempt {
     void abandon(Now now, String reason);
 
     /** Notifies the candidates that are waiting for this server that it has joined another leader. */
-    default void tellForsaken(Decision joined) {}
+    default void notifyAbandonedCandidates(Decision joined) {}
 
     /** The voters that will not follow this server: their last notification says that they lead or follow another server. */
     default List<ServerId> settledElsewhere() {

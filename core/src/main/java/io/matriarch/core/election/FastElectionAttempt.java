@@ -24,12 +24,12 @@ public final class FastElectionAttempt implements ElectionAttempt {
     private final ServerId self;
     private final QuorumVerifier verifier;
     private final Vote ownVote;
-    private final Candidates candidates;
+    private final CandidateFilter candidates;
     private final EffectSink out;
 
-    private final RoundVotes heard;
+    private final RoundVotes roundVotes;
     private final SettledVotes settledVotes;
-    private final Announcements announcements;
+    private final VoteBroadcaster announcements;
 
     private Vote preferred;
     private @Nullable Decision decision;
@@ -40,17 +40,17 @@ public final class FastElectionAttempt implements ElectionAttempt {
         this.verifier = election.verifier();
         this.ownVote = ownVote;
         this.out = election.out();
-        this.heard = new RoundVotes(election);
-        this.candidates = new Candidates(election, ownVote, heard);
-        this.settledVotes = new SettledVotes(election, candidates, heard);
+        this.roundVotes = new RoundVotes(election);
+        this.candidates = new CandidateFilter(election, ownVote, roundVotes);
+        this.settledVotes = new SettledVotes(election, candidates, roundVotes);
         this.preferred = ownVote;
-        this.announcements = new Announcements(election, ownVote);
+        this.announcements = new VoteBroadcaster(election, ownVote);
     }
 
     void begin(Now now, String trigger) {
         election.beginRound(now);
-        heard.clear();
-        heard.proposalChanges();
+        roundVotes.clear();
+        roundVotes.proposalChanges();
         settledVotes.clear();
         candidates.roundBegins();
         announcements.roundBegins();
@@ -74,14 +74,14 @@ public final class FastElectionAttempt implements ElectionAttempt {
     /** Whether a quorum votes for this server, so that it may be elected at any moment (ELECTION-F5). */
     @Override
     public boolean isLikelyToLead() {
-        return heard.hasQuorum() && preferred.leader().equals(self);
+        return roundVotes.hasQuorum() && preferred.leader().equals(self);
     }
 
     // --- events --------------------------------------------------------------------------------------------------
 
     @Override
     public void received(Now now, ServerId from, Notification n) {
-        if (isStranger(from)) {
+        if (isNonVoter(from)) {
             if (n.state() == PeerState.LOOKING && !preferred.isForNobody()) {
                 // Reply with the current vote and round. Unlike an old decision, they cannot mislead the sender
                 // (ELECTION-3.12).
@@ -92,22 +92,22 @@ public final class FastElectionAttempt implements ElectionAttempt {
         announcements.heard(from);
         if (!mayLead(n.leader())) {
             if (Vote.of(n).isForNobody()) {
-                heardOfNoCandidate(now, from, n);
+                handleVoteForNobody(now, from, n);
             }
             return;
         }
-        heard.noteUp(from);
+        roundVotes.noteUp(from);
         ReceivedVote received = ReceivedVote.of(n);
         out.trace(new TraceEvent.VoteReceived(from, n.state(), received.vote().inRound(n.round())));
         switch (n.state()) {
-            case LOOKING -> heardLooking(now, from, received);
-            case FOLLOWING, LEADING -> heardSettled(now, from, received);
+            case LOOKING -> handleLookingVote(now, from, received);
+            case FOLLOWING, LEADING -> handleSettledVote(now, from, received);
             case OBSERVING -> {}
         }
     }
 
     /** Votes from non-voters are not counted (ZOOKEEPER-1789, ZOOKEEPER-2988; ELECTION-2.5). */
-    private boolean isStranger(ServerId from) {
+    private boolean isNonVoter(ServerId from) {
         return !verifier.isVoter(from);
     }
 
@@ -122,7 +122,7 @@ public final class FastElectionAttempt implements ElectionAttempt {
         if (!verifier.isVoter(peer) || peer.equals(self)) {
             return;
         }
-        if (heard.noteDown(peer)) {
+        if (roundVotes.noteDown(peer)) {
             out.trace(new TraceEvent.PeerKnownDown(peer));
         }
         boolean isDecidedFor = decision != null && decision.leader().equals(peer);
@@ -135,32 +135,32 @@ public final class FastElectionAttempt implements ElectionAttempt {
 
     @Override
     public void linkUp(ServerId peer) {
-        heard.noteUp(peer);
+        roundVotes.noteUp(peer);
         announcements.heard(peer);
     }
 
     @Override
     public void timePassed(Now now) {
-        if (decision == null && election.passedOver().takeBackOverdue(now, election.sinceNanos())) {
+        if (decision == null && election.passedOver().readmitOverdue(now, election.sinceNanos())) {
             reconsider(now);
         }
         evaluate(now);
         announcements.repeatToAllIfDue(now);
-        boolean isLongSaid = announcements.areRarest();
+        boolean isLongSaid = announcements.isAtMaxInterval();
         if (!announcements.isRepeatDue(now)) {
             return;
         }
-        if (isLongSaid && decision == null && countsVotes() && verifier.isQuorum(heard::looks)) {
+        if (isLongSaid && decision == null && countsVotes() && verifier.isQuorum(roundVotes::isLooking)) {
             begin(now, "a quorum has voted in this round without reaching agreement");
         } else {
-            announcements.repeatTo(voter -> heard.backs(voter, preferred));
+            announcements.repeatTo(voter -> roundVotes.backs(voter, preferred));
         }
     }
 
     /** Reevaluates the votes after an oracle response or a change in the set of candidates. */
     @Override
     public void reconsider(Now now) {
-        heard.ofThoseThatLook().forEach((voter, vote) -> adoptIfBetter(now, vote, voter));
+        roundVotes.lookingVotes().forEach((voter, vote) -> adoptIfBetter(now, vote, voter));
         for (ReceivedVote received : settledVotes.all()) {
             if (decision == null && !received.vote().leader().equals(self)) {
                 joinIfEstablished(now, received);
@@ -173,7 +173,9 @@ public final class FastElectionAttempt implements ElectionAttempt {
     public long deadlineNanos() {
         long repeatNanos = announcements.deadlineNanos();
         long passedOverNanos = election.passedOver().deadlineNanos(election.sinceNanos());
-        return decision != null ? repeatNanos : Math.min(repeatNanos, Math.min(heard.waitEndNanos(), passedOverNanos));
+        return decision != null
+                ? repeatNanos
+                : Math.min(repeatNanos, Math.min(roundVotes.waitEndNanos(), passedOverNanos));
     }
 
     /** Called when this server becomes a candidate or stops being one. */
@@ -202,7 +204,7 @@ public final class FastElectionAttempt implements ElectionAttempt {
 
     // --- votes from looking servers ------------------------------------------------------------------------------
 
-    private void heardLooking(Now now, ServerId from, ReceivedVote received) {
+    private void handleLookingVote(Now now, ServerId from, ReceivedVote received) {
         settledVotes.remove(from);
         if (decision != null
                 && decision.rule() == DecisionRule.LEADER_WORD
@@ -229,10 +231,10 @@ public final class FastElectionAttempt implements ElectionAttempt {
         // A server that votes for nobody adopts the sender's round, even a lower one, like a freshly started server.
         boolean isJoining = preferred.isForNobody() && candidates.beats(received.vote(), candidates.first());
         if (received.round() < round && !isJoining) {
-            heardOfOldRound(now, from, received);
+            handleOldRoundVote(now, from, received);
             return;
         }
-        boolean isFirstWord = !heard.contains(from);
+        boolean isFirstWord = !roundVotes.contains(from);
         if (received.round() != round) {
             enterRound(received.round());
             // Compare with this server's own vote, not with the vote it adopted in the old round (ELECTION-3.6).
@@ -243,21 +245,21 @@ public final class FastElectionAttempt implements ElectionAttempt {
             adoptIfBetter(now, received.vote(), from);
         }
         candidates.traceIfPassedOver(received.vote(), preferred);
-        heard.put(from, received);
+        roundVotes.put(from, received);
         if (received.round() == round) {
             announcements.answer(from, received.vote(), isFirstWord);
         }
-        dropWhatAQuorumForsook();
+        dropAbandonedLeader();
         evaluate(now);
     }
 
-    private void heardOfOldRound(Now now, ServerId from, ReceivedVote received) {
+    private void handleOldRoundVote(Now now, ServerId from, ReceivedVote received) {
         if (preferred.isForNobody()) {
-            heard.put(from, received);
+            roundVotes.put(from, received);
             evaluate(now);
         } else {
-            heard.remove(from); // its vote in this round has been superseded
-            announcements.tellAsVoter(from);
+            roundVotes.remove(from); // its vote in this round has been superseded
+            announcements.sendIfVoter(from);
         }
     }
 
@@ -265,14 +267,14 @@ public final class FastElectionAttempt implements ElectionAttempt {
      * Handles a voter's vote for nobody. The voter has withdrawn its candidacy, because its quorum port is unavailable or no quorum joined
      * it, and knows no other candidate. It needs a candidate, and this server must stop voting for it.
      */
-    private void heardOfNoCandidate(Now now, ServerId from, Notification n) {
+    private void handleVoteForNobody(Now now, ServerId from, Notification n) {
         if (n.state() != PeerState.LOOKING || !countsVotes()) {
             return;
         }
         election.passedOver().heardOfNoCandidate();
-        heard.noteUp(from);
+        roundVotes.noteUp(from);
         settledVotes.remove(from);
-        heard.remove(from);
+        roundVotes.remove(from);
         if (n.round() > election.round() && preferred.leader().equals(from)) {
             enterRound(n.round());
             adopt(now, candidates.first(), VoteRule.NEW_ROUND, from);
@@ -290,7 +292,7 @@ public final class FastElectionAttempt implements ElectionAttempt {
 
     private void enterRound(long round) {
         election.setRound(round);
-        heard.clear();
+        roundVotes.clear();
         announcements.roundBegins();
     }
 
@@ -301,7 +303,7 @@ public final class FastElectionAttempt implements ElectionAttempt {
             decision = null;
         }
         preferred = vote;
-        heard.proposalChanges();
+        roundVotes.proposalChanges();
         announcements.announce(now, vote);
     }
 
@@ -315,11 +317,11 @@ public final class FastElectionAttempt implements ElectionAttempt {
 
     // --- votes from following or leading servers -----------------------------------------------------------------
 
-    private void heardSettled(Now now, ServerId from, ReceivedVote received) {
-        if (heard.isOfThisRound(received)) {
-            heard.put(from, received);
+    private void handleSettledVote(Now now, ServerId from, ReceivedVote received) {
+        if (roundVotes.isOfThisRound(received)) {
+            roundVotes.put(from, received);
         } else {
-            heard.remove(from); // it has left this round since it voted
+            roundVotes.remove(from); // it has left this round since it voted
         }
         settledVotes.put(from, received);
         if (received.vote().leader().equals(self)) {
@@ -342,13 +344,13 @@ public final class FastElectionAttempt implements ElectionAttempt {
      * Revokes the decision for a leader that has lost its quorum. A server can report LEADING for up to {@code initLimit} while it waits
      * for followers. If its former supporters are looking again and agree with this server on another candidate, they will not return.
      */
-    private void dropWhatAQuorumForsook() {
+    private void dropAbandonedLeader() {
         Decision decided = decision;
         if (decided == null || decided.rule() != DecisionRule.LEADER_WORD || !countsVotes()) {
             return;
         }
-        boolean isReplaced = settledVotes.isForsaken(decided.leader())
-                && verifier.isQuorum(voter -> heard.looks(voter) && heard.backs(voter, preferred));
+        boolean isReplaced = settledVotes.hasLostQuorum(decided.leader())
+                && verifier.isQuorum(voter -> roundVotes.isLooking(voter) && roundVotes.backs(voter, preferred));
         if (isReplaced) {
             drop(decided, "a quorum now votes for server " + preferred.leader());
         }
@@ -361,9 +363,9 @@ public final class FastElectionAttempt implements ElectionAttempt {
             return;
         }
         if (preferred.isForNobody()) {
-            standIfNeeded(now);
+            resumeCandidacyIfNeeded(now);
         }
-        DecisionRule rule = heard.outcome(now, preferred);
+        DecisionRule rule = roundVotes.outcome(now, preferred);
         if (rule != null) {
             decide(now, new Decision(preferred, election.round(), rule));
         }
@@ -373,10 +375,10 @@ public final class FastElectionAttempt implements ElectionAttempt {
      * Resumes this server's candidacy after it withdrew. Even if no quorum joined it recently, it votes for itself when a quorum is looking
      * and no candidate has its whole history, because then no other server can lead.
      */
-    private void standIfNeeded(Now now) {
-        boolean isLast = election.canBeFollowed() && verifier.isQuorum(heard::looks);
+    private void resumeCandidacyIfNeeded(Now now) {
+        boolean isLast = election.canBeFollowed() && verifier.isQuorum(roundVotes::isLooking);
         if (!ownVote.isForNobody() && (candidates.isSelf() || isLast)) {
-            election.passedOver().takeBack(self);
+            election.passedOver().readmit(self);
             adopt(now, ownVote, ownVote.ruleOver(preferred), self);
         }
     }
@@ -390,8 +392,8 @@ public final class FastElectionAttempt implements ElectionAttempt {
     }
 
     @Override
-    public void tellForsaken(Decision joined) {
-        announcements.tellForsaken(joined);
+    public void notifyAbandonedCandidates(Decision joined) {
+        announcements.notifyAbandonedCandidates(joined);
     }
 
     @Override

@@ -97,7 +97,7 @@ public final class FastLeaderElection implements Election {
         return reachability.canBeFollowed();
     }
 
-    PassedOver passedOver() {
+    ExcludedCandidates passedOver() {
         return reachability.passedOver();
     }
 
@@ -114,21 +114,21 @@ public final class FastLeaderElection implements Election {
     public void answer(ServerId from, Notification n, PeerState ourState, Decision decision) {
         if (isAsking(n)) {
             // Compat: a non-voter receives the logical clock, a voter the round of the decision (ELECTION-2.3).
-            tell(from, ourState, decision.vote(), verifier().isVoter(from) ? decision.round() : round);
+            send(from, ourState, decision.vote(), verifier().isVoter(from) ? decision.round() : round);
         }
     }
 
     @Override
     public void query(ServerId voter) {
         Vote uncounted = membership.isVoter() ? new Vote(self, Zxid.NONE, -1) : Vote.OF_OBSERVER;
-        tell(voter, PeerState.LOOKING, uncounted, round);
+        send(voter, PeerState.LOOKING, uncounted, round);
     }
 
     private static boolean isAsking(Notification n) {
         return n.state() == PeerState.LOOKING;
     }
 
-    void tell(ServerId to, PeerState state, Vote vote, long inRound) {
+    void send(ServerId to, PeerState state, Vote vote, long inRound) {
         out.emit(new Effect.SendNotification(to, notification(state, vote, inRound)));
     }
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class Reachability {
     private final ServerId self;
     private final EffectSink out;
-    private final PassedOver passedOver;
+    private final ExcludedCandidates passedOver;
     /** The reason why this server cannot listen on its quorum port; null if it can. */
     private @Nullable String portProblem;
 
@@ -20,7 +20,7 @@ public final class Reachability {
     public Reachability(ServerId self, EffectSink out) {
         this.self = self;
         this.out = out;
-        this.passedOver = new PassedOver(self);
+        this.passedOver = new ExcludedCandidates(self);
     }
 
     /**
@@ -91,7 +91,7 @@ public final class Reachability {
     }
 
     /** The candidates that were elected but could not be joined. */
-    public PassedOver passedOver() {
+    public ExcludedCandidates passedOver() {
         return passedOver;
     }
 }

@@ -46,7 +46,7 @@ final class RoundVotes {
     }
 
     /** The votes of the servers that are looking in this round. */
-    Map<ServerId, Vote> ofThoseThatLook() {
+    Map<ServerId, Vote> lookingVotes() {
         Map<ServerId, Vote> votes = new TreeMap<>();
         heard.forEach((voter, received) -> {
             if (received.isLooking() && isOfThisRound(received)) {
@@ -106,7 +106,7 @@ final class RoundVotes {
     }
 
     /** Whether {@code voter} is this server or is known to be looking. */
-    boolean looks(ServerId voter) {
+    boolean isLooking(ServerId voter) {
         ReceivedVote received = heard.get(voter);
         return voter.equals(self) || (received != null && received.isLooking());
     }
@@ -133,7 +133,7 @@ final class RoundVotes {
      */
     private boolean isEveryVoterHeard(boolean orDown) {
         return verifier.voters().stream()
-                .allMatch(voter -> looks(voter) || verifier.weight(voter) == 0 || (orDown && isKnownDown(voter)));
+                .allMatch(voter -> isLooking(voter) || verifier.weight(voter) == 0 || (orDown && isKnownDown(voter)));
     }
 
     /** Whether the vote of {@code voter} in this round supports the vote that a leader reports for itself. */

@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
 /** The latest votes of following and leading servers, from any round. Detects an established leader (ELECTION-3.8). */
 final class SettledVotes {
     private final FastLeaderElection election;
-    private final Candidates candidates;
+    private final CandidateFilter candidates;
     private final RoundVotes roundVotes;
     private final Map<ServerId, ReceivedVote> votes = new TreeMap<>();
 
-    SettledVotes(FastLeaderElection election, Candidates candidates, RoundVotes roundVotes) {
+    SettledVotes(FastLeaderElection election, CandidateFilter candidates, RoundVotes roundVotes) {
         this.election = election;
         this.candidates = candidates;
         this.roundVotes = roundVotes;
@@ -61,7 +61,7 @@ final class SettledVotes {
     }
 
     /** Whether {@code leader} reported LEADING but no longer has the support of a quorum. */
-    boolean isForsaken(ServerId leader) {
+    boolean hasLostQuorum(ServerId leader) {
         ReceivedVote leaderVote = votes.get(leader);
         return leaderVote != null && !isBacked(leaderVote);
     }
@@ -74,7 +74,7 @@ final class SettledVotes {
         ServerId self = election.self();
         boolean mayCountSelf = candidates.wouldFollow(leaderVote.vote());
         QuorumVerifier agreed = election.membership().ofCommitted();
-        return agreed.mustTakeTheLeader()
+        return agreed.mustFollowAnyLeader()
                 || agreed.isQuorum(voter -> (mayCountSelf && voter.equals(self))
                         || isAgreed(voter, leaderVote)
                         || roundVotes.agrees(voter, leaderVote));

@@ -92,7 +92,7 @@ final class DesignatedLeader implements Role {
     public void timePassed(Now now) {
         LeaderConnector current = connector;
         if (current != null && current.isOverdue(now)) {
-            election.reachability().triedToJoin(now, leader, current.triedMillis(), 0, current.trouble());
+            election.reachability().triedToJoin(now, leader, current.triedMillis(), 0, current.lastFailure());
             next = new Next.Look("server " + leader + " was designated as leader but could not be joined");
         } else if (current != null) {
             current.timePassed(now);

@@ -2,7 +2,7 @@ package io.matriarch.core.peer;
 
 import io.matriarch.core.election.Decision;
 import io.matriarch.core.election.Election;
-import io.matriarch.core.election.Settled;
+import io.matriarch.core.election.LeaderReport;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
@@ -85,14 +85,14 @@ final class Following implements Role {
      */
     @Override
     public void notified(Now now, ServerId from, Notification n) {
-        if (state != PeerState.OBSERVING || ToldConfiguration.isOutdated(zab, n)) {
+        if (state != PeerState.OBSERVING || NotifiedConfiguration.isOutdated(zab, n)) {
             election.answer(from, n, state, learner.isServing() ? decision.servingIn(learner.epoch()) : decision);
         }
     }
 
     @Override
     public void datagramReceived(Now now, Event.DatagramReceived datagram) {
-        election.answer(datagram, new Settled(state, decision, Zxid.ZERO));
+        election.answer(datagram, new LeaderReport(state, decision, Zxid.ZERO));
     }
 
     @Override

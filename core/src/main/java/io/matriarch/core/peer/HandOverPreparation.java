@@ -33,7 +33,7 @@ final class HandOverPreparation {
     }
 
     /** Prepares for the leader that {@code role} announces, and notifies the role once when the preparation is complete. */
-    void toward(ZabRole role) {
+    void prepareFor(ZabRole role) {
         NextLeader announced = role.announced();
         NextLeader present = next;
         boolean isWanted = announced != null && !zab.now().isAtOrAfter(announced.untilNanos());
@@ -100,7 +100,7 @@ final class HandOverPreparation {
             return new LeaderConnector(zab, masters, leader);
         }
         end();
-        ready.speak();
+        ready.startHandshake();
         return ready;
     }
 

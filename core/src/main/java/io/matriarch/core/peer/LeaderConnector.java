@@ -29,7 +29,7 @@ final class LeaderConnector implements LinkOwner {
     private final LearnerMasters masters;
     private final ServerId leader;
     private long sinceNanos;
-    private String trouble = "its quorum port does not respond";
+    private String lastFailure = "its quorum port does not respond";
     private long giveUpNanos;
     private long withLeaderNanos;
 
@@ -39,7 +39,7 @@ final class LeaderConnector implements LinkOwner {
     private boolean isConnected;
     /** The leader's first packet; null until it arrives. Its arrival makes this server a learner. */
     private @Nullable QuorumPacket leaderInfo;
-    /** Whether FOLLOWERINFO is withheld until {@link #speak} is called. */
+    /** Whether FOLLOWERINFO is withheld until {@link #startHandshake} is called. */
     private boolean isSilent;
 
     private boolean hasDialed;
@@ -51,7 +51,7 @@ final class LeaderConnector implements LinkOwner {
         this(zab, masters, leader, false);
     }
 
-    /** Connects to a server that does not lead yet. Nothing is sent until {@link #speak} is called. */
+    /** Connects to a server that does not lead yet. Nothing is sent until {@link #startHandshake} is called. */
     static LeaderConnector silent(ZabContext zab, LearnerMasters masters, ServerId leader) {
         return new LeaderConnector(zab, masters, leader, true);
     }
@@ -64,7 +64,7 @@ final class LeaderConnector implements LinkOwner {
         this.round = masters.round(leader, false);
         this.target = round.removeFirst();
         long delayMillis = masters.connectDelayMillis();
-        giveTime(delayMillis);
+        restartTimeout(delayMillis);
         if (delayMillis == 0) {
             dial();
         } else {
@@ -73,7 +73,7 @@ final class LeaderConnector implements LinkOwner {
     }
 
     /** Restarts the timeout, beginning {@code delayMillis} from now. */
-    private void giveTime(long delayMillis) {
+    private void restartTimeout(long delayMillis) {
         long budgetMillis = budgetMillis(zab.limits());
         sinceNanos = zab.now().plusMillis(delayMillis);
         giveUpNanos = zab.now().plusMillis(delayMillis + budgetMillis);
@@ -90,8 +90,8 @@ final class LeaderConnector implements LinkOwner {
     }
 
     /** The reason why the last attempt failed, for logs. */
-    String trouble() {
-        return isConnected ? "its quorum port accepts connections but does not respond" : trouble;
+    String lastFailure() {
+        return isConnected ? "its quorum port accepts connections but does not respond" : lastFailure;
     }
 
     ServerId leader() {
@@ -115,9 +115,9 @@ final class LeaderConnector implements LinkOwner {
     }
 
     /** Sends the withheld FOLLOWERINFO, now that the target is the leader. */
-    void speak() {
+    void startHandshake() {
         isSilent = false;
-        giveTime(0);
+        restartTimeout(0);
         if (link != null && isConnected) {
             introduce(link);
         }
@@ -129,7 +129,7 @@ final class LeaderConnector implements LinkOwner {
 
     @Override
     public void linkDown(LinkId down, String reason) {
-        trouble = reason;
+        lastFailure = reason;
         failed();
     }
 

@@ -2,7 +2,7 @@ package io.matriarch.core.peer;
 
 import io.matriarch.core.election.Decision;
 import io.matriarch.core.election.Election;
-import io.matriarch.core.election.Settled;
+import io.matriarch.core.election.LeaderReport;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
@@ -91,7 +91,7 @@ final class Leading implements Role {
     @Override
     public Next endStep() {
         leader.advance();
-        if (notJoined == null && leader.isOutdone() && election.givesWay(zab.now())) {
+        if (notJoined == null && leader.isOutdone() && election.stepsDownForNewerHistory(zab.now())) {
             notJoined = "a voter has a newer history";
         }
         String why = notJoined;
@@ -102,7 +102,7 @@ final class Leading implements Role {
      * The timeout for a quorum to connect. Followers connect immediately or give up slightly earlier, and this server's vote may be needed
      * to elect another leader.
      */
-    private long patienceMillis() {
+    private long joinTimeoutMillis() {
         long initMillis = zab.limits().initMillis();
         return election.isJoinedLate()
                 ? initMillis
@@ -152,7 +152,8 @@ final class Leading implements Role {
     @Override
     public void datagramReceived(Now now, Event.DatagramReceived datagram) {
         election.answer(
-                datagram, new Settled(PeerState.LEADING, decision, zab.history().lastLogged()));
+                datagram,
+                new LeaderReport(PeerState.LEADING, decision, zab.history().lastLogged()));
     }
 
     @Override
@@ -184,13 +185,13 @@ final class Leading implements Role {
 
     @Override
     public void timePassed(Now now) {
-        if (isWaiting() && now.millisSince(sinceNanos) >= patienceMillis()) {
+        if (isWaiting() && now.millisSince(sinceNanos) >= joinTimeoutMillis()) {
             notJoined = "no quorum connected within " + now.millisSince(sinceNanos) + " ms";
         }
     }
 
     @Override
     public long deadlineNanos() {
-        return isWaiting() ? sinceNanos + patienceMillis() * 1_000_000 : Long.MAX_VALUE;
+        return isWaiting() ? sinceNanos + joinTimeoutMillis() * 1_000_000 : Long.MAX_VALUE;
     }
 }

@@ -27,7 +27,7 @@ final class Looking implements Role {
     private final ZabContext zab;
     private final Election election;
     private final LearnerMasters masters;
-    private final Integrity integrity;
+    private final IntegrityChecks integrity;
     private final String trigger;
     private final long delayMillis;
 
@@ -48,7 +48,7 @@ final class Looking implements Role {
             ZabContext zab,
             Election election,
             LearnerMasters masters,
-            Integrity integrity,
+            IntegrityChecks integrity,
             String trigger,
             long delayMillis) {
         this.integrity = integrity;
@@ -96,18 +96,18 @@ final class Looking implements Role {
             readOnlyNanos = zab.now().plusMillis(waitMillis);
         }
         attempt = election.start(zab.now(), ownVote(), trigger);
-        pursue(attempt);
+        actOnDecision(attempt);
     }
 
     @Override
     public void leave(String reason) {
         zab.clientService().endReadOnly(reason);
-        abandonApproach(reason);
+        abandonConnector(reason);
         boolean isLeading = next instanceof Next.Become become && become.role() instanceof Leading;
         Decision decision = attempt == null ? null : attempt.decision();
         if (decision != null) {
             if (next != Next.STAY && !isLeading && !zab.isObserver()) {
-                attempt.tellForsaken(decision);
+                attempt.notifyAbandonedCandidates(decision);
             }
             election.finish(decision);
         } else {
@@ -130,7 +130,7 @@ final class Looking implements Role {
         List<ServerId> early = earlyLearners.serversOf34();
         if (attempt != null && !early.isEmpty()) {
             attempt.awaitedBy(zab.now(), early);
-            pursue(attempt);
+            actOnDecision(attempt);
         }
         Decision decision = attempt == null ? null : attempt.decision();
         Following following = connector == null || decision == null ? null : connector.following(election, decision);
@@ -154,7 +154,7 @@ final class Looking implements Role {
         if (attempt != null && !integrity.dispute().excludes(n)) {
             adoptConfiguration(n);
             attempt.received(now, from, n);
-            pursue(attempt);
+            actOnDecision(attempt);
         }
     }
 
@@ -162,7 +162,7 @@ final class Looking implements Role {
     public void datagramReceived(Now now, Event.DatagramReceived datagram) {
         if (attempt != null) {
             attempt.received(now, datagram);
-            pursue(attempt);
+            actOnDecision(attempt);
         }
     }
 
@@ -177,7 +177,7 @@ final class Looking implements Role {
         zab.gate().forgetPromises();
         zab.clientService().endReadOnly(reason);
         readOnlyNanos = Long.MAX_VALUE;
-        abandonApproach(reason);
+        abandonConnector(reason);
         earlyLearners.close(reason);
         attempt = null;
     }
@@ -185,8 +185,8 @@ final class Looking implements Role {
     /** Adopts a newer configuration from a notification. If the membership changes, the votes are invalid and the election restarts. */
     private void adoptConfiguration(Notification n) {
         zab.configurations().hear(n.config());
-        if (ToldConfiguration.adopt(zab, n)) {
-            abandonApproach("the configuration changed");
+        if (NotifiedConfiguration.adopt(zab, n)) {
+            abandonConnector("the configuration changed");
             attempt = election.start(
                     zab.now(),
                     ownVote(),
@@ -206,7 +206,7 @@ final class Looking implements Role {
     public void refused(Now now, ServerId peer) {
         if (attempt != null) {
             attempt.refused(now, peer);
-            pursue(attempt);
+            actOnDecision(attempt);
         }
     }
 
@@ -219,7 +219,7 @@ final class Looking implements Role {
     public void oracleAnswered(Now now) {
         if (attempt != null) {
             attempt.reconsider(now);
-            pursue(attempt);
+            actOnDecision(attempt);
         }
     }
 
@@ -242,12 +242,12 @@ final class Looking implements Role {
         if (current != null && current.isOverdue(now)) {
             current.abandon("could not be joined in time");
             connector = null;
-            election.reachability().triedToJoin(now, current.leader(), current.triedMillis(), 0, current.trouble());
+            election.reachability().triedToJoin(now, current.leader(), current.triedMillis(), 0, current.lastFailure());
             attempt.abandon(now, "server " + current.leader() + " could not be joined in time");
         } else if (current != null) {
             current.timePassed(now);
         }
-        pursue(attempt);
+        actOnDecision(attempt);
     }
 
     @Override
@@ -266,7 +266,7 @@ final class Looking implements Role {
     @Override
     public void quorumPortChecked(boolean isFree) {
         if (attempt != null) {
-            pursue(attempt);
+            actOnDecision(attempt);
         }
     }
 
@@ -278,7 +278,7 @@ final class Looking implements Role {
     // --- joining -------------------------------------------------------------------------------------------------
 
     /** Acts on the current decision: leads, connects to the leader, or keeps waiting. */
-    private void pursue(ElectionAttempt attempt) {
+    private void actOnDecision(ElectionAttempt attempt) {
         if (!(next instanceof Next.Stay)) {
             return;
         }
@@ -291,12 +291,12 @@ final class Looking implements Role {
         }
         Decision decision = attempt.decision();
         if (decision == null) {
-            abandonApproach("the vote changed");
+            abandonConnector("the vote changed");
         } else if (decision.leader().equals(zab.self())) {
             Leading leading = new Leading(zab, election, decision, attempt.settledElsewhere(), earlyLearners);
             next = new Next.Become(leading, "elected in round " + decision.round());
         } else if (connector == null || !connector.leader().equals(decision.leader())) {
-            abandonApproach("the vote changed");
+            abandonConnector("the vote changed");
             connector = new LeaderConnector(zab, masters, decision.leader());
         }
     }
@@ -306,14 +306,15 @@ final class Looking implements Role {
         return connector != null && connector.owns(link) ? connector : earlyLearners;
     }
 
-    private void abandonApproach(String reason) {
+    private void abandonConnector(String reason) {
         LeaderConnector current = connector;
         if (current != null) {
             connector = null;
             current.abandon(reason);
             long limitMillis = LeaderConnector.budgetMillis(zab.limits()) / 2;
             election.reachability()
-                    .triedToJoin(zab.now(), current.leader(), current.triedMillis(), limitMillis, current.trouble());
+                    .triedToJoin(
+                            zab.now(), current.leader(), current.triedMillis(), limitMillis, current.lastFailure());
         }
     }
 

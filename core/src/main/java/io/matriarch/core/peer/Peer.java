@@ -11,8 +11,8 @@ import io.matriarch.core.port.Recovered;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.quorum.Membership;
 import io.matriarch.core.quorum.Oracle;
-import io.matriarch.core.request.ClientFigures;
 import io.matriarch.core.request.ClientService;
+import io.matriarch.core.request.ClientServiceMetrics;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.zab.leader.Leader;
 import io.matriarch.core.zab.learner.Learner;
@@ -52,11 +52,11 @@ public final class Peer {
     private final ZabContext zab;
     private final Election election;
     private final Snapshots snapshots;
-    private final Restoration restoration;
+    private final OnlineRestore restoration;
     final RoleChanges roles;
     private final HandOverPreparation preparation;
-    private final OracleWatch oracle;
-    private final Integrity integrity;
+    private final OraclePoller oracle;
+    private final IntegrityChecks integrity;
 
     private boolean isStarted;
     private boolean isHalted;
@@ -75,7 +75,7 @@ public final class Peer {
         Random root = new Random(seed);
         Oracle oracleAnswer = new Oracle();
         Membership membership = config.membership(oracleAnswer);
-        oracle = new OracleWatch(config.hasOracle, oracleAnswer, membership.active(), out);
+        oracle = new OraclePoller(config.hasOracle, oracleAnswer, membership.active(), out);
         DurabilityGate gate = new DurabilityGate(out);
         epochs = new Epochs(gate, recovered.acceptedEpoch(), recovered.currentEpoch());
         Database database = new Database(recovered.tree(), config.memory);
@@ -96,10 +96,10 @@ public final class Peer {
                 now);
         election = config.election(membership, this::emitWithClaim, new Random(root.nextLong()));
         snapshots = new Snapshots(zab, config.snapCount, config.snapSizeBytes, new Random(root.nextLong()));
-        restoration = new Restoration(zab, snapshots);
+        restoration = new OnlineRestore(zab, snapshots);
         LearnerMasters masters = new LearnerMasters(zab.membership(), zab.observers(), new Random(root.nextLong()));
         preparation = new HandOverPreparation(zab, masters);
-        integrity = new Integrity(zab, election, snapshots);
+        integrity = new IntegrityChecks(zab, election, snapshots);
         if (!isStandalone) {
             history.identity().setSpare(new EnsembleId(root.nextLong() | 1));
         }
@@ -135,7 +135,7 @@ public final class Peer {
             }
         }
         if (!isHalted) {
-            preparation.toward(roles.role().zabRole());
+            preparation.prepareFor(roles.role().zabRole());
             restoration.advance(roles.role().zabRole());
             if (!roles.settle(isStopping)) {
                 stop();
@@ -176,7 +176,7 @@ public final class Peer {
         ZabRole zabRole = role.zabRole();
         Leader leader = zabRole instanceof Leader it ? it : null;
         DataTree tree = history.tree();
-        ClientFigures clients = clientService.figures();
+        ClientServiceMetrics clients = clientService.metrics();
         return new PeerStatus(
                 zab.self(),
                 role.state(),
@@ -212,7 +212,7 @@ public final class Peer {
     /** Returns a detailed view for operator commands. */
     public PeerInspection inspection() {
         return new PeerInspection(
-                clientService.figures(),
+                clientService.metrics(),
                 history.tree(),
                 history.memory(),
                 roles.role().zabRole() instanceof Leader leader ? leader.sessions() : null,
@@ -223,7 +223,7 @@ public final class Peer {
         out.emit(
                 effect instanceof Effect.SendNotification send
                         ? new Effect.SendNotification(
-                                send.to(), send.notification().with(Integrity.claimOf(history)))
+                                send.to(), send.notification().with(IntegrityChecks.claimOf(history)))
                         : effect);
     }
 
@@ -326,7 +326,7 @@ public final class Peer {
         }
 
         @Override
-        public void on(Event.MachineAnswered event) {
+        public void on(Event.HostResponded event) {
             ownerOf(event.link()).machineAnswered(event.link(), event.isRefused());
         }
 
@@ -421,7 +421,7 @@ public final class Peer {
         }
 
         @Override
-        public void on(Event.DatabaseBrought event) {
+        public void on(Event.RestoreRequested event) {
             restoration.begin(role().zabRole(), event.tree());
         }
 

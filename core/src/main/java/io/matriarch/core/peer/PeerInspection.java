@@ -1,7 +1,7 @@
 package io.matriarch.core.peer;
 
 import io.matriarch.core.database.MemoryLimits;
-import io.matriarch.core.request.ClientFigures;
+import io.matriarch.core.request.ClientServiceMetrics;
 import io.matriarch.core.session.Expiry;
 import io.matriarch.core.session.SessionTracker;
 import io.matriarch.core.tree.DataTree;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A live view of a peer with more detail than {@link PeerStatus}. It is valid only until the next step. */
 public final class PeerInspection {
-    private final ClientFigures clients;
+    private final ClientServiceMetrics clients;
     private final DataTree tree;
     private final MemoryLimits memory;
     private final @Nullable SessionTracker tracker;
@@ -19,7 +19,7 @@ public final class PeerInspection {
     private final List<ObserverLink> observers;
 
     PeerInspection(
-            ClientFigures clients,
+            ClientServiceMetrics clients,
             DataTree tree,
             MemoryLimits memory,
             @Nullable SessionTracker tracker,
@@ -32,7 +32,7 @@ public final class PeerInspection {
     }
 
     /** Metrics on this server's clients, their watches, and its local sessions. */
-    public ClientFigures clients() {
+    public ClientServiceMetrics clients() {
         return clients;
     }
 

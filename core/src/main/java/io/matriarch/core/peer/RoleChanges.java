@@ -23,9 +23,9 @@ final class RoleChanges {
     private final ZabContext zab;
     private final Election election;
     private final LearnerMasters masters;
-    private final Integrity integrity;
+    private final IntegrityChecks integrity;
     private final HandOverPreparation preparation;
-    private final OracleWatch oracle;
+    private final OraclePoller oracle;
     private Role role;
 
     /** The initial role is Looking, which is entered when {@link #start} is called. */
@@ -33,9 +33,9 @@ final class RoleChanges {
             ZabContext zab,
             Election election,
             LearnerMasters masters,
-            Integrity integrity,
+            IntegrityChecks integrity,
             HandOverPreparation preparation,
-            OracleWatch oracle) {
+            OraclePoller oracle) {
         this.zab = zab;
         this.election = election;
         this.masters = masters;

@@ -110,7 +110,7 @@ public sealed interface Effect {
      * Probes the machine at the other end of the outgoing connection {@code link}, by opening a second connection to the same port and
      * closing it immediately. The host reports MachineAnswered if the machine responds, and nothing otherwise (ZAB-R29).
      */
-    record AskMachine(LinkId link) implements Effect {
+    record ProbeHost(LinkId link) implements Effect {
         @Override
         public void performOn(Handler handler) {
             handler.on(this);
@@ -357,7 +357,7 @@ public sealed interface Effect {
 
         void on(ConnectToObserverMaster effect);
 
-        void on(AskMachine effect);
+        void on(ProbeHost effect);
 
         void on(SendPacket effect);
 

@@ -122,11 +122,11 @@ public sealed interface Event {
     }
 
     /**
-     * The machine at the other end of {@code link} responded to a probe ({@link Effect.AskMachine}).
+     * The machine at the other end of {@code link} responded to a probe ({@link Effect.ProbeHost}).
      *
      * @param isRefused whether it refused the connection, so that no process is listening on the port
      */
-    record MachineAnswered(LinkId link, boolean isRefused) implements Event {
+    record HostResponded(LinkId link, boolean isRefused) implements Event {
         @Override
         public void deliverTo(Handler handler) {
             handler.on(this);
@@ -334,7 +334,7 @@ public sealed interface Event {
      * An operator requests restoring {@code tree}, of which the core takes ownership. Only a leader accepts the request. The result is
      * traced as {@link TraceEvent.DatabaseRestored} or {@link TraceEvent.DatabaseNotRestored}.
      */
-    record DatabaseBrought(DataTree tree) implements Event {
+    record RestoreRequested(DataTree tree) implements Event {
         @Override
         public void deliverTo(Handler handler) {
             handler.on(this);
@@ -376,7 +376,7 @@ public sealed interface Event {
 
         void on(QuorumPortChecked event);
 
-        void on(MachineAnswered event);
+        void on(HostResponded event);
 
         void on(SnapshotPieceReceived event);
 
@@ -408,7 +408,7 @@ public sealed interface Event {
 
         void on(SnapshotRequested event);
 
-        void on(DatabaseBrought event);
+        void on(RestoreRequested event);
 
         void on(StopRequested event);
     }

@@ -65,18 +65,18 @@ public record Configuration(
     }
 
     /** Returns a copy in which wildcard addresses are replaced by the concrete addresses in {@code known}. */
-    public Configuration callableAs(Configuration known) {
+    public Configuration withoutWildcards(Configuration known) {
         if (members.values().stream().noneMatch(Member::hasWildcard)) {
             return this;
         }
         List<Member> named = members.values().stream()
-                .map(member -> member.callableAs(known.member(member.sid())))
+                .map(member -> member.withoutWildcards(known.member(member.sid())))
                 .toList();
         return of(version, named, groups);
     }
 
     /** Whether the two configurations are equal apart from their version (ELECTION-5.3). */
-    public boolean isSameBut(Configuration other) {
+    public boolean equalsIgnoringVersion(Configuration other) {
         return withVersion(other.version).equals(other);
     }
 
@@ -109,7 +109,7 @@ public record Configuration(
     public boolean keepsAsVoter(ServerId sid, Configuration next) {
         Member now = members.get(sid);
         Member then = next.members.get(sid);
-        return now != null && then != null && then.isParticipant() && now.isWhere(then);
+        return now != null && then != null && then.isParticipant() && now.hasSameAddresses(then);
     }
 
     /**

@@ -50,15 +50,15 @@ public record Member(
     }
 
     /** Whether both members have matching addresses. */
-    boolean isWhere(Member other) {
+    boolean hasSameAddresses(Member other) {
         return addresses.size() == other.addresses.size()
                 && IntStream.range(0, addresses.size())
-                        .allMatch(i -> addresses.get(i).isWhere(other.addresses.get(i)));
+                        .allMatch(i -> addresses.get(i).matches(other.addresses.get(i)));
     }
 
     /** Returns a copy with the addresses of {@code known} if they are concrete and match this member's wildcards. */
-    Member callableAs(@Nullable Member known) {
-        return known != null && hasWildcard() && !known.hasWildcard() && isWhere(known)
+    Member withoutWildcards(@Nullable Member known) {
+        return known != null && hasWildcard() && !known.hasWildcard() && hasSameAddresses(known)
                 ? new Member(sid, isParticipant, known.addresses, client, secureClient)
                 : this;
     }

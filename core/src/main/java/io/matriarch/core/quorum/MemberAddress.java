@@ -16,7 +16,7 @@ public record MemberAddress(String host, int quorumPort, int electionPort) {
     }
 
     /** Whether both addresses match. A wildcard matches any host. */
-    boolean isWhere(MemberAddress other) {
+    boolean matches(MemberAddress other) {
         boolean isSameHost = isWildcard() || other.isWildcard() || host.equals(other.host);
         return isSameHost && quorumPort == other.quorumPort && electionPort == other.electionPort;
     }

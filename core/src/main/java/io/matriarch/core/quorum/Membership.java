@@ -144,8 +144,8 @@ public final class Membership {
         }
 
         @Override
-        public boolean mustTakeTheLeader() {
-            return ofCommitted.mustTakeTheLeader();
+        public boolean mustFollowAnyLeader() {
+            return ofCommitted.mustFollowAnyLeader();
         }
 
         /** The weight in the committed configuration, or in the pending one for a server that is being added (ELECTION-3.3). */

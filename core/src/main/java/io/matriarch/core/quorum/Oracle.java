@@ -30,7 +30,7 @@ public final class Oracle {
     }
 
     /** Records a response, if one is needed. */
-    public void said(boolean isYes) {
+    public void recordResponse(boolean isYes) {
         if (isNeeded) {
             answer = isYes ? Answer.YES : Answer.NO;
         }

@@ -46,7 +46,7 @@ public final class OracleVerifier implements QuorumVerifier {
     }
 
     @Override
-    public boolean mustTakeTheLeader() {
+    public boolean mustFollowAnyLeader() {
         return isOfTwo() && oracle.namesTheOther();
     }
 

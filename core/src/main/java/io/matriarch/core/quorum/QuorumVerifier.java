@@ -21,7 +21,7 @@ public interface QuorumVerifier {
     }
 
     /** Whether the oracle has decided against this server, which must then follow any leader (ELECTION-3.9). */
-    default boolean mustTakeTheLeader() {
+    default boolean mustFollowAnyLeader() {
         return false;
     }
 

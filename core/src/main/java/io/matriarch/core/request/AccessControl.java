@@ -37,7 +37,7 @@ final class AccessControl {
         }
         for (int i = 0; i < acl.size(); i++) {
             Acl entry = acl.get(i);
-            if ((entry.perms() & permission) != 0 && names(entry.id(), identities)) {
+            if ((entry.perms() & permission) != 0 && matches(entry.id(), identities)) {
                 return true;
             }
         }
@@ -114,7 +114,7 @@ final class AccessControl {
         return false;
     }
 
-    private boolean names(Id entry, List<Id> identities) {
+    private boolean matches(Id entry, List<Id> identities) {
         if (WORLD.equals(entry.scheme())) {
             return ANYONE.equals(entry.id());
         }
@@ -126,7 +126,7 @@ final class AccessControl {
             Id identity = identities.get(i);
             if (entry.scheme().equals(identity.scheme())
                     && identity.id() != null
-                    && scheme.names(entry.id(), identity.id())) {
+                    && scheme.matches(entry.id(), identity.id())) {
                 return true;
             }
         }
@@ -147,7 +147,7 @@ final class AccessControl {
     private void addOwn(int perms, List<Id> identities, List<Acl> to) {
         for (Id identity : identities) {
             AclScheme scheme = schemes.find(identity.scheme());
-            if (scheme != null && scheme.isProof()) {
+            if (scheme != null && scheme.isAuthenticated()) {
                 to.add(new Acl(perms, identity));
             }
         }

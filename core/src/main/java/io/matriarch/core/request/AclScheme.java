@@ -10,12 +10,12 @@ public interface AclScheme {
     boolean isWellFormed(String id);
 
     /** Whether an ACL entry with the id {@code entry} matches a client that authenticated as {@code identity}. */
-    default boolean names(String entry, String identity) {
+    default boolean matches(String entry, String identity) {
         return entry.equals(identity);
     }
 
     /** Whether identities of this scheme count as authenticated, and so replace {@code auth} in an ACL. */
-    default boolean isProof() {
+    default boolean isAuthenticated() {
         return true;
     }
 

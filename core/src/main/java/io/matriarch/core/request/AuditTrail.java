@@ -35,7 +35,7 @@ final class AuditTrail implements TreeListener {
     private final EffectSink out;
 
     /** Writes in flight by session, oldest first. Writes lost in a leader change are dropped when a later write completes. */
-    private final Map<Long, ArrayDeque<QueuedRequest>> underWay = new HashMap<>();
+    private final Map<Long, ArrayDeque<QueuedRequest>> inFlight = new HashMap<>();
 
     /** The paths deleted by the transaction that is being applied. */
     private final List<String> deletedPaths = new ArrayList<>();
@@ -55,7 +55,7 @@ final class AuditTrail implements TreeListener {
     /** Records that the request was forwarded to the leader. */
     void forwarded(QueuedRequest request) {
         if (isKept && !request.isSync() && request.opcode != OpCode.CLOSE_SESSION) {
-            underWay.computeIfAbsent(request.link.sessionId, session -> new ArrayDeque<>(2))
+            inFlight.computeIfAbsent(request.link.sessionId, session -> new ArrayDeque<>(2))
                     .add(request);
         }
     }
@@ -67,20 +67,20 @@ final class AuditTrail implements TreeListener {
         }
         long sessionId = txn.header().clientId();
         if (txn.header().type() == OpCode.CLOSE_SESSION) {
-            underWay.remove(sessionId);
-            deletedPaths.forEach(path -> tell(
+            inFlight.remove(sessionId);
+            deletedPaths.forEach(path -> report(
                     new AuditedChange(sessionId, null, OpCode.CLOSE_SESSION, path, AuditedChange.NO_MODE, null, true)));
         } else {
             QueuedRequest write = take(sessionId, txn.header().cxid());
             if (write != null) {
-                tell(write, txn, result);
+                report(write, txn, result);
             }
         }
         deletedPaths.clear();
     }
 
     private @Nullable QueuedRequest take(long sessionId, int cxid) {
-        ArrayDeque<QueuedRequest> writes = underWay.get(sessionId);
+        ArrayDeque<QueuedRequest> writes = inFlight.get(sessionId);
         if (writes == null || writes.stream().noneMatch(write -> write.xid == cxid)) {
             return null;
         }
@@ -89,42 +89,42 @@ final class AuditTrail implements TreeListener {
             write = writes.remove();
         }
         if (writes.isEmpty()) {
-            underWay.remove(sessionId);
+            inFlight.remove(sessionId);
         }
         return write;
     }
 
-    private void tell(QueuedRequest write, Txn txn, TxnResult result) {
+    private void report(QueuedRequest write, Txn txn, TxnResult result) {
         if (!(txn.body() instanceof MultiTxn multi)) {
             boolean isDone = result.err() == ErrorCode.OK;
-            String path = isDone ? changedPath(txn.body()) : wantedPath(write.request);
-            tell(write, write.opcode, write.request, path, isDone);
+            String path = isDone ? changedPath(txn.body()) : requestedPath(write.request);
+            report(write, write.opcode, write.request, path, isDone);
         } else if (multi.isFailed()) {
-            tell(write, OpCode.MULTI, null, null, false);
+            report(write, OpCode.MULTI, null, null, false);
         } else {
             List<Request> ops = ((Request.Multi) write.request).ops();
             for (int i = 0; i < ops.size(); i++) {
                 if (ops.get(i).opcode() != OpCode.CHECK) {
                     String path = changedPath(multi.parts().get(i).body());
-                    tell(write, ops.get(i).opcode(), ops.get(i), path, true);
+                    report(write, ops.get(i).opcode(), ops.get(i), path, true);
                 }
             }
         }
     }
 
-    private void tell(
+    private void report(
             QueuedRequest write, int opcode, @Nullable Request request, @Nullable String path, boolean isDone) {
         int mode = request instanceof Request.Create create ? create.flags() : AuditedChange.NO_MODE;
         List<Acl> acl = request instanceof Request.SetAcl setAcl ? setAcl.acl() : null;
         AuditedChange.Client client = new AuditedChange.Client(write.link.address, write.identities);
-        tell(new AuditedChange(write.link.sessionId, client, opcode, path, mode, acl, isDone));
+        report(new AuditedChange(write.link.sessionId, client, opcode, path, mode, acl, isDone));
     }
 
-    private void tell(AuditedChange change) {
+    private void report(AuditedChange change) {
         out.emit(new Effect.Audit(change));
     }
 
-    private static @Nullable String wantedPath(@Nullable Request request) {
+    private static @Nullable String requestedPath(@Nullable Request request) {
         if (request instanceof Request.Create create) {
             return create.path();
         } else if (request instanceof Request.Delete delete) {

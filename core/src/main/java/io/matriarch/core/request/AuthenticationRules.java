@@ -11,17 +11,17 @@ import org.jspecify.annotations.Nullable;
  * @param digestAlgorithm the Java name of the password hash algorithm; null if digest authentication is disabled
  * @param superDigest the {@code user:hash} of the super user; null if there is none
  * @param ensembles the ensemble names that clients may request; empty accepts any name, null disables the scheme
- * @param judgedByHost the schemes whose credentials the host verifies; includes {@link #SASL} if SASL is enabled
+ * @param verifiedByHost the schemes whose credentials the host verifies; includes {@link #SASL} if SASL is enabled
  * @param required a client needs an identity of one of these schemes to be served; empty if authentication is optional
- * @param keepsRefused whether a client that fails SASL is served as unauthenticated; ignored if SASL is required
+ * @param allowsFailedSasl whether a client that fails SASL is served as unauthenticated; ignored if SASL is required
  */
 public record AuthenticationRules(
         @Nullable String digestAlgorithm,
         @Nullable String superDigest,
         @Nullable Set<String> ensembles,
-        Set<String> judgedByHost,
+        Set<String> verifiedByHost,
         Set<String> required,
-        boolean keepsRefused) {
+        boolean allowsFailedSasl) {
     /** The scheme of clients that authenticated with SASL. */
     public static final String SASL = "sasl";
 
@@ -32,7 +32,7 @@ public record AuthenticationRules(
     /** Copies the sets. */
     public AuthenticationRules {
         ensembles = ensembles == null ? null : copyOf(ensembles);
-        judgedByHost = copyOf(judgedByHost);
+        verifiedByHost = copyOf(verifiedByHost);
         required = copyOf(required);
     }
 
@@ -42,31 +42,32 @@ public record AuthenticationRules(
 
     /** Returns a copy with the given super user digest. */
     public AuthenticationRules withSuperDigest(@Nullable String digest) {
-        return new AuthenticationRules(digestAlgorithm, digest, ensembles, judgedByHost, required, keepsRefused);
+        return new AuthenticationRules(digestAlgorithm, digest, ensembles, verifiedByHost, required, allowsFailedSasl);
     }
 
     /** Returns a copy with the given password hash algorithm; null disables digest authentication. */
     public AuthenticationRules withDigest(@Nullable String algorithm) {
-        return new AuthenticationRules(algorithm, superDigest, ensembles, judgedByHost, required, keepsRefused);
+        return new AuthenticationRules(algorithm, superDigest, ensembles, verifiedByHost, required, allowsFailedSasl);
     }
 
     /** Returns a copy with the ensemble names that clients may request. */
     public AuthenticationRules withEnsembles(@Nullable Set<String> names) {
-        return new AuthenticationRules(digestAlgorithm, superDigest, names, judgedByHost, required, keepsRefused);
+        return new AuthenticationRules(digestAlgorithm, superDigest, names, verifiedByHost, required, allowsFailedSasl);
     }
 
     /** Returns a copy in which the host verifies the credentials of these schemes. */
-    public AuthenticationRules withJudged(Set<String> schemes) {
-        return new AuthenticationRules(digestAlgorithm, superDigest, ensembles, schemes, required, keepsRefused);
+    public AuthenticationRules withVerifiedByHost(Set<String> schemes) {
+        return new AuthenticationRules(digestAlgorithm, superDigest, ensembles, schemes, required, allowsFailedSasl);
     }
 
     /** Returns a copy that requires an identity of one of these schemes. */
     public AuthenticationRules withRequired(Set<String> schemes) {
-        return new AuthenticationRules(digestAlgorithm, superDigest, ensembles, judgedByHost, schemes, keepsRefused);
+        return new AuthenticationRules(
+                digestAlgorithm, superDigest, ensembles, verifiedByHost, schemes, allowsFailedSasl);
     }
 
     /** Returns a copy that sets whether clients are served after SASL fails. */
-    public AuthenticationRules withRefusedKept(boolean keeps) {
-        return new AuthenticationRules(digestAlgorithm, superDigest, ensembles, judgedByHost, required, keeps);
+    public AuthenticationRules withFailedSaslAllowed(boolean keeps) {
+        return new AuthenticationRules(digestAlgorithm, superDigest, ensembles, verifiedByHost, required, keeps);
     }
 }

@@ -25,14 +25,14 @@ enum BuiltInScheme implements AclScheme {
         }
 
         @Override
-        public boolean names(String entry, String identity) {
+        public boolean matches(String entry, String identity) {
             IpPattern pattern = IpPattern.parse(entry);
             return pattern != null && pattern.matches(identity);
         }
 
         /** An IP address does not authenticate a client. */
         @Override
-        public boolean isProof() {
+        public boolean isAuthenticated() {
             return false;
         }
     }

@@ -83,18 +83,18 @@ final class ClientConnection {
     boolean isPaused;
 
     /** Whether reads on this connection are linearizable. */
-    boolean readsFresh;
+    boolean hasLinearizableReads;
 
     /** The most recent internal sync for a linearizable read. */
     @Nullable
     QueuedRequest lastSilentSync;
 
     /** The number of SASL requests received although SASL is not enabled. */
-    int askedInVain;
+    int unsupportedSaslRequests;
 
     /** The authentication request that the host is verifying. Later requests wait for the result. */
     @Nullable
-    QueuedRequest judged;
+    QueuedRequest pendingAuth;
 
     /** Whether the next request is a write that is throttled because too many writes are in flight. */
     boolean isWaitingForTurn;
@@ -190,7 +190,7 @@ final class ClientConnection {
     }
 
     /** Whether a forwarded request other than a sync has no outcome yet. */
-    boolean hasWriteUnderWay() {
+    boolean hasWriteInFlight() {
         return unresolved > unresolvedSyncs;
     }
 

@@ -46,7 +46,7 @@ final class ClientConnections {
         } else {
             lastIdentities = link.identities;
         }
-        links.keep(link.id.value(), link);
+        links.putLong(link.id.value(), link);
     }
 
     @Nullable
@@ -76,7 +76,7 @@ final class ClientConnections {
 
     /** Registers {@code link} as the connection of its session. */
     void established(ClientConnection link) {
-        bySession.keep(link.sessionId, link);
+        bySession.putLong(link.sessionId, link);
     }
 
     /** Unregisters a session that has ended. Returns its connection, which stays open. */

@@ -61,7 +61,7 @@ final class ClientOutput {
                 latency.minMillis(),
                 latency.avgMillis(),
                 latency.maxMillis(),
-                backlog.throttle().figures());
+                backlog.throttle().metrics());
     }
 
     void reset() {

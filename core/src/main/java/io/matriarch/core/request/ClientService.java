@@ -48,16 +48,16 @@ public final class ClientService {
     private final SendWindow window;
     private final ClientOutput output;
     private final Handshakes handshakes;
-    private final Identification identification;
+    private final ClientAuthenticator identification;
     private final RequestPipeline pipeline;
     private final FrameIntake intake;
     private final ClientSessions sessions;
     private final TransactionOutcomes outcomes;
-    private final OverdueLinks overdue;
+    private final ConnectionTimeouts overdue;
     private final ClientMemory memory;
     private final OrphanedWrites orphans = new OrphanedWrites();
     private final ClientConnections connections;
-    private final Serving serving = new Serving();
+    private final ServingState serving = new ServingState();
 
     /** The upstream that may still have requests in flight from before this server stopped serving; null if there is none. */
     private @Nullable Upstream lost;
@@ -74,15 +74,15 @@ public final class ClientService {
         this.output = new ClientOutput(out, window);
         this.sessions = new ClientSessions(config, database, out);
         this.connections = new ClientConnections(watches, orphans, backlog, window, out);
-        this.overdue = new OverdueLinks(config, serving, connections, sessions, window, out);
+        this.overdue = new ConnectionTimeouts(config, serving, connections, sessions, window, out);
         this.memory = new ClientMemory(database, connections, watches, window, out);
         this.handshakes = new Handshakes(serving, connections, sessions, config, database, orphans, output);
-        this.identification = new Identification(config.authentication(), connections, out, output);
+        this.identification = new ClientAuthenticator(config.authentication(), connections, out, output);
         this.pipeline = new RequestPipeline(
                 access, serving, connections, sessions, database, watches, audit, identification, backlog, output);
         this.intake = new FrameIntake(serving, connections, handshakes, pipeline, backlog, window);
         this.outcomes = new TransactionOutcomes(serving, connections, sessions, orphans, handshakes, pipeline);
-        database.tell(new Changes());
+        database.setListener(new Changes());
     }
 
     // --- connections ---------------------------------------------------------------------------------------------
@@ -95,8 +95,8 @@ public final class ClientService {
             clientUp(now, client);
         } else if (event instanceof Event.ProofJudged judged) {
             proofJudged(now, judged);
-        } else if (event instanceof Event.SessionEndRequested wish) {
-            sessions.end(wish.sessionId(), connections, serving.upstream());
+        } else if (event instanceof Event.SessionEndRequested request) {
+            sessions.end(request.sessionId(), connections, serving.upstream());
         }
     }
 
@@ -106,7 +106,7 @@ public final class ClientService {
             overdue.pause(now);
         }
         ClientConnection link = new ClientConnection(client, now);
-        link.readsFresh = sessions.rules().isAlwaysFresh();
+        link.hasLinearizableReads = sessions.rules().hasLinearizableReads();
         connections.add(link);
     }
 
@@ -177,7 +177,7 @@ public final class ClientService {
         for (ClientConnection link : connections.copy()) {
             if (link.phase == ClientConnection.Phase.ESTABLISHED && !sessions.isKnown(link.sessionId)) {
                 connections.close(link, "session 0x" + Long.toHexString(link.sessionId) + " ended");
-            } else if (link.hasWriteUnderWay() && (isInDoubt || (lost != null && pipeline.isGivenUp(now, link)))) {
+            } else if (link.hasWriteInFlight() && (isInDoubt || (lost != null && pipeline.mayBeAbandoned(now, link)))) {
                 connections.close(link, "the outcome of its last request is unknown");
             }
         }
@@ -185,7 +185,7 @@ public final class ClientService {
             orphans.clear();
         }
         for (ClientConnection link : connections.copy()) {
-            pipeline.repeat(link);
+            pipeline.resend(link);
             intake.takeHeld(now, link);
         }
     }
@@ -214,7 +214,7 @@ public final class ClientService {
         for (ClientConnection link : connections.copy()) {
             boolean isInHandshake =
                     link.phase == ClientConnection.Phase.CREATING || link.phase == ClientConnection.Phase.REVALIDATING;
-            if (isInHandshake || !pipeline.isRepeatable(link)) {
+            if (isInHandshake || !pipeline.canResend(link)) {
                 connections.close(link, reason);
             } else {
                 link.heldSinceNanos = now.nanos();
@@ -314,7 +314,7 @@ public final class ClientService {
     }
 
     /** Like {@link #touches}, but includes the time of each session's last activity. Both methods drain the same list. */
-    public List<SessionActivity> heardOf() {
+    public List<SessionActivity> drainActivity() {
         return sessions.heardOf();
     }
 
@@ -397,7 +397,7 @@ public final class ClientService {
     // --- metrics -------------------------------------------------------------------------------------------------
 
     /** Returns the metrics of this service. */
-    public ClientFigures figures() {
-        return new ClientFigures(connections, sessions, watches, output, backlog);
+    public ClientServiceMetrics metrics() {
+        return new ClientServiceMetrics(connections, sessions, watches, output, backlog);
     }
 }

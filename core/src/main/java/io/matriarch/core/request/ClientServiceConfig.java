@@ -26,7 +26,7 @@ public record ClientServiceConfig(
         int minSessionTimeoutMillis,
         int maxSessionTimeoutMillis,
         int handshakeMillis,
-        ClientBounds bounds,
+        ClientQueueLimits bounds,
         int maxLocalSessions,
         SessionRules sessionRules,
         AuthenticationRules authentication,
@@ -43,7 +43,7 @@ public record ClientServiceConfig(
                 minSessionTimeoutMillis,
                 maxSessionTimeoutMillis,
                 DEFAULT_HANDSHAKE_MILLIS,
-                ClientBounds.DEFAULT,
+                ClientQueueLimits.DEFAULT,
                 LocalSessions.MAX_SESSIONS,
                 SessionRules.DEFAULT,
                 AuthenticationRules.DEFAULT,
@@ -73,7 +73,7 @@ public record ClientServiceConfig(
     }
 
     /** Returns a copy with the given limits. */
-    public ClientServiceConfig withBounds(ClientBounds other) {
+    public ClientServiceConfig withBounds(ClientQueueLimits other) {
         return new ClientServiceConfig(
                 self,
                 tickMillis,

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Processes the frames of each connection in order, and holds those that cannot proceed yet. */
 final class FrameIntake {
-    private final Serving serving;
+    private final ServingState serving;
     private final ClientConnections connections;
     private final Handshakes handshakes;
     private final RequestPipeline pipeline;
@@ -16,7 +16,7 @@ final class FrameIntake {
     private final SendWindow window;
 
     FrameIntake(
-            Serving serving,
+            ServingState serving,
             ClientConnections connections,
             Handshakes handshakes,
             RequestPipeline pipeline,

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Resuming one takes its password and the leader's confirmation. Local sessions are handled by this server alone.
  */
 final class Handshakes {
-    private final Serving serving;
+    private final ServingState serving;
     private final ClientConnections connections;
     private final ClientSessions sessions;
     private final ClientServiceConfig config;
@@ -27,7 +27,7 @@ final class Handshakes {
     private final OrphanedWrites orphans;
     private final ClientOutput output;
 
-    private final Newcomers newcomers = new Newcomers();
+    private final DeferredSessions newcomers = new DeferredSessions();
 
     /** Connections whose session is being created, by session id. */
     private final Map<Long, ClientConnection> creating = new HashMap<>();
@@ -36,7 +36,7 @@ final class Handshakes {
     private final Map<Long, ArrayDeque<ClientConnection>> revalidating = new HashMap<>();
 
     Handshakes(
-            Serving serving,
+            ServingState serving,
             ClientConnections connections,
             ClientSessions sessions,
             ClientServiceConfig config,

@@ -81,7 +81,7 @@ public final class MembershipChange {
         }
         try {
             Configuration wanted = Configuration.parse(all.replace(',', '\n')).withVersion(zxid);
-            return hasNoTwoInOnePlace(wanted) ? wanted : null;
+            return hasDistinctAddresses(wanted) ? wanted : null;
         } catch (MalformedException e) {
             return null;
         }
@@ -109,7 +109,7 @@ public final class MembershipChange {
             return null;
         }
         Configuration next = new Configuration(zxid, members, null);
-        return hasNoTwoInOnePlace(next) ? next : null;
+        return hasDistinctAddresses(next) ? next : null;
     }
 
     private static @Nullable Member memberOf(ServerId sid, String value) {
@@ -121,7 +121,7 @@ public final class MembershipChange {
     }
 
     /** Whether no two members use the same host and port. */
-    private static boolean hasNoTwoInOnePlace(Configuration configuration) {
+    private static boolean hasDistinctAddresses(Configuration configuration) {
         SortedMap<String, ServerId> taken = new TreeMap<>();
         for (Member member : configuration.members().values()) {
             for (MemberAddress address : member.addresses()) {

@@ -52,7 +52,7 @@ final class QueuedRequest {
     /** Whether the connection is closed after the reply. */
     boolean closesLink;
 
-    /** Whether this is an internal request whose reply is not sent. See {@link FreshReads}. */
+    /** Whether this is an internal request whose reply is not sent. See {@link LinearizableReads}. */
     boolean isSilent;
 
     QueuedRequest(ClientConnection link, int xid, int opcode, int sizeBytes, long receivedNanos) {

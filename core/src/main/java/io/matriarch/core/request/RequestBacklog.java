@@ -14,13 +14,13 @@ final class RequestBacklog {
     /** One operation of a multi while it is in flight, decoded here and prepared at the leader. */
     private static final int OPERATION_BYTES = 512;
 
-    private final ClientBounds bounds;
+    private final ClientQueueLimits bounds;
     private final RequestThrottle throttle;
     private final EffectSink out;
     private int outstanding;
     private long outstandingBytes;
 
-    RequestBacklog(ClientBounds bounds, EffectSink out) {
+    RequestBacklog(ClientQueueLimits bounds, EffectSink out) {
         this.bounds = bounds;
         this.throttle = new RequestThrottle(bounds.throttle());
         this.out = out;

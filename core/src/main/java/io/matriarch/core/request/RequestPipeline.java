@@ -23,13 +23,13 @@ final class RequestPipeline {
     private static final int OPCODE_AT = 4;
     private static final int REQUEST_HEADER_BYTES = 8;
 
-    private final Serving serving;
+    private final ServingState serving;
     private final ClientConnections connections;
     private final ClientSessions sessions;
     private final Database database;
     private final WatchTable watches;
     private final AuditTrail audit;
-    private final Identification identification;
+    private final ClientAuthenticator identification;
     private final AccessControl access;
     private final RequestBacklog backlog;
     private final RequestThrottle throttle;
@@ -40,13 +40,13 @@ final class RequestPipeline {
 
     RequestPipeline(
             AccessControl access,
-            Serving serving,
+            ServingState serving,
             ClientConnections connections,
             ClientSessions sessions,
             Database database,
             WatchTable watches,
             AuditTrail audit,
-            Identification identification,
+            ClientAuthenticator identification,
             RequestBacklog backlog,
             ClientOutput output) {
         this.serving = serving;
@@ -80,11 +80,11 @@ final class RequestPipeline {
      * </ul>
      */
     boolean mustWait(ClientConnection link, Bytes frame) {
-        if (link.judged != null) {
+        if (link.pendingAuth != null) {
             return true;
         }
         boolean hasMuchDue = backlog.hasMuchDue(link);
-        boolean mayWait = link.unresolvedSyncs > 0 || hasMuchDue || throttle.isCrowded();
+        boolean mayWait = link.unresolvedSyncs > 0 || hasMuchDue || throttle.isSaturated();
         if (!mayWait || link.phase != ClientConnection.Phase.ESTABLISHED || frame.length() < REQUEST_HEADER_BYTES) {
             return false;
         }
@@ -152,18 +152,18 @@ final class RequestPipeline {
             refuseAbove34(request);
         }
         QueuedRequest sync = null;
-        if (FreshReads.needsSync(now, request)) {
+        if (LinearizableReads.needsSync(now, request)) {
             if (link.isReadOnly) {
                 request.refuse(ErrorCode.NOT_READ_ONLY, lastApplied());
             } else {
-                sync = FreshReads.sync(now, link);
+                sync = LinearizableReads.sync(now, link);
                 backlog.queue(sync);
             }
         }
         enqueue(now, request, header.body());
         if (sync != null) {
             // Forward last: a leader may respond within the call, which triggers processing of the next request.
-            forward(sync, FreshReads.body());
+            forward(sync, LinearizableReads.body());
         }
     }
 
@@ -185,7 +185,9 @@ final class RequestPipeline {
 
     private void refuseAbove34(QueuedRequest request) {
         Request asked = request.reply == null && isForwarded(request.opcode) ? request.request : null;
-        if (asked != null && WritesOf34.lack(asked) && serving.upstream().isOf34()) {
+        if (asked != null
+                && LegacyWriteCompatibility.isUnsupported(asked)
+                && serving.upstream().isOf34()) {
             request.refuse(ErrorCode.UNIMPLEMENTED, lastApplied());
         }
     }
@@ -228,7 +230,7 @@ final class RequestPipeline {
     /** Forwards a request. All state is updated before the upstream is called, because a leader may respond within the call. */
     private void forward(QueuedRequest request, Bytes body) {
         ClientConnection link = request.link;
-        throttle.passedOn(link);
+        throttle.forwarded(link);
         if (request.isSync()) {
             syncs.add(request);
             link.unresolvedSyncs++;
@@ -255,7 +257,7 @@ final class RequestPipeline {
      * Whether the connection's forwarded requests can be sent again. They cannot if one of them triggered a session upgrade, or if the
      * client has since closed its local session.
      */
-    boolean isRepeatable(ClientConnection link) {
+    boolean canResend(ClientConnection link) {
         return link.queue.stream()
                 .noneMatch(request -> (request.isUnresolved() && request.isBehindUpgrade)
                         || (request.opcode == OpCode.CLOSE_SESSION && !request.isForwarded));
@@ -265,12 +267,12 @@ final class RequestPipeline {
      * Whether the client may have abandoned a connection that has an unresolved request. No client does so within a third of its timeout
      * after sending, because it would first have to miss two ping responses.
      */
-    boolean isGivenUp(Now now, ClientConnection link) {
+    boolean mayBeAbandoned(Now now, ClientConnection link) {
         return now.millisSince(link.queue.element().receivedNanos) >= link.timeoutMillis / 3;
     }
 
     /** Forwards again, in order, the requests that the previous leader did not propose. */
-    void repeat(ClientConnection link) {
+    void resend(ClientConnection link) {
         for (QueuedRequest request : List.copyOf(link.queue)) {
             Bytes body = request.forwarded;
             if (request.isUnresolved() && body != null && request.isSync()) {
@@ -312,7 +314,7 @@ final class RequestPipeline {
             reply = new Reply(request.xid, lastApplied(), ErrorCode.OK, null);
         } else if (reply == null) {
             int xid = request.opcode == OpCode.PING ? Reply.XID_PING : request.xid;
-            reply = new ReadAnswer(database, watches, request, access).to(xid, request.request);
+            reply = new ReadHandler(database, watches, request, access).to(xid, request.request);
         } else if (reply.zxid() > 0 && (request.isSync() || !request.isForwarded)) {
             // The reply may predate an earlier write. Update its zxid, because a client must never see zxids decrease.
             reply = new Reply(reply.xid(), lastApplied(), reply.err(), reply.body());
@@ -380,7 +382,7 @@ final class RequestPipeline {
             connections.close(link, "session 0x" + Long.toHexString(link.sessionId) + " moved to another server");
             return true;
         }
-        resolve(now, write, WriteAnswer.of(write, txn, result));
+        resolve(now, write, WriteReplies.of(write, txn, result));
         return true;
     }
 

@@ -15,7 +15,7 @@ final class RequestThrottle {
     /** Connections whose next request is a throttled write, in the order in which they will be served. */
     private final ArrayDeque<ClientConnection> waiting = new ArrayDeque<>();
 
-    private int underWay;
+    private int inFlight;
     private long largeBytes;
     private long pauses;
     private long waits;
@@ -30,11 +30,11 @@ final class RequestThrottle {
     // --- throttled writes ----------------------------------------------------------------------------------------
 
     private boolean isFull() {
-        return rules.writesUnderWay() > 0 && underWay >= rules.writesUnderWay();
+        return rules.maxWritesInFlight() > 0 && inFlight >= rules.maxWritesInFlight();
     }
 
     /** Whether writes are currently being throttled. */
-    boolean isCrowded() {
+    boolean isSaturated() {
         return isFull() || !waiting.isEmpty();
     }
 
@@ -65,16 +65,16 @@ final class RequestThrottle {
     }
 
     /** Counts a forwarded request. */
-    void passedOn(ClientConnection link) {
+    void forwarded(ClientConnection link) {
         link.unresolved++;
-        underWay++;
+        inFlight++;
     }
 
     /** Counts a completed request. The requests of a closed connection were already subtracted by {@link #drop}. */
     void resolved(ClientConnection link) {
         link.unresolved--;
         if (link.isOpen()) {
-            underWay--;
+            inFlight--;
         }
     }
 
@@ -129,7 +129,7 @@ final class RequestThrottle {
 
     /** Subtracts all requests of a closed connection. */
     void drop(ClientConnection link) {
-        underWay -= link.unresolved;
+        inFlight -= link.unresolved;
         if (link.isWaitingForTurn) {
             link.isWaitingForTurn = false;
             waiting.remove(link);
@@ -139,8 +139,8 @@ final class RequestThrottle {
         link.queue.forEach(request -> released(request.sizeBytes));
     }
 
-    ThrottleFigures figures() {
-        return new ThrottleFigures(pauses, waits, refused, stale, largeRefused);
+    ThrottleMetrics metrics() {
+        return new ThrottleMetrics(pauses, waits, refused, stale, largeRefused);
     }
 
     /** Resets the counters. */

@@ -23,7 +23,7 @@ public record SaslScheme(@Nullable String anybody) implements AclScheme {
     }
 
     @Override
-    public boolean names(String entry, String identity) {
+    public boolean matches(String entry, String identity) {
         return identity.equals(SUPER) || entry.equals(identity) || entry.equals(anybody);
     }
 }

@@ -24,7 +24,7 @@ final class SendWindow {
     /** The total limit of queued events, as a multiple of the limit per connection. */
     private static final int EVENT_SHARES = 4;
 
-    private final ClientBounds bounds;
+    private final ClientQueueLimits bounds;
     private final int markBytes;
     private final EffectSink out;
     private final Set<ClientConnection> waitingForRoom = new LinkedHashSet<>();
@@ -37,7 +37,7 @@ final class SendWindow {
     /** The heap use of the queued name lists of all connections. Unlike znode data, these lists are copies. */
     private long unsentListingBytes;
 
-    SendWindow(ClientBounds bounds, EffectSink out) {
+    SendWindow(ClientQueueLimits bounds, EffectSink out) {
         this.bounds = bounds;
         this.markBytes = Math.min(MARK_BYTES, bounds.unreadBytes());
         this.out = out;

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Maps each applied transaction to its effect on this server's connections: a reply, a new session or a close. */
 final class TransactionOutcomes {
-    private final Serving serving;
+    private final ServingState serving;
     private final ClientConnections connections;
     private final ClientSessions sessions;
     private final OrphanedWrites orphans;
@@ -17,7 +17,7 @@ final class TransactionOutcomes {
     private final RequestPipeline pipeline;
 
     TransactionOutcomes(
-            Serving serving,
+            ServingState serving,
             ClientConnections connections,
             ClientSessions sessions,
             OrphanedWrites orphans,
@@ -84,7 +84,7 @@ final class TransactionOutcomes {
             return null;
         }
         last.closesLink = true;
-        pipeline.resolve(now, last, WriteAnswer.of(last, txn, result));
+        pipeline.resolve(now, last, WriteReplies.of(last, txn, result));
         return link;
     }
 }

@@ -7,9 +7,9 @@ package io.matriarch.core.session;
  * @param mayUpgrade whether a local session becomes global when it first creates an ephemeral znode; otherwise the create is rejected
  *     (localSessionsUpgradingEnabled)
  * @param hasReadOnly whether a server without a quorum serves reads to clients that allow it (readonlymode.enabled)
- * @param isAlwaysFresh whether all reads are linearizable (matriarch.reads)
+ * @param hasLinearizableReads whether all reads are linearizable (matriarch.reads)
  */
-public record SessionRules(boolean hasLocal, boolean mayUpgrade, boolean hasReadOnly, boolean isAlwaysFresh) {
+public record SessionRules(boolean hasLocal, boolean mayUpgrade, boolean hasReadOnly, boolean hasLinearizableReads) {
     /** ZooKeeper's defaults: all sessions are global, and no client is served without a quorum. */
     public static final SessionRules DEFAULT = new SessionRules(false, false, false);
 

@@ -108,7 +108,7 @@ public final class SessionTracker {
             session = new Session(sessionId);
             session.bucket = Long.MIN_VALUE;
             session.touchedNanos = now.nanos();
-            sessions.keep(sessionId, session);
+            sessions.putLong(sessionId, session);
         }
         restart(now, session, timeoutMillis);
     }

@@ -49,7 +49,7 @@ public final class LongTable<V> extends AbstractMap<Long, V> {
     }
 
     /** Sets the value of {@code key}. Returns the previous value, or null. */
-    public @Nullable V keep(long key, V value) {
+    public @Nullable V putLong(long key, V value) {
         int at = find(key);
         if (at >= 0) {
             V before = value(at);
@@ -153,7 +153,7 @@ public final class LongTable<V> extends AbstractMap<Long, V> {
 
     @Override
     public @Nullable V put(Long key, V value) {
-        return keep(key.longValue(), value);
+        return putLong(key.longValue(), value);
     }
 
     @Override

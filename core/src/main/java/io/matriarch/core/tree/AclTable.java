@@ -21,7 +21,7 @@ final class AclTable {
         final long id;
         final List<Acl> list;
         /** The details shared by all unmodified znodes with this ACL. */
-        final Details untouched = new Details(this);
+        final ZnodeDetails untouched = new ZnodeDetails(this);
 
         long uses;
 

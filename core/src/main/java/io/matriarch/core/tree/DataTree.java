@@ -112,7 +112,7 @@ public final class DataTree {
         Znode node = find(CONFIG);
         beforeChange(node, CONFIG);
         putData(node, Bytes.utf8(text));
-        Details own = node.own();
+        ZnodeDetails own = node.mutableDetails();
         own.version = -1;
         own.mzxid = version;
         own.mtime = wallMillis;
@@ -160,10 +160,10 @@ public final class DataTree {
         boolean hasAny = false;
         for (String name : root.childNames()) {
             String path = "/" + name;
-            Znode ours = find(path);
-            if (ours != null && ours.owner() == 0 && !path.equals(ZOOKEEPER)) {
-                Znode theirs = other.find(path);
-                if (theirs != null && theirs.czxid == ours.czxid && theirs.ctime == ours.ctime) {
+            Znode thisNode = find(path);
+            if (thisNode != null && thisNode.owner() == 0 && !path.equals(ZOOKEEPER)) {
+                Znode otherNode = other.find(path);
+                if (otherNode != null && otherNode.czxid == thisNode.czxid && otherNode.ctime == thisNode.ctime) {
                     return false;
                 }
                 hasAny = true;
@@ -407,9 +407,9 @@ public final class DataTree {
 
     void putData(Znode node, @Nullable Bytes data) {
         dataBytes -= node.dataLength();
-        znodeHeapBytes -= HeapEstimate.ofContent(Content.nameAndDataBytes(node.content));
-        node.content = Content.withData(node.content, data);
-        znodeHeapBytes += HeapEstimate.ofContent(Content.nameAndDataBytes(node.content));
+        znodeHeapBytes -= HeapEstimate.ofContent(ZnodeContent.nameAndDataBytes(node.content));
+        node.content = ZnodeContent.withData(node.content, data);
+        znodeHeapBytes += HeapEstimate.ofContent(ZnodeContent.nameAndDataBytes(node.content));
         dataBytes += node.dataLength();
     }
 
@@ -436,12 +436,12 @@ public final class DataTree {
     /** Like {@link #attach}, but does not add the znode to the path index. */
     void link(Znode node, String path) {
         node.parent.linkChild(node);
-        node.parent.own().childCount++;
+        node.parent.mutableDetails().childCount++;
         dataBytes += path.length() + node.dataLength();
         znodeHeapBytes += HeapEstimate.ofZnode(path, node);
         digest += digests.of(node, path);
         for (int i = 0; i < frozen.size(); i++) {
-            frozen.get(i).born(node);
+            frozen.get(i).created(node);
         }
         register(node);
     }
@@ -454,13 +454,13 @@ public final class DataTree {
         znodeHeapBytes -= HeapEstimate.ofZnode(path, node);
         index.remove(node, path);
         acls.release(node.aclEntry());
-        node.parent.own().childCount--;
+        node.parent.mutableDetails().childCount--;
         boolean isShown = false;
         for (int i = 0; i < frozen.size(); i++) {
             isShown |= frozen.get(i).keepsDeleted(node);
         }
         if (isShown) {
-            node.own().isDeleted = true;
+            node.mutableDetails().isDeleted = true;
         } else {
             node.parent.unlinkChild(node);
         }
@@ -518,10 +518,10 @@ public final class DataTree {
             return;
         }
         Znode parent = find(path, Math.max(path.lastIndexOf('/'), 0));
-        byte[] content = Content.of(path, path.lastIndexOf('/') + 1, Bytes.EMPTY);
+        byte[] content = ZnodeContent.of(path, path.lastIndexOf('/') + 1, Bytes.EMPTY);
         Znode node = new Znode(parent, content, acls.use(acl), 0, 0);
         if (aversion != 0) {
-            node.own().aversion = aversion;
+            node.mutableDetails().aversion = aversion;
         }
         attach(node, path);
     }

@@ -20,12 +20,12 @@ final class Ephemerals {
     void add(Znode node) {
         Object known = bySession.get(node.owner());
         if (known == null) {
-            bySession.keep(node.owner(), node);
+            bySession.putLong(node.owner(), node);
         } else if (known instanceof Znode one) {
             Set<Znode> several = new LinkedHashSet<>(4);
             several.add(one);
             several.add(node);
-            bySession.keep(node.owner(), several);
+            bySession.putLong(node.owner(), several);
         } else {
             severalIn(known).add(node);
         }
@@ -40,7 +40,7 @@ final class Ephemerals {
             Set<Znode> several = severalIn(known);
             several.remove(node);
             if (several.size() == 1) {
-                bySession.keep(node.owner(), several.iterator().next());
+                bySession.putLong(node.owner(), several.iterator().next());
             }
         }
         count--;

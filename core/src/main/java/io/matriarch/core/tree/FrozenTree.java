@@ -118,7 +118,7 @@ public final class FrozenTree implements AutoCloseable {
     }
 
     /** Called after {@code node} is created. */
-    void born(Znode node) {
+    void created(Znode node) {
         if (node.czxid <= newest) {
             remember(node, BORN_LATER);
         }
@@ -140,7 +140,7 @@ public final class FrozenTree implements AutoCloseable {
     }
 
     private void remember(Znode node, Saved state) {
-        node.own();
+        node.mutableDetails();
         saved.put(node, state);
     }
 
@@ -168,7 +168,7 @@ public final class FrozenTree implements AutoCloseable {
             return true;
         }
         while (cursor != root) {
-            path.setLength(path.length() - Content.nameLength(cursor.content) - 1);
+            path.setLength(path.length() - ZnodeContent.nameLength(cursor.content) - 1);
             Znode sibling = firstOfView(cursor.next);
             if (sibling != null) {
                 cursor = sibling;
@@ -238,7 +238,7 @@ public final class FrozenTree implements AutoCloseable {
         NodeRecord record(String path) {
             return new NodeRecord(
                     path,
-                    Content.data(content),
+                    ZnodeContent.data(content),
                     aclId,
                     czxid,
                     mzxid,

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HeapEstimate {
     /**
-     * A {@link Znode}, its slot in the index, and its {@link Details}. Most znodes share their details, but any write can end that, and
+     * A {@link Znode}, its slot in the index, and its {@link ZnodeDetails}. Most znodes share their details, but any write can end that, and
      * a write that does not add data must not raise the estimate.
      */
     private static final int ZNODE_BYTES = 136;
@@ -50,7 +50,7 @@ public final class HeapEstimate {
 
     /** A string; 0 for null. */
     public static long ofString(@Nullable String text) {
-        return text == null ? 0 : STRING_BYTES + ofArray(Content.encodedBytes(text, 0));
+        return text == null ? 0 : STRING_BYTES + ofArray(ZnodeContent.encodedBytes(text, 0));
     }
 
     /**
@@ -59,12 +59,12 @@ public final class HeapEstimate {
      * @param isOwned whether it is an ephemeral, container or TTL znode
      */
     public static long ofZnode(String path, @Nullable Bytes data, boolean isOwned) {
-        long nameBytes = Content.encodedBytes(path, path.lastIndexOf('/') + 1);
+        long nameBytes = ZnodeContent.encodedBytes(path, path.lastIndexOf('/') + 1);
         return of(path, nameBytes + (data == null ? 0 : data.length()), isOwned);
     }
 
     static long ofZnode(String path, Znode node) {
-        return of(path, Content.nameAndDataBytes(node.content), node.owner() != 0);
+        return of(path, ZnodeContent.nameAndDataBytes(node.content), node.owner() != 0);
     }
 
     /** The full paths of owned znodes count because the leader lists them all at once. */
@@ -73,7 +73,7 @@ public final class HeapEstimate {
     }
 
     static long ofContent(long nameAndDataBytes) {
-        return ofArray(Content.LONG_HEADER_BYTES + nameAndDataBytes);
+        return ofArray(ZnodeContent.LONG_HEADER_BYTES + nameAndDataBytes);
     }
 
     /** One distinct ACL, which any number of znodes share. */

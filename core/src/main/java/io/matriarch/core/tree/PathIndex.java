@@ -131,8 +131,8 @@ final class PathIndex {
         int rest = end;
         Znode at = node;
         while (at.parent != null) {
-            int start = rest - Content.nameLength(at.content);
-            if (start < 1 || path.charAt(start - 1) != '/' || !Content.isNameIn(at.content, path, start, rest)) {
+            int start = rest - ZnodeContent.nameLength(at.content);
+            if (start < 1 || path.charAt(start - 1) != '/' || !ZnodeContent.isNameIn(at.content, path, start, rest)) {
                 return false;
             }
             rest = start - 1;

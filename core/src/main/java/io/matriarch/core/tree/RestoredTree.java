@@ -32,8 +32,8 @@ public final class RestoredTree {
         tree.restoredAt(zxid);
         Znode node = tree.find(DataTree.ZOOKEEPER);
         tree.beforeChange(node, DataTree.ZOOKEEPER);
-        node.own().mzxid = zxid.value();
-        node.own().mtime = wallMillis;
+        node.mutableDetails().mzxid = zxid.value();
+        node.mutableDetails().mtime = wallMillis;
         tree.afterChange(node, DataTree.ZOOKEEPER);
     }
 

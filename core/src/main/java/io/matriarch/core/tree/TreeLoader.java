@@ -20,13 +20,13 @@ final class TreeLoader {
     private long newest;
 
     private final LoadedZnodes loaded = new LoadedZnodes();
-    private Place place = new Place();
+    private Cursor place = new Cursor();
 
     /**
      * The last loaded znode, its parent, and the end of the parent's path. The next znode's parent is usually one of these two, so only its
      * name has to be hashed. Each piece gets a new instance, to avoid writes to an old-generation object (see {@link LoadedZnodes}).
      */
-    private static final class Place {
+    private static final class Cursor {
         String lastPath = "";
         int parentEnd = -1;
 
@@ -41,9 +41,9 @@ final class TreeLoader {
 
         int parentHash;
 
-        Place() {}
+        Cursor() {}
 
-        Place(Place like) {
+        Cursor(Cursor like) {
             lastPath = like.lastPath;
             parentEnd = like.parentEnd;
             last = like.last;
@@ -64,7 +64,7 @@ final class TreeLoader {
         if (piece instanceof SnapshotPiece.Tables tables) {
             takeTables(tables);
         } else if (piece instanceof SnapshotPiece.Nodes nodes) {
-            Place at = new Place(place);
+            Cursor at = new Cursor(place);
             place = at;
             for (NodeRecord node : nodes.nodes()) {
                 takeNode(at, node);
@@ -97,7 +97,7 @@ final class TreeLoader {
         loaded.clear();
     }
 
-    private void takeNode(Place at, NodeRecord record) {
+    private void takeNode(Cursor at, NodeRecord record) {
         String path = record.path();
         if (!hasTables) {
             throw new MalformedException("snapshot has znode " + path + " before its session and ACL tables");
@@ -111,7 +111,7 @@ final class TreeLoader {
             throw new MalformedException("snapshot has znode " + path + " without its parent");
         }
         int unmixed = PathIndex.unmixed(at.parentHash, path, end, path.length());
-        Znode node = node(at.parent, Content.of(path, end + 1, record.data()), record);
+        Znode node = node(at.parent, ZnodeContent.of(path, end + 1, record.data()), record);
         loaded.add(node, PathIndex.mixed(unmixed));
         tree.link(node, path);
         at.last = node;
@@ -119,8 +119,8 @@ final class TreeLoader {
         at.lastHash = unmixed;
     }
 
-    /** Sets {@link Place#parent} to the znode at the first {@code end} characters of {@code path}. Returns false if there is none. */
-    private boolean findParent(Place at, String path, int end) {
+    /** Sets {@link Cursor#parent} to the znode at the first {@code end} characters of {@code path}. Returns false if there is none. */
+    private boolean findParent(Cursor at, String path, int end) {
         if (end == at.lastPath.length() && path.startsWith(at.lastPath)) {
             at.parent = at.last;
             at.parentHash = at.lastHash;
@@ -133,11 +133,11 @@ final class TreeLoader {
     }
 
     /** Searches the ancestors of the last znode first, because servers write snapshots depth-first. Other tools may use any order. */
-    private @Nullable Znode otherParent(Place at, String path, int end) {
+    private @Nullable Znode otherParent(Cursor at, String path, int end) {
         Znode above = at.parent;
         int aboveEnd = at.parentEnd;
         while (aboveEnd > end) {
-            aboveEnd -= Content.nameLength(above.content) + 1;
+            aboveEnd -= ZnodeContent.nameLength(above.content) + 1;
             above = above.parent;
         }
         if (aboveEnd == end && path.regionMatches(0, at.lastPath, 0, end)) {
@@ -147,12 +147,12 @@ final class TreeLoader {
         return tree.find(path, end);
     }
 
-    private void takeRoot(Place at, NodeRecord record) {
+    private void takeRoot(Cursor at, NodeRecord record) {
         if (hasRoot) {
             throw new MalformedException("snapshot has two roots");
         }
         hasRoot = true;
-        tree.putRoot(node(null, Content.of("", 0, record.data()), record));
+        tree.putRoot(node(null, ZnodeContent.of("", 0, record.data()), record));
         at.last = tree.find("");
     }
 
@@ -160,7 +160,7 @@ final class TreeLoader {
         newest = Math.max(newest, record.czxid());
         Znode node = new Znode(above, content, aclOf(record), record.czxid(), record.ctime());
         if (!isUntouched(record)) {
-            Details own = node.own();
+            ZnodeDetails own = node.mutableDetails();
             own.mzxid = record.mzxid();
             own.mtime = record.mtime();
             own.pzxid = record.pzxid();

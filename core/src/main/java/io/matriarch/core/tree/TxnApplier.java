@@ -59,7 +59,7 @@ final class TxnApplier {
             if (lastTimeoutMillis != t.timeoutMillis()) {
                 lastTimeoutMillis = t.timeoutMillis();
             }
-            tree.sessions.keep(header.clientId(), lastTimeoutMillis);
+            tree.sessions.putLong(header.clientId(), lastTimeoutMillis);
             return TxnResult.OK;
         } else if (body instanceof CloseSessionTxn t) {
             return closeSession(header, t, listener);
@@ -111,11 +111,11 @@ final class TxnApplier {
         }
         // Update the parent first, so that open views save its state before the child is added.
         raise(parent, path.substring(0, parentEnd), creation.parentCVersion(), zxid);
-        byte[] content = Content.of(path, parentEnd + 1, creation.data());
+        byte[] content = ZnodeContent.of(path, parentEnd + 1, creation.data());
         AclTable.Entry acl = tree.acls.use(creation.acl());
         Znode node = new Znode(parent, content, acl, zxid, header.timeMillis());
         if (creation.owner() != 0) {
-            node.own().owner = creation.owner();
+            node.mutableDetails().owner = creation.owner();
         }
         tree.attach(node, path);
         TxnResult result = TxnResult.of(node.stat());
@@ -129,8 +129,8 @@ final class TxnApplier {
         int cversion = parentCVersion == CreateTxn.INCREMENT ? parent.createdChildren() + 1 : parentCVersion;
         if (cversion > parent.createdChildren()) {
             tree.beforeChange(parent, path);
-            parent.own().cversion = cversion;
-            parent.own().pzxid = zxid;
+            parent.mutableDetails().cversion = cversion;
+            parent.mutableDetails().pzxid = zxid;
             tree.afterChange(parent, path);
         }
     }
@@ -144,7 +144,7 @@ final class TxnApplier {
         if (zxid > parent.pzxid()) {
             String parentPath = path.substring(0, parentEnd);
             tree.beforeChange(parent, parentPath);
-            parent.own().pzxid = zxid;
+            parent.mutableDetails().pzxid = zxid;
             tree.afterChange(parent, parentPath);
         }
         Znode node = tree.find(path);
@@ -199,7 +199,7 @@ final class TxnApplier {
         int before = node.dataLength();
         tree.beforeChange(node, txn.path());
         tree.putData(node, txn.data());
-        Details own = node.own();
+        ZnodeDetails own = node.mutableDetails();
         own.mtime = header.timeMillis();
         own.mzxid = header.zxid().value();
         own.version = txn.version();
@@ -217,7 +217,7 @@ final class TxnApplier {
         }
         tree.beforeChange(node, txn.path());
         tree.putAcl(node, txn.acl());
-        node.own().aversion = txn.version();
+        node.mutableDetails().aversion = txn.version();
         tree.afterChange(node, txn.path());
         return TxnResult.of(node.stat());
     }

@@ -10,18 +10,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * A znode. The accessors are public, but only {@link DataTree} modifies it.
  *
- * <p>On a 64-bit JVM with compressed references it takes 48 bytes plus its {@link Content}, and 72 more once it needs its own {@link
- * Details}. Children form an intrusive doubly linked list, oldest first, so adding or removing one takes constant time. The first child's
+ * <p>On a 64-bit JVM with compressed references it takes 48 bytes plus its {@link ZnodeContent}, and 72 more once it needs its own {@link
+ * ZnodeDetails}. Children form an intrusive doubly linked list, oldest first, so adding or removing one takes constant time. The first child's
  * {@code prev} is the last child, and the last child's {@code next} is null.
  */
 public final class Znode {
     /** Null for the root only. */
     final @Nullable Znode parent;
 
-    /** See {@link Content}; the root's name is empty. */
+    /** See {@link ZnodeContent}; the root's name is empty. */
     byte[] content;
 
-    private Details details;
+    private ZnodeDetails details;
 
     @Nullable
     Znode next;
@@ -43,18 +43,18 @@ public final class Znode {
 
     /** A root without children, data or history. */
     static Znode root() {
-        return new Znode(null, Content.of("", 0, Bytes.EMPTY), AclTable.OPEN, 0, 0);
+        return new Znode(null, ZnodeContent.of("", 0, Bytes.EMPTY), AclTable.OPEN, 0, 0);
     }
 
     /** Returns the details for modification. Shared details are first replaced by a private instance. */
-    Details own() {
+    ZnodeDetails mutableDetails() {
         if (details.isShared) {
-            details = new Details(details.acl, czxid, ctime);
+            details = new ZnodeDetails(details.acl, czxid, ctime);
         }
         return details;
     }
 
-    /** Whether {@link #own} has never been called. */
+    /** Whether {@link #mutableDetails} has never been called. */
     boolean isUntouched() {
         return details.isShared;
     }
@@ -69,7 +69,7 @@ public final class Znode {
 
     /** The data; null if it was created with null. Shared, not a copy. */
     public @Nullable Bytes data() {
-        return Content.data(content);
+        return ZnodeContent.data(content);
     }
 
     /** The ACL; never null, but possibly empty. */
@@ -90,7 +90,7 @@ public final class Znode {
     }
 
     String name() {
-        return Content.name(content);
+        return ZnodeContent.name(content);
     }
 
     /** The full path; "/" for the root. */
@@ -100,13 +100,13 @@ public final class Znode {
         }
         int length = 0;
         for (Znode at = this; at.parent != null; at = at.parent) {
-            length += Content.nameLength(at.content) + 1;
+            length += ZnodeContent.nameLength(at.content) + 1;
         }
         char[] path = new char[length];
         int end = length;
         for (Znode at = this; at.parent != null; at = at.parent) {
-            int start = end - Content.nameLength(at.content);
-            Content.copyName(at.content, path, start);
+            int start = end - ZnodeContent.nameLength(at.content);
+            ZnodeContent.copyName(at.content, path, start);
             path[start - 1] = '/';
             end = start - 1;
         }
@@ -139,7 +139,7 @@ public final class Znode {
         for (Znode child = details.firstChild; child != null; child = child.next) {
             bytes += child.isDeleted()
                     ? 0
-                    : Integer.BYTES + Content.nameAndDataBytes(child.content) - child.dataLength();
+                    : Integer.BYTES + ZnodeContent.nameAndDataBytes(child.content) - child.dataLength();
         }
         return bytes;
     }
@@ -214,7 +214,7 @@ public final class Znode {
     }
 
     int dataLength() {
-        return Content.dataLength(content);
+        return ZnodeContent.dataLength(content);
     }
 
     /** Whether the znode is deleted but still linked to its parent, because an open {@link FrozenTree} contains it. */
@@ -223,7 +223,7 @@ public final class Znode {
     }
 
     void linkChild(Znode child) {
-        Details own = own();
+        ZnodeDetails own = mutableDetails();
         Znode first = own.firstChild;
         if (first == null) {
             own.firstChild = child;
@@ -238,7 +238,7 @@ public final class Znode {
     }
 
     void unlinkChild(Znode child) {
-        Details own = own();
+        ZnodeDetails own = mutableDetails();
         Znode first = own.firstChild;
         Znode before = child.prev;
         Znode after = child.next;

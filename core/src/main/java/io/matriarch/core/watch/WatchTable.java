@@ -33,13 +33,13 @@ public final class WatchTable implements TreeListener {
     /** A {@link Watch} and its slot in its watcher. */
     private static final int WATCH_BYTES = 48;
 
-    /** A {@link Place} and its map entry, without the path. */
+    /** A {@link WatchedPath} and its map entry, without the path. */
     private static final int PLACE_BYTES = 72;
 
     private static final class Watcher {
         final LinkId link;
         final HashSlots<Watch> watches = new HashSlots<>(2);
-        long toldInStep;
+        long notifiedInStep;
         long heapBytes;
 
         Watcher(LinkId link) {
@@ -47,7 +47,7 @@ public final class WatchTable implements TreeListener {
         }
 
         @Nullable
-        Watch find(Place place) {
+        Watch find(WatchedPath place) {
             for (int slot = watches.first(place.hash); slot >= 0; slot = watches.next(slot)) {
                 if (watches.at(slot).place == place) {
                     return watches.at(slot);
@@ -59,7 +59,7 @@ public final class WatchTable implements TreeListener {
 
     private static final class Watch {
         final Watcher watcher;
-        final Place place;
+        final WatchedPath place;
         byte kinds;
 
         /** The neighbors in the list of watches on the same path. */
@@ -69,14 +69,14 @@ public final class WatchTable implements TreeListener {
         @Nullable
         Watch newer;
 
-        Watch(Watcher watcher, Place place) {
+        Watch(Watcher watcher, WatchedPath place) {
             this.watcher = watcher;
             this.place = place;
         }
     }
 
     /** One path and its watches, oldest first. */
-    private static final class Place {
+    private static final class WatchedPath {
         final String path;
         /** Not derived from the path, so that a client cannot cause hash collisions. */
         final int hash;
@@ -87,7 +87,7 @@ public final class WatchTable implements TreeListener {
         @Nullable
         Watch newest;
 
-        Place(String path, int hash) {
+        WatchedPath(String path, int hash) {
             this.path = path;
             this.hash = hash;
         }
@@ -119,7 +119,7 @@ public final class WatchTable implements TreeListener {
 
     private final WatchSink sink;
     private final Map<LinkId, Watcher> watchers = new HashMap<>();
-    private final Map<String, Place> places = new HashMap<>();
+    private final Map<String, WatchedPath> places = new HashMap<>();
     private final Random hashes = new Random(0);
     private int count;
     private int recursiveCount;
@@ -140,9 +140,9 @@ public final class WatchTable implements TreeListener {
             watcher = new Watcher(link);
             watchers.put(link, watcher);
         }
-        Place place = places.get(path);
+        WatchedPath place = places.get(path);
         if (place == null) {
-            place = new Place(path, hashes.nextInt());
+            place = new WatchedPath(path, hashes.nextInt());
             places.put(path, place);
             heapBytes += heapBytesOf(place);
         }
@@ -279,7 +279,7 @@ public final class WatchTable implements TreeListener {
 
     /** Visits the data and existence watches of all connections, grouped by path, for the four-letter word wchp. */
     public void visitByPath(Visitor visitor) {
-        for (Place place : places.values()) {
+        for (WatchedPath place : places.values()) {
             for (Watch watch = place.oldest; watch != null; watch = watch.newer) {
                 show(watch, visitor);
             }
@@ -344,14 +344,14 @@ public final class WatchTable implements TreeListener {
 
     /** Notifies every connection that has a watch of one of {@code kinds} on {@code path} and was not yet notified in this step. */
     private void match(String path, int kinds, WatchEvent event, List<Acl> acl, long zxid) {
-        Place place = places.get(path);
+        WatchedPath place = places.get(path);
         if (place == null) {
             return;
         }
         for (Watch watch = place.oldest; watch != null; watch = watch.newer) {
             if ((watch.kinds & kinds) != 0) {
-                if (watch.watcher.toldInStep != step) {
-                    watch.watcher.toldInStep = step;
+                if (watch.watcher.notifiedInStep != step) {
+                    watch.watcher.notifiedInStep = step;
                     sink.fired(watch.watcher.link, event, acl, zxid);
                 }
                 setKinds(watch, watch.kinds & ~(kinds & ONE_SHOT));
@@ -370,7 +370,7 @@ public final class WatchTable implements TreeListener {
 
     private @Nullable Watch find(LinkId link, String path) {
         Watcher watcher = watchers.get(link);
-        Place place = places.get(path);
+        WatchedPath place = places.get(path);
         return watcher == null || place == null ? null : watcher.find(place);
     }
 
@@ -391,7 +391,7 @@ public final class WatchTable implements TreeListener {
     }
 
     /** Assumes two bytes a character, which saves a scan of the path. */
-    private static long heapBytesOf(Place place) {
+    private static long heapBytesOf(WatchedPath place) {
         return PLACE_BYTES + HeapEstimate.ofString("") + HeapEstimate.ofArray(2L * place.path.length());
     }
 

@@ -79,7 +79,7 @@ public final class DatagramFixture {
     public DatagramFixture hearsSettled(long from, Bytes datagram, PeerState state, Vote vote, Zxid last) {
         election.answer(
                 new Event.DatagramReceived("10.0.0.9:" + from, new ServerId(from), datagram),
-                new Settled(state, new Decision(vote, 1, DecisionRule.ALL_HEARD), last));
+                new LeaderReport(state, new Decision(vote, 1, DecisionRule.ALL_HEARD), last));
         return this;
     }
 

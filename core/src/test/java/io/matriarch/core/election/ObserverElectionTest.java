@@ -143,7 +143,7 @@ class ObserverElectionTest {
             one.looks(OBSERVER, Vote.OF_OBSERVER, 9);
         }
         assertThat(one.saidTo(OBSERVER)).hasSize(1);
-        one.afterMillis(Announcements.ANSWER_GAP_MILLIS).looks(OBSERVER, Vote.OF_OBSERVER, 9);
+        one.afterMillis(VoteBroadcaster.ANSWER_GAP_MILLIS).looks(OBSERVER, Vote.OF_OBSERVER, 9);
         assertThat(one.saidTo(OBSERVER)).hasSize(2);
     }
 }

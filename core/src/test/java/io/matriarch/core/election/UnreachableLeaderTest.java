@@ -46,7 +46,7 @@ class UnreachableLeaderTest {
 
     @Test
     void eachFailureCountsForMoreRounds() {
-        PassedOver passedOver = new PassedOver(new ServerId(1));
+        ExcludedCandidates passedOver = new ExcludedCandidates(new ServerId(1));
         ElectionFixture clock = new ElectionFixture(1, 3);
         assertThat(passedOver.add(clock.now(), THIRD)).isEqualTo(4);
         assertThat(passedOver.add(clock.now(), THIRD)).isEqualTo(8);

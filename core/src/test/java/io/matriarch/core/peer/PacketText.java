@@ -8,7 +8,7 @@ import io.matriarch.wire.quorum.ForwardedRequest;
 import io.matriarch.wire.quorum.LeadTransfer;
 import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
-import io.matriarch.wire.quorum.RevalidationAnswer;
+import io.matriarch.wire.quorum.RevalidationResponse;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -47,7 +47,8 @@ public final class PacketText {
             case PacketType.REVALIDATE ->
                 packet.data().length() > 9
                         ? name
-                        : name + " " + RevalidationAnswer.decode(packet.data()).valid();
+                        : name + " "
+                                + RevalidationResponse.decode(packet.data()).valid();
             case PacketType.REQUEST ->
                 name + " " + ForwardedRequest.decode(packet.data()).opcode();
             default -> name + " " + of(new Zxid(packet.zxid()));

@@ -114,18 +114,18 @@ public final class ScriptedLeader {
     }
 
     /** A short heartbeat: another comes within so long, or the leader is lost. */
-    public ScriptedLeader beats(long number, int patienceMillis) {
-        return sends(PacketType.PING, new Zxid(Heartbeat.zxidOf(number)), new Heartbeat(patienceMillis).encode());
+    public ScriptedLeader beats(long number, int timeoutMillis) {
+        return sends(PacketType.PING, new Zxid(Heartbeat.zxidOf(number)), new Heartbeat(timeoutMillis).encode());
     }
 
     /** The same, but only {@code leastMillis} if our machine does not answer. */
-    public ScriptedLeader beats(long number, int patienceMillis, int leastMillis) {
-        Heartbeat heartbeat = new Heartbeat(patienceMillis, leastMillis);
+    public ScriptedLeader beats(long number, int timeoutMillis, int leastMillis) {
+        Heartbeat heartbeat = new Heartbeat(timeoutMillis, leastMillis);
         return sends(PacketType.PING, new Zxid(Heartbeat.zxidOf(number)), heartbeat.encode());
     }
 
     public ScriptedLeader machineAnswers(boolean isRefused) {
-        follower.step(new Event.MachineAnswered(link, isRefused));
+        follower.step(new Event.HostResponded(link, isRefused));
         return this;
     }
 

@@ -114,10 +114,10 @@ class ConfigurationTest {
     @Test
     void configurationsAreTheSameByMembersWhateverTheirVersion() {
         Configuration one = Configuration.parse(CANONICAL);
-        assertThat(one.isSameBut(one.withVersion(7))).isTrue();
-        assertThat(one.isSameBut(Configuration.parse(CANONICAL.replace(":2181", ":2182"))))
+        assertThat(one.equalsIgnoringVersion(one.withVersion(7))).isTrue();
+        assertThat(one.equalsIgnoringVersion(Configuration.parse(CANONICAL.replace(":2181", ":2182"))))
                 .isFalse();
-        assertThat(one.isSameBut(Configuration.parse(CANONICAL.replace("observer", "participant"))))
+        assertThat(one.equalsIgnoringVersion(Configuration.parse(CANONICAL.replace("observer", "participant"))))
                 .isFalse();
     }
 

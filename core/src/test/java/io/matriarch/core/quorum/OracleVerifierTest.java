@@ -20,7 +20,7 @@ class OracleVerifierTest {
     @Test
     void bothAreAQuorumWhateverIsSaid() {
         assertThat(of(1, 2).isQuorum(sid -> true)).isTrue();
-        oracle.said(false);
+        oracle.recordResponse(false);
         assertThat(of(1, 2).isQuorum(sid -> true)).isTrue();
     }
 
@@ -29,27 +29,27 @@ class OracleVerifierTest {
         QuorumVerifier two = of(1, 2);
         assertThat(two.isQuorum(SELF::equals)).isFalse();
         assertThat(two.isUndecided()).isTrue();
-        oracle.said(true);
+        oracle.recordResponse(true);
         assertThat(two.isQuorum(SELF::equals)).isTrue();
         assertThat(two.isUndecided()).isFalse();
-        oracle.said(false);
+        oracle.recordResponse(false);
         assertThat(two.isQuorum(SELF::equals)).isFalse();
-        assertThat(two.mustTakeTheLeader()).isTrue();
+        assertThat(two.mustFollowAnyLeader()).isTrue();
     }
 
     @Test
     void theOtherAloneAndNobodyAtAllAreNone() {
-        oracle.said(true);
+        oracle.recordResponse(true);
         assertThat(of(1, 2).isQuorum(sid -> !sid.equals(SELF))).isFalse();
         assertThat(of(1, 2).isQuorum(sid -> false)).isFalse();
     }
 
     @Test
     void aWordIsForgottenWhenTheOtherComesAndAskedForAnewWhenItGoes() {
-        oracle.said(true);
+        oracle.recordResponse(true);
         oracle.setNeeded(false);
         assertThat(of(1, 2).isQuorum(SELF::equals)).isFalse();
-        oracle.said(true);
+        oracle.recordResponse(true);
         oracle.setNeeded(true);
         assertThat(of(1, 2).isQuorum(SELF::equals))
                 .as("said while it was not needed")
@@ -59,19 +59,21 @@ class OracleVerifierTest {
 
     @Test
     void withThreeVotersItIsAPlainMajority() {
-        oracle.said(true);
+        oracle.recordResponse(true);
         assertThat(of(1, 2, 3).isQuorum(SELF::equals)).isFalse();
         assertThat(of(1, 2, 3).isQuorum(sid -> sid.value() < 3)).isTrue();
-        oracle.said(false);
-        assertThat(of(1, 2, 3).mustTakeTheLeader()).isFalse();
+        oracle.recordResponse(false);
+        assertThat(of(1, 2, 3).mustFollowAnyLeader()).isFalse();
         assertThat(of(1, 2, 3).isUndecided()).isFalse();
     }
 
     @Test
     void anObserverIsNoQuorumOnAnyWord() {
-        oracle.said(true);
+        oracle.recordResponse(true);
         assertThat(of(2, 3).isQuorum(SELF::equals)).isFalse();
-        oracle.said(false);
-        assertThat(of(2, 3).mustTakeTheLeader()).as("it follows whoever leads").isTrue();
+        oracle.recordResponse(false);
+        assertThat(of(2, 3).mustFollowAnyLeader())
+                .as("it follows whoever leads")
+                .isTrue();
     }
 }

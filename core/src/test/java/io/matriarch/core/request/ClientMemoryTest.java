@@ -22,7 +22,8 @@ class ClientMemoryTest {
     private static final String LONG_NAME = "n".repeat(10 * KB);
 
     private final Server server = new Server(
-            Server.CONFIG.withBounds(new ClientBounds(1000, 4096 * KB, 1000, 4096 * KB, 200 * KB, 500 * KB, 50 * KB)),
+            Server.CONFIG.withBounds(
+                    new ClientQueueLimits(1000, 4096 * KB, 1000, 4096 * KB, 200 * KB, 500 * KB, 50 * KB)),
             BUDGET);
     private final TestClient modest;
 
@@ -41,7 +42,7 @@ class ClientMemoryTest {
         }
 
         assertThat(greedy.heard()).endsWith("closed");
-        assertThat(server.clientService.figures().watchCount()).isOne();
+        assertThat(server.clientService.metrics().watchCount()).isOne();
         assertThat(server.tree.hasSession(greedy.sessionId)).isTrue();
         assertThat(warnings()).singleElement().asString().contains(Long.toHexString(greedy.sessionId), "watches");
     }
@@ -76,7 +77,7 @@ class ClientMemoryTest {
             server.connected().auth("digest", LONG_NAME.repeat(10) + ":password");
         }
 
-        assertThat(server.clientService.figures().stats().connections() * 100L * KB)
+        assertThat(server.clientService.metrics().stats().connections() * 100L * KB)
                 .isLessThan(BUDGET.heapBytes() / 2);
         assertThat(modest.heard()).doesNotContain("closed");
     }

@@ -85,7 +85,7 @@ class ClientServiceTest {
         server.settle();
         assertThat(client.heard()).containsExactly("#1 0 /a", "#2 -6", "closed");
         assertThat(server.tree.find("/b")).isNull();
-        assertThat(server.clientService.figures().stats().outstanding()).isZero();
+        assertThat(server.clientService.metrics().stats().outstanding()).isZero();
     }
 
     @Test
@@ -108,7 +108,7 @@ class ClientServiceTest {
         assertThat(client.heard()).isEmpty();
         server.settle();
         assertThat(client.heard()).containsExactly("#3 0 ", "#4 0 /a", "#5 0 x");
-        assertThat(server.clientService.figures().stats().outstanding()).isZero();
+        assertThat(server.clientService.metrics().stats().outstanding()).isZero();
         client.auth("matriarch", "reads=sometimes");
         assertThat(client.heard()).containsExactly("#-4 -115", "closed");
     }
@@ -133,8 +133,8 @@ class ClientServiceTest {
         assertThat(client.heard()).containsExactly("#1 0", "closed");
         assertThat(server.tree.find("/late")).isNull();
         assertThat(server.tree.hasSession(client.sessionId)).isFalse();
-        assertThat(server.clientService.figures().stats().connections()).isZero();
-        assertThat(server.clientService.figures().stats().outstanding()).isZero();
+        assertThat(server.clientService.metrics().stats().connections()).isZero();
+        assertThat(server.clientService.metrics().stats().outstanding()).isZero();
     }
 
     @Test
@@ -226,7 +226,7 @@ class ClientServiceTest {
         client.err(TestClient.create(OpCode.CREATE, "/c", 0, List.of(new Acl(6, Id.ANYONE))));
         assertThat(client.err(new Request.GetAcl("/c"))).isEqualTo(ErrorCode.NO_AUTH);
         assertThat(client.err(new Request.Exists("/c", true))).isEqualTo(ErrorCode.NO_AUTH);
-        assertThat(server.clientService.figures().watchCount()).isZero();
+        assertThat(server.clientService.metrics().watchCount()).isZero();
     }
 
     @Test
@@ -289,7 +289,7 @@ class ClientServiceTest {
         TestClient other = server.connected();
         other.send(watch("/a"));
         other.send(new Request.GetChildren("/a", true, false));
-        assertThat(server.clientService.figures().watchCount()).isZero();
+        assertThat(server.clientService.metrics().watchCount()).isZero();
         other.send(new Request.Exists("/a", true));
         other.heard();
         client.create("/a");
@@ -357,16 +357,16 @@ class ClientServiceTest {
                 0, List.of("/a", "/gone"), List.of(), List.of("/zookeeper"), List.of(), List.of(), false);
         client.send(Reply.XID_SET_WATCHES, OpCode.SET_WATCHES, again.encode());
         assertThat(client.heard()).containsExactly("DataChanged /a", "Deleted /gone", "#-8 0");
-        assertThat(server.clientService.figures().watchCount()).isEqualTo(1);
+        assertThat(server.clientService.metrics().watchCount()).isEqualTo(1);
     }
 
     @Test
     void watchesGoWithTheirLink() {
         client.send(new Request.Exists("/a", true));
-        assertThat(server.clientService.figures().watchCount()).isEqualTo(1);
+        assertThat(server.clientService.metrics().watchCount()).isEqualTo(1);
         assertThat(server.clientService.linkDown(server.now(), client.link)).isTrue();
         assertThat(server.clientService.linkDown(server.now(), client.link)).isFalse();
-        assertThat(server.clientService.figures().watchCount()).isZero();
+        assertThat(server.clientService.metrics().watchCount()).isZero();
     }
 
     // --- identities ----------------------------------------------------------------------------------------------
@@ -472,7 +472,7 @@ class ClientServiceTest {
     @Test
     void aFullQueuePausesReadsUntilHalfIsAnswered() {
         Server small = new Server(
-                Server.CONFIG.withBounds(new ClientBounds(4, 1 << 20, 100, 1 << 20, 1 << 20, 1 << 20, 1 << 20)));
+                Server.CONFIG.withBounds(new ClientQueueLimits(4, 1 << 20, 100, 1 << 20, 1 << 20, 1 << 20, 1 << 20)));
         small.clientService.serve(small.now(), small);
         TestClient writer = small.connected();
         for (int i = 0; i < 5; i++) {
@@ -489,7 +489,7 @@ class ClientServiceTest {
     @Test
     void manyBytesPauseReadsToo() {
         Server small = new Server(
-                Server.CONFIG.withBounds(new ClientBounds(1000, 500, 1000, 1 << 20, 1 << 20, 1 << 20, 1 << 20)));
+                Server.CONFIG.withBounds(new ClientQueueLimits(1000, 500, 1000, 1 << 20, 1 << 20, 1 << 20, 1 << 20)));
         small.clientService.serve(small.now(), small);
         TestClient writer = small.connected();
         writer.send(new Request.Create(OpCode.CREATE, "/a", Bytes.wrap(new byte[600]), Acl.OPEN, 0, -1));
@@ -501,7 +501,7 @@ class ClientServiceTest {
     @Test
     void withTooMuchOutstandingInAllLinksThatHaveSomeAreNotReadFrom() {
         Server small = new Server(
-                Server.CONFIG.withBounds(new ClientBounds(100, 1 << 20, 2, 1 << 20, 1 << 20, 1 << 20, 1 << 20)));
+                Server.CONFIG.withBounds(new ClientQueueLimits(100, 1 << 20, 2, 1 << 20, 1 << 20, 1 << 20, 1 << 20)));
         small.clientService.serve(small.now(), small);
         TestClient one = small.connected();
         TestClient two = small.connected();
@@ -516,16 +516,16 @@ class ClientServiceTest {
     @Test
     void figures() {
         client.create("/a");
-        assertThat(server.clientService.figures().stats().outstanding()).isEqualTo(1);
+        assertThat(server.clientService.metrics().stats().outstanding()).isEqualTo(1);
         server.pass(3);
         server.settle();
-        ClientStats stats = server.clientService.figures().stats();
+        ClientStats stats = server.clientService.metrics().stats();
         assertThat(stats.connections()).isEqualTo(1);
         assertThat(stats.received()).isEqualTo(2);
         assertThat(stats.sent()).isEqualTo(2);
         assertThat(stats.maxLatencyMillis()).isEqualTo(3.0);
         ClientStats.Link line =
-                server.clientService.figures().detailed().links().get(0);
+                server.clientService.metrics().detailed().links().get(0);
         assertThat(line.address()).isEqualTo("10.0.0.1");
         assertThat(line.sessionId()).isEqualTo(client.sessionId);
         assertThat(line.received()).isEqualTo(2);
@@ -533,15 +533,15 @@ class ClientServiceTest {
         assertThat(line.lastXid()).isEqualTo(1);
         assertThat(line.lastOpcode()).isEqualTo(OpCode.CREATE);
         assertThat(line.lastLatencyMillis()).isEqualTo(3);
-        server.clientService.figures().reset(true);
+        server.clientService.metrics().reset(true);
         ClientStats.Link again =
-                server.clientService.figures().detailed().links().get(0);
+                server.clientService.metrics().detailed().links().get(0);
         assertThat(again.received() + again.sent() + again.lastLatencyMillis()).isZero();
         assertThat(again.maxLatencyMillis()).isZero();
         assertThat(again.lastXid()).isEqualTo(-1);
         assertThat(again.sessionId()).isEqualTo(client.sessionId);
-        assertThat(server.clientService.figures().stats().maxLatencyMillis()).isEqualTo(3.0);
-        server.clientService.figures().reset(false);
-        assertThat(server.clientService.figures().stats().maxLatencyMillis()).isZero();
+        assertThat(server.clientService.metrics().stats().maxLatencyMillis()).isEqualTo(3.0);
+        server.clientService.metrics().reset(false);
+        assertThat(server.clientService.metrics().stats().maxLatencyMillis()).isZero();
     }
 }

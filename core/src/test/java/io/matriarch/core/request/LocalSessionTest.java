@@ -70,7 +70,7 @@ class LocalSessionTest {
         assertThat(server.outcomesToCome()).isEqualTo(1);
         server.settle();
         assertThat(client.heard()).containsExactly("#1 0 /a", "#2 0", "closed");
-        assertThat(server.clientService.figures().localSessionCount()).isZero();
+        assertThat(server.clientService.metrics().localSessionCount()).isZero();
         assertThat(server.tree.find("/never")).isNull();
     }
 

@@ -14,17 +14,17 @@ class RequestThrottleTest {
     private static final int TIMEOUT_MILLIS = 10_000;
 
     private static Server server(ThrottleRules rules) {
-        Server server = new Server(Server.CONFIG.withBounds(ClientBounds.DEFAULT.withThrottle(1000, rules)));
+        Server server = new Server(Server.CONFIG.withBounds(ClientQueueLimits.DEFAULT.withThrottle(1000, rules)));
         server.clientService.serve(server.now(), server);
         return server;
     }
 
-    private static ThrottleRules writes(int underWay, int waitMillis, boolean closesStale) {
-        return new ThrottleRules(underWay, waitMillis, closesStale, -1, 0);
+    private static ThrottleRules writes(int inFlight, int waitMillis, boolean closesStale) {
+        return new ThrottleRules(inFlight, waitMillis, closesStale, -1, 0);
     }
 
-    private static ThrottleFigures figures(Server server) {
-        return server.clientService.figures().stats().throttled();
+    private static ThrottleMetrics figures(Server server) {
+        return server.clientService.metrics().stats().throttled();
     }
 
     @Test
@@ -150,14 +150,14 @@ class RequestThrottleTest {
     @Test
     void links_areNotReadFromWhileTooMuchIsUnanswered() {
         Server server =
-                new Server(Server.CONFIG.withBounds(ClientBounds.DEFAULT.withThrottle(2, ThrottleRules.DEFAULT)));
+                new Server(Server.CONFIG.withBounds(ClientQueueLimits.DEFAULT.withThrottle(2, ThrottleRules.DEFAULT)));
         server.clientService.serve(server.now(), server);
         TestClient first = server.connected();
         first.create("/a");
         first.create("/b");
         assertThat(first.heard()).containsExactly("paused");
         assertThat(figures(server).pauses()).isEqualTo(1);
-        server.clientService.figures().reset(false);
-        assertThat(figures(server)).isEqualTo(ThrottleFigures.NONE);
+        server.clientService.metrics().reset(false);
+        assertThat(figures(server)).isEqualTo(ThrottleMetrics.NONE);
     }
 }

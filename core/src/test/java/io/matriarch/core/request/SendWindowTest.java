@@ -20,7 +20,7 @@ class SendWindowTest {
     private static final int KILO = 1024;
 
     private final Server server = new Server(Server.CONFIG.withBounds(
-            new ClientBounds(1000, 1 << 20, 1000, 1 << 20, 200 * KILO, 500 * KILO, 10 * KILO)));
+            new ClientQueueLimits(1000, 1 << 20, 1000, 1 << 20, 200 * KILO, 500 * KILO, 10 * KILO)));
 
     private TestClient withData() {
         server.clientService.serve(server.now(), server);

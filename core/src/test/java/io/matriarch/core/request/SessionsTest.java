@@ -248,7 +248,7 @@ class SessionsTest {
             assertThat(client.heard()).containsExactly("closed");
             assertThat(server.tree.find("/x")).isNull();
         }
-        assertThat(server.clientService.figures().stats().outstanding()).isZero();
+        assertThat(server.clientService.metrics().stats().outstanding()).isZero();
     }
 
     // --- ends ----------------------------------------------------------------------------------------------------
@@ -279,7 +279,7 @@ class SessionsTest {
         assertThat(client.heard()).containsExactly("closed");
         server.settle();
         assertThat(client.heard()).isEmpty();
-        assertThat(server.clientService.figures().stats().outstanding()).isZero();
+        assertThat(server.clientService.metrics().stats().outstanding()).isZero();
     }
 
     @Test
@@ -373,7 +373,7 @@ class SessionsTest {
         assertThat(writing.heard()).containsExactly("closed");
         assertThat(syncing.heard()).containsExactly("#1 0");
         fresh.connected();
-        assertThat(server.clientService.figures().stats().outstanding()).isZero();
+        assertThat(server.clientService.metrics().stats().outstanding()).isZero();
     }
 
     @Test
@@ -439,7 +439,7 @@ class SessionsTest {
     @Test
     void theQueueOfAHeldLinkIsBounded() {
         Server small = new Server(
-                Server.CONFIG.withBounds(new ClientBounds(4, 1 << 20, 100, 1 << 20, 1 << 20, 1 << 20, 1 << 20)));
+                Server.CONFIG.withBounds(new ClientQueueLimits(4, 1 << 20, 100, 1 << 20, 1 << 20, 1 << 20, 1 << 20)));
         small.clientService.serve(small.now(), small);
         TestClient client = small.connected();
         small.clientService.suspend(small.now(), "lost");
@@ -460,7 +460,7 @@ class SessionsTest {
         waiting.connect(5000);
         server.database.replace(server.now(), new DataTree());
         assertThat(client.heard()).endsWith("closed");
-        assertThat(server.clientService.figures().watchCount()).isZero();
+        assertThat(server.clientService.metrics().watchCount()).isZero();
         assertThat(waiting.heard()).isEmpty();
     }
 }

@@ -41,14 +41,14 @@ class LongTableTest {
         assertThat(oracle).isNotEmpty();
         table.clear();
         assertThat(table).isEmpty();
-        assertThat(table.keep(1, 1)).isNull();
+        assertThat(table.putLong(1, 1)).isNull();
     }
 
     @Test
     void whoeverReadsOnAfterAChangeIsTold() {
         LongTable<String> table = new LongTable<>();
-        table.keep(1, "one");
-        table.keep(2, "two");
+        table.putLong(1, "one");
+        table.putLong(2, "two");
 
         assertThatThrownBy(() -> table.keySet().forEach(table::remove))
                 .isInstanceOf(ConcurrentModificationException.class);

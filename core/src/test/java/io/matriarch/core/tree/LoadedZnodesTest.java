@@ -19,7 +19,7 @@ class LoadedZnodesTest {
     private final PathIndex index = new PathIndex();
 
     private Znode load(String path) {
-        Znode node = new Znode(root, Content.of(path, 1, Bytes.EMPTY), AclTable.OPEN, 1, 1);
+        Znode node = new Znode(root, ZnodeContent.of(path, 1, Bytes.EMPTY), AclTable.OPEN, 1, 1);
         loaded.add(node, hash(path));
         return node;
     }

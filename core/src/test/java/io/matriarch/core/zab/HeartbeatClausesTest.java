@@ -85,7 +85,7 @@ class HeartbeatClausesTest {
 
     private int patienceOf(ScriptedLearner learner) {
         List<QuorumPacket> beats = beatsTo(learner);
-        return Heartbeat.decode(beats.get(beats.size() - 1).data()).patienceMillis();
+        return Heartbeat.decode(beats.get(beats.size() - 1).data()).silenceLimitMillis();
     }
 
     private int capabilitiesToldTo(ScriptedLearner learner) {

@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * In a hand-over the next epoch is on disk before the named leader asks for it ({@link Epochs#keepFor}), and is promised as ever:
+ * In a hand-over the next epoch is on disk before the named leader asks for it ({@link Epochs#reserveFor}), and is promised as ever:
  * durably (ZAB-R1), once, and to one leader (ZAB-7.1, ZAB-7.2; 18.13, 18.14).
  */
 class KeptEpochClausesTest {

@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Test;
 
 /** A follower's side of short heartbeats ({@link LeaderTimeout}). */
 class LeaderTimeoutClausesTest {
-    private static final int PATIENCE = 100;
+    private static final int TIMEOUT = 100;
 
-    private final PeerFixture follower = new PeerFixture(1, 3).with(new HeartbeatConfig(PATIENCE, PATIENCE));
+    private final PeerFixture follower = new PeerFixture(1, 3).with(new HeartbeatConfig(TIMEOUT, TIMEOUT));
 
     /** We follow server 3, whose last heartbeat, the first, came now. */
     private ScriptedLeader led() {
@@ -28,7 +28,7 @@ class LeaderTimeoutClausesTest {
                 .newLeader(1)
                 .upToDate();
         follower.forget();
-        return leader.beats(1, PATIENCE);
+        return leader.beats(1, TIMEOUT);
     }
 
     private boolean isFollowing() {
@@ -60,7 +60,7 @@ class LeaderTimeoutClausesTest {
         assertThat(leader.got()).containsExactly("PING -1");
         follower.forget().holdStorage();
         writes(leader);
-        leader.beats(2, PATIENCE).beats(3, PATIENCE);
+        leader.beats(2, TIMEOUT).beats(3, TIMEOUT);
         assertThat(leader.got()).isEmpty();
         follower.stored();
         assertThat(leader.got())
@@ -74,7 +74,7 @@ class LeaderTimeoutClausesTest {
         ScriptedLeader leader = led();
         follower.forget().holdStorage();
         writes(leader);
-        leader.beats(2, PATIENCE);
+        leader.beats(2, TIMEOUT);
         follower.step(new Event.DiskProgressed());
         assertThat(leader.got()).containsExactly("PING -2");
     }
@@ -82,7 +82,7 @@ class LeaderTimeoutClausesTest {
     @Test
     void aLeaderWithoutHeartbeatsForItsWholeBoundIsLost() {
         led();
-        follower.afterMillis(PATIENCE - 1);
+        follower.afterMillis(TIMEOUT - 1);
         assertThat(isFollowing()).isTrue();
         follower.afterMillis(1);
         assertThat(isFollowing()).isFalse();
@@ -96,7 +96,7 @@ class LeaderTimeoutClausesTest {
     @Test
     void nothingElseThatALeaderSaysStandsForAHeartbeat() {
         ScriptedLeader leader = led();
-        follower.afterMillis(PATIENCE - 1);
+        follower.afterMillis(TIMEOUT - 1);
         writes(leader);
         leader.pings(7);
         follower.afterMillis(1);
@@ -106,9 +106,9 @@ class LeaderTimeoutClausesTest {
     @Test
     void eachHeartbeatBringsItsOwnBound() {
         ScriptedLeader leader = led();
-        follower.afterMillis(PATIENCE - 1);
-        leader.beats(2, 3 * PATIENCE);
-        follower.afterMillis(3 * PATIENCE - 1);
+        follower.afterMillis(TIMEOUT - 1);
+        leader.beats(2, 3 * TIMEOUT);
+        follower.afterMillis(3 * TIMEOUT - 1);
         assertThat(isFollowing()).isTrue();
         follower.afterMillis(1);
         assertThat(isFollowing()).isFalse();
@@ -133,12 +133,12 @@ class LeaderTimeoutClausesTest {
     @Test
     void whoWasAwayItselfLooksFirstWhetherAHeartbeatCame() {
         ScriptedLeader leader = led();
-        follower.isAwayFor(2 * PATIENCE);
+        follower.isAwayFor(2 * TIMEOUT);
         assertThat(isFollowing()).isTrue();
-        leader.beats(2, PATIENCE);
-        follower.afterMillis(PATIENCE - 1);
+        leader.beats(2, TIMEOUT);
+        follower.afterMillis(TIMEOUT - 1);
         assertThat(isFollowing()).isTrue();
-        follower.isAwayFor(PATIENCE).afterMillis(PATIENCE / 4 - 1);
+        follower.isAwayFor(TIMEOUT).afterMillis(TIMEOUT / 4 - 1);
         assertThat(isFollowing()).isTrue();
         follower.afterMillis(1);
         assertThat(isFollowing()).as("but not for long").isFalse();
@@ -150,7 +150,7 @@ class LeaderTimeoutClausesTest {
         ScriptedLeader leader = led();
         follower.holdStorage();
         writes(leader);
-        follower.afterMillis(3 * PATIENCE);
+        follower.afterMillis(3 * TIMEOUT);
         assertThat(isFollowing()).isTrue();
         follower.stored();
         assertThat(isFollowing()).isFalse();
@@ -161,8 +161,8 @@ class LeaderTimeoutClausesTest {
         ScriptedLeader leader = led();
         follower.holdStorage();
         writes(leader);
-        follower.afterMillis(2 * PATIENCE);
-        leader.beats(2, PATIENCE);
+        follower.afterMillis(2 * TIMEOUT);
+        leader.beats(2, TIMEOUT);
         follower.stored();
         assertThat(isFollowing()).isTrue();
     }
@@ -174,23 +174,23 @@ class LeaderTimeoutClausesTest {
     private static final int PAUSE = 500;
 
     private int questions() {
-        int questions = follower.effects(Effect.AskMachine.class).size();
+        int questions = follower.effects(Effect.ProbeHost.class).size();
         follower.forget();
         return questions;
     }
 
     /** Sends no heartbeat, but what keeps {@code syncLimit} from running out. */
     private void isQuietFor(ScriptedLeader leader, int millis) {
-        for (int left = millis; left > 0; left -= PATIENCE) {
+        for (int left = millis; left > 0; left -= TIMEOUT) {
             leader.pings(7);
-            follower.afterMillis(Math.min(left, PATIENCE));
+            follower.afterMillis(Math.min(left, TIMEOUT));
         }
     }
 
     @Test
     void aMachineThatDoesNotAnswerTwiceIsGone() {
-        ScriptedLeader leader = led().beats(2, LONG, PATIENCE);
-        follower.forget().afterMillis(PATIENCE - 1);
+        ScriptedLeader leader = led().beats(2, LONG, TIMEOUT);
+        follower.forget().afterMillis(TIMEOUT - 1);
         assertThat(questions()).isZero();
         follower.afterMillis(1);
         assertThat(questions()).isEqualTo(1);
@@ -204,9 +204,9 @@ class LeaderTimeoutClausesTest {
 
     @Test
     void aLeaderWhoseMachineAnswersIsWaitedForAndItsMachineIsAskedAgain() {
-        ScriptedLeader leader = led().beats(2, LONG, PATIENCE);
-        follower.forget().afterMillis(PATIENCE);
-        for (int silent = PATIENCE; silent + PAUSE < LONG; silent += PAUSE) {
+        ScriptedLeader leader = led().beats(2, LONG, TIMEOUT);
+        follower.forget().afterMillis(TIMEOUT);
+        for (int silent = TIMEOUT; silent + PAUSE < LONG; silent += PAUSE) {
             assertThat(questions()).isEqualTo(1);
             isQuietFor(leader.machineAnswers(false), PAUSE);
         }
@@ -217,10 +217,10 @@ class LeaderTimeoutClausesTest {
 
     @Test
     void aLeaderWhoseProcessIsGoneIsLostAtOnce() {
-        ScriptedLeader leader = led().beats(2, LONG, PATIENCE);
+        ScriptedLeader leader = led().beats(2, LONG, TIMEOUT);
         leader.machineAnswers(true);
         assertThat(isFollowing()).as("nobody asked").isTrue();
-        follower.afterMillis(PATIENCE);
+        follower.afterMillis(TIMEOUT);
         leader.machineAnswers(true);
         assertThat(isFollowing()).isFalse();
     }
@@ -228,7 +228,7 @@ class LeaderTimeoutClausesTest {
     @Test
     void nobodyAsksOnAMachineAtRestOrAnApacheServer() {
         led();
-        follower.afterMillis(PATIENCE);
+        follower.afterMillis(TIMEOUT);
         assertThat(isFollowing()).isFalse();
         assertThat(questions()).isZero();
         ScriptedLeader apache = follower.turnsTo(3).accepts();
@@ -244,7 +244,7 @@ class LeaderTimeoutClausesTest {
     private void isLate(ScriptedLeader leader, int lateMillis, int times) {
         for (int i = 0; i < times; i++) {
             follower.isAwayFor(50 + lateMillis);
-            leader.beats(2 + i, PATIENCE);
+            leader.beats(2 + i, TIMEOUT);
         }
     }
 
@@ -252,7 +252,7 @@ class LeaderTimeoutClausesTest {
     @Test
     void whoseOwnTimersComeLateWaitsLongerForTheLeader() {
         isLate(led(), 25, 4);
-        follower.afterMillis(PATIENCE + 10 * 25 - 1);
+        follower.afterMillis(TIMEOUT + 10 * 25 - 1);
         assertThat(isFollowing()).isTrue();
         follower.afterMillis(1);
         assertThat(isFollowing()).as("but not for ever").isFalse();
@@ -273,7 +273,7 @@ class LeaderTimeoutClausesTest {
     @Test
     void whoseTimersAreLateNowAndThenWaitsNoLonger() {
         isLate(led(), 25, 3);
-        follower.afterMillis(PATIENCE);
+        follower.afterMillis(TIMEOUT);
         assertThat(isFollowing()).isFalse();
     }
 
@@ -281,7 +281,7 @@ class LeaderTimeoutClausesTest {
     @Test
     void whoWasPausedOnceWaitsNoLongerAfterwards() {
         isLate(led(), 300, 1);
-        follower.afterMillis(PATIENCE - 1);
+        follower.afterMillis(TIMEOUT - 1);
         assertThat(isFollowing()).isTrue();
         follower.afterMillis(1);
         assertThat(isFollowing()).isFalse();

@@ -24,7 +24,7 @@ import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Request;
 import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
-import io.matriarch.wire.quorum.RevalidationAnswer;
+import io.matriarch.wire.quorum.RevalidationResponse;
 import io.matriarch.wire.quorum.SessionTouch;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -271,8 +271,8 @@ class ObserverMasterClausesTest {
         first.revalidates(SESSION, TIMEOUT);
         second.revalidates(SESSION + 1, TIMEOUT);
         assertThat(leader.got()).containsExactly("REVALIDATE", "REVALIDATE");
-        leader.sends(PacketType.REVALIDATE, Zxid.NONE, new RevalidationAnswer(SESSION, true).encode());
-        leader.sends(PacketType.REVALIDATE, Zxid.NONE, new RevalidationAnswer(SESSION + 1, false).encode());
+        leader.sends(PacketType.REVALIDATE, Zxid.NONE, new RevalidationResponse(SESSION, true).encode());
+        leader.sends(PacketType.REVALIDATE, Zxid.NONE, new RevalidationResponse(SESSION + 1, false).encode());
         assertThat(first.got()).containsExactly("REVALIDATE true");
         assertThat(second.got()).containsExactly("REVALIDATE false");
     }
@@ -365,7 +365,7 @@ class ObserverMasterClausesTest {
     @Test
     void moreQuestionsThanALeaderLeavesOpenEndTheLink() {
         ScriptedLearner observer = observer(5);
-        for (int i = 0; i < Forwarding.MAX_QUESTIONS; i++) {
+        for (int i = 0; i < Forwarding.MAX_PENDING_REQUESTS; i++) {
             observer.forwards(SESSION, i, new Request.Sync("/"));
         }
         assertThat(observer.got()).isEmpty();
@@ -380,7 +380,7 @@ class ObserverMasterClausesTest {
         History history = new History(gate, new Database(recovered.tree()), null, recovered, ReplicationConfig.DEFAULT);
         SessionRoutes paths = new SessionRoutes(history);
         for (long id = 0; id < 3L * SessionRoutes.MAX_UNKNOWN; id++) {
-            paths.lead(id, null);
+            paths.setOwner(id, null);
         }
         assertThat(paths.count()).isLessThanOrEqualTo(SessionRoutes.MAX_UNKNOWN + 1);
         for (long id = 0; id < 3L * SessionRoutes.MAX_UNKNOWN; id++) {

@@ -2,7 +2,7 @@ package io.matriarch.core.zab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.core.zab.role.SnapshotPace;
+import io.matriarch.core.zab.role.SnapshotSchedule;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** DISK-4: a snapshot after snapCount transactions or snapSizeLimitInKb of them, or a little sooner. */
 class SnapshotPaceTest {
     /** The first number that is due, counted from {@code begun}. */
-    private static long firstDueCount(SnapshotPace pace, long begun, long bytesEach) {
+    private static long firstDueCount(SnapshotSchedule pace, long begun, long bytesEach) {
         long count = begun;
         while (!pace.isDue(count, count * bytesEach)) {
             count++;
@@ -21,7 +21,7 @@ class SnapshotPaceTest {
 
     @Test
     void dueBetweenHalfTheCountAndAllOfItAndDrawnAnewEachTime() {
-        SnapshotPace pace = new SnapshotPace(100, 0, new Random(3));
+        SnapshotSchedule pace = new SnapshotSchedule(100, 0, new Random(3));
         Set<Long> seen = new TreeSet<>();
         long begun = 0;
         for (int i = 0; i < 300; i++) {
@@ -36,7 +36,7 @@ class SnapshotPaceTest {
 
     @Test
     void dueBetweenHalfTheSizeAndAllOfItIfThatComesFirst() {
-        SnapshotPace pace = new SnapshotPace(1_000_000, 1000, new Random(3));
+        SnapshotSchedule pace = new SnapshotSchedule(1_000_000, 1000, new Random(3));
         Set<Long> seen = new TreeSet<>();
         long begun = 0;
         for (int i = 0; i < 300; i++) {
@@ -51,6 +51,7 @@ class SnapshotPaceTest {
 
     @Test
     void theLeastCountIsAlwaysDueInTime() {
-        assertThat(firstDueCount(new SnapshotPace(2, -1, new Random(1)), 0, 1)).isEqualTo(1);
+        assertThat(firstDueCount(new SnapshotSchedule(2, -1, new Random(1)), 0, 1))
+                .isEqualTo(1);
     }
 }

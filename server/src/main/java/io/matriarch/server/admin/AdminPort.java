@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AdminPort implements HttpHandler {
     /** How long a command waits for a busy server before it responds with an error. */
-    private static final int PATIENCE_SECONDS = 30;
+    private static final int TIMEOUT_SECONDS = 30;
 
     /** Compat: Helm charts and Compose files use this command as a probe. */
     private static final String HEALTH_CHECK = "ruok";
@@ -38,21 +38,21 @@ public final class AdminPort implements HttpHandler {
 
     private final ResponseQueue listings = new ResponseQueue();
     private final AdminSettings settings;
-    private final Health health = new Health();
-    private final DatabaseCommands copies;
+    private final HealthProbes health = new HealthProbes();
+    private final DatabaseCommands databaseCommands;
     private final ConsolePage console;
     private volatile @Nullable AskedServer server;
 
     /** Creates the handler. Until a server is attached, probes report that it is starting. */
     public AdminPort(AdminSettings settings) {
         this.settings = settings;
-        this.copies = new DatabaseCommands(settings);
+        this.databaseCommands = new DatabaseCommands(settings);
         this.console = new ConsolePage(settings);
     }
 
     /** Attaches the running server and registers this port's metrics with it. */
     public void tellOf(AskedServer asked) {
-        copies.measureIn(asked.measured().metrics());
+        databaseCommands.measureIn(asked.measured().metrics());
         server = asked;
     }
 
@@ -100,7 +100,7 @@ public final class AdminPort implements HttpHandler {
             return done(json(200, Command.notServing(name)));
         }
         if (command == null) {
-            return copies.answer(name, request, asked);
+            return databaseCommands.answer(name, request, asked);
         }
         if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
             return done(HttpAnswer.text(405, "the command " + name + " requires the GET method\n")
@@ -118,10 +118,9 @@ public final class AdminPort implements HttpHandler {
                             json(200, isAnswering ? Command.page(name, Map.of()) : Command.notServing(name)));
         }
         Map<String, Object> tooLate = Command.page(
-                name,
-                Map.of(Command.ERROR, "the server is busy and did not respond within " + PATIENCE_SECONDS + " s"));
+                name, Map.of(Command.ERROR, "the server is busy and did not respond within " + TIMEOUT_SECONDS + " s"));
         return command.answer(name, asked, request)
-                .completeOnTimeout(tooLate, PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .completeOnTimeout(tooLate, TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .thenApplyAsync(page -> json(200, page), BlockingWork.WRITER);
     }
 

@@ -62,7 +62,7 @@ final class ConsolePage {
             }
             HostPort here = client.host().equals("0.0.0.0") ? new HostPort("127.0.0.1", client.port()) : client;
             open = found.next()
-                    .open(PATH, new AskedPageServer(server, here), settings.console(), settings.tls() != null);
+                    .open(PATH, new ConsoleBackend(server, here), settings.console(), settings.tls() != null);
             page = open;
         }
         return open;

@@ -40,21 +40,21 @@ final class DatabaseCommands {
     private static final int MICROS_PER_MILLI = 1000;
 
     private final AdminSettings settings;
-    private final Pace snapshots;
+    private final RateLimiter snapshots;
     private final RestoreCommand restore;
-    private volatile @Nullable CopyMeter meter;
+    private volatile @Nullable SnapshotRestoreMeter meter;
 
     DatabaseCommands(AdminSettings settings) {
         this.settings = settings;
         int interval = settings.limits().intervalMillis();
         // Compat: for snapshots, ZooKeeper interprets the interval as microseconds.
-        this.snapshots = new Pace(interval / MICROS_PER_MILLI);
-        this.restore = new RestoreCommand(new Pace(interval), this::tell);
+        this.snapshots = new RateLimiter(interval / MICROS_PER_MILLI);
+        this.restore = new RestoreCommand(new RateLimiter(interval), this::updateMetrics);
     }
 
     /** Registers the metrics of both commands. */
     void measureIn(Metrics metrics) {
-        meter = new CopyMeter(metrics);
+        meter = new SnapshotRestoreMeter(metrics);
     }
 
     /** Returns the primary name for {@code name}, or null if it is neither snapshot nor restore. */
@@ -120,8 +120,8 @@ final class DatabaseCommands {
         } else if (!(isSnapshot ? limits.isSnapshotAllowed() : limits.isRestoreAllowed())) {
             refusal = error(503, name, "this command is disabled by admin." + name + ".enabled");
         } else if (isSnapshot && !snapshots.allows(System.nanoTime())) {
-            tell(counts -> counts.tooSoon(true));
-            refusal = tooSoon(name);
+            updateMetrics(counts -> counts.rateLimited(true));
+            refusal = rateLimited(name);
         }
         if (refusal != null) {
             return CompletableFuture.completedFuture(refusal);
@@ -129,7 +129,7 @@ final class DatabaseCommands {
         return isSnapshot ? snapshot(request, server) : restore.answer(request, server, now);
     }
 
-    static HttpAnswer tooSoon(String name) {
+    static HttpAnswer rateLimited(String name) {
         return error(429, name, "rate limit exceeded; retry later, or see admin.rateLimiterIntervalInMS");
     }
 
@@ -143,14 +143,14 @@ final class DatabaseCommands {
                         zxid -> answerOf(DirectoryFacts.snapshotAt(server.config(), zxid), zxid, isSent),
                         BlockingWork.THREADS)
                 .exceptionally(failure -> {
-                    tell(counts -> counts.failed(true));
+                    updateMetrics(counts -> counts.failed(true));
                     LOG.warn("the snapshot command failed: {}", failure.getMessage());
                     return error(500, "snapshot", "the snapshot failed; see the server log for the cause");
                 });
     }
 
-    private void tell(Consumer<CopyMeter> counts) {
-        CopyMeter known = meter;
+    private void updateMetrics(Consumer<SnapshotRestoreMeter> counts) {
+        SnapshotRestoreMeter known = meter;
         if (known != null) {
             counts.accept(known);
         }
@@ -177,12 +177,12 @@ final class DatabaseCommands {
     }
 
     /** A rate limiter that allows one use per interval. Thread-safe. */
-    static final class Pace {
+    static final class RateLimiter {
         private final long intervalNanos;
         private long lastNanos;
         private boolean isUsed;
 
-        Pace(long intervalMillis) {
+        RateLimiter(long intervalMillis) {
             this.intervalNanos = intervalMillis * 1_000_000;
         }
 

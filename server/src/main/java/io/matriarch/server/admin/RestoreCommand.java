@@ -40,14 +40,14 @@ final class RestoreCommand {
     private static final String FILE = "incoming.restore.tmp";
 
     private final AtomicBoolean isBusy = new AtomicBoolean();
-    private final DatabaseCommands.Pace rateLimit;
-    private final Consumer<Consumer<CopyMeter>> metrics;
+    private final DatabaseCommands.RateLimiter rateLimit;
+    private final Consumer<Consumer<SnapshotRestoreMeter>> metrics;
 
     /**
      * @param rateLimit used only by a restore that happened or may have happened
      * @param metrics applies an update to the metrics, once they exist
      */
-    RestoreCommand(DatabaseCommands.Pace rateLimit, Consumer<Consumer<CopyMeter>> metrics) {
+    RestoreCommand(DatabaseCommands.RateLimiter rateLimit, Consumer<Consumer<SnapshotRestoreMeter>> metrics) {
         this.rateLimit = rateLimit;
         this.metrics = metrics;
     }
@@ -84,8 +84,8 @@ final class RestoreCommand {
         long beganNanos = System.nanoTime();
         if (!rateLimit.isReady(beganNanos)) {
             isBusy.set(false);
-            metrics.accept(counts -> counts.tooSoon(false));
-            return CompletableFuture.completedFuture(DatabaseCommands.tooSoon(NAME));
+            metrics.accept(counts -> counts.rateLimited(false));
+            return CompletableFuture.completedFuture(DatabaseCommands.rateLimited(NAME));
         }
         Path file = fileOf(server.config());
         return CompletableFuture.runAsync(() -> requireSpace(request, file), BlockingWork.THREADS)

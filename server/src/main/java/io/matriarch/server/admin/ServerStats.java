@@ -22,7 +22,7 @@ final class ServerStats {
     }
 
     /** The values that are read together on the event loop. */
-    private record Look(ServerFigures figures, int connections, Map<String, Object> eachConnection) {}
+    private record Sample(ServerFigures figures, int connections, Map<String, Object> eachConnection) {}
 
     /**
      * Returns the response fields.
@@ -30,9 +30,9 @@ final class ServerStats {
      * @param withConnections whether to list each client, as stats does
      */
     static CompletableFuture<Map<String, Object>> of(AskedServer server, boolean withConnections) {
-        CompletableFuture<Look> look = Command.ask(
+        CompletableFuture<Sample> look = Command.ask(
                 server,
-                now -> new Look(
+                now -> new Sample(
                         now.figures(),
                         now.connections().size(),
                         withConnections ? ConnectionFacts.fields(now, true) : Map.of()));
@@ -42,7 +42,7 @@ final class ServerStats {
                 .thenCombine(DirectoryFacts.sizes(server.config()), ServerStats::withSizes);
     }
 
-    private Map<String, Object> page(Look look) {
+    private Map<String, Object> page(Sample look) {
         ServerFigures figures = look.figures();
         Map<String, Object> page = new LinkedHashMap<>();
         page.put("version", ServerVersion.text());

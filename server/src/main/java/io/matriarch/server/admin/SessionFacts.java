@@ -1,7 +1,7 @@
 package io.matriarch.server.admin;
 
 import io.matriarch.core.peer.PeerInspection;
-import io.matriarch.core.request.ClientFigures;
+import io.matriarch.core.request.ClientServiceMetrics;
 import io.matriarch.core.session.Expiry;
 import io.matriarch.core.tree.DataTree;
 import java.util.ArrayList;
@@ -74,7 +74,7 @@ final class SessionFacts {
     }
 
     static Map<String, Object> watchSummary(AskedServer.Now now) {
-        ClientFigures clients = now.inspection().clients();
+        ClientServiceMetrics clients = now.inspection().clients();
         Set<Long> sessions = new HashSet<>();
         Set<String> paths = new HashSet<>();
         int[] watches = {0};

@@ -125,7 +125,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         reply.encodeFramed(scratch);
         append(scratch);
         if (reply.body() instanceof WatchEvent event) {
-            port.meter().told(reply.zxid(), event, scratch.length());
+            port.meter().watchEventSent(reply.zxid(), event, scratch.length());
         } else {
             if (reply.err() == ErrorCode.AUTH_FAILED) {
                 port.meter().security.authenticationFailed();
@@ -191,7 +191,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         if (memory != null) {
             memory.answered();
         }
-        hangUpIfDone();
+        closeIfDone();
     }
 
     private RequestTimes times() {
@@ -200,7 +200,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     }
 
     /** Closes a half-closed connection once all of its responses have been sent. */
-    private void hangUpIfDone() {
+    private void closeIfDone() {
         if (isInputEnded && phase == Phase.FRAMES && unanswered <= 0 && !isWaitingForMemory()) {
             dropped("closed by the client");
             closeAfterFlush();
@@ -285,7 +285,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         admittedNanos = System.nanoTime();
         decode();
         adjustReading();
-        hangUpIfDone();
+        closeIfDone();
     }
 
     private void releaseMemory() {
@@ -371,12 +371,12 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     private void decodeFirst(int first) {
         String word = FirstBytes.word(first);
         if (word != null) {
-            phase = port.words().hear(word, received.view(), isInputEnded, this) ? Phase.CLOSING : phase;
+            phase = port.words().tryHandle(word, received.view(), isInputEnded, this) ? Phase.CLOSING : phase;
             return;
         }
         String protocol = FirstBytes.foreignProtocol(first);
         if (protocol != null) {
-            port.warnOfStranger(ip, protocol);
+            port.warnOfForeignProtocol(ip, protocol);
             fail("does not use the ZooKeeper protocol");
             return;
         }
@@ -400,7 +400,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         port.uncount(this);
         decode();
         if (phase == Phase.FRAMES) {
-            hangUpIfDone();
+            closeIfDone();
         } else if (phase != Phase.CLOSING || isOutputEnded) {
             fail("closed by the client");
         }

@@ -65,20 +65,20 @@ final class ClientMeter {
     }
 
     /** Records a sent watch event and its frame size. Events for the same change are sent consecutively. */
-    void told(long zxid, WatchEvent event, int bytes) {
+    void watchEventSent(long zxid, WatchEvent event, int bytes) {
         watchBytes.add(bytes);
         if (zxid != toldZxid
                 || toldEvent == null
                 || event.type() != toldEvent.type()
                 || !event.path().equals(toldEvent.path())) {
-            countTold();
+            recordWatchCount();
             toldZxid = zxid;
             toldEvent = event;
         }
         toldCount++;
     }
 
-    private void countTold() {
+    private void recordWatchCount() {
         Summary ofKind = toldEvent == null ? null : watches.get(toldEvent.type());
         if (ofKind != null) {
             ofKind.add(toldCount);
@@ -90,7 +90,7 @@ final class ClientMeter {
     /** Records a sent response and its frame size. */
     void answered(int bytes) {
         if (toldEvent != null) {
-            countTold();
+            recordWatchCount();
         }
         answeredBytes.add(bytes);
         answerSizes.add(bytes);

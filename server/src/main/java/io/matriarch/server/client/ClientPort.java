@@ -55,7 +55,7 @@ public final class ClientPort {
     private final Consumer<Outbox> touched;
     private final ServerConfig config;
     private final Answers answers;
-    private final WordAnswers words;
+    private final FourLetterWordHandler words;
     private final ConnectedClients connections;
     private final ClientSocket clear;
     private final ClientSocket secure;
@@ -65,7 +65,7 @@ public final class ClientPort {
     private long framesSent;
 
     private final ClientWarnings warnings;
-    private final ClientComplaints complaints = new ClientComplaints(this);
+    private final ClientDisconnectLog complaints = new ClientDisconnectLog(this);
     private final ClientMeter meter;
     private final ClientProofs proofs;
     private final HandshakeThrottle throttle;
@@ -114,7 +114,7 @@ public final class ClientPort {
         this.answers = answers;
         this.connections = new ConnectedClients(config);
         this.requestMemory = new RequestMemory(config.memory().requestBytes());
-        this.words = new WordAnswers(config, answers, transport.loop(), this);
+        this.words = new FourLetterWordHandler(config, answers, transport.loop(), this);
         this.warnings = new ClientWarnings(events);
         this.proofs = new ClientProofs(
                 config.clientAccess(),
@@ -329,11 +329,11 @@ public final class ClientPort {
         framesSent++;
     }
 
-    ClientComplaints complaints() {
+    ClientDisconnectLog complaints() {
         return complaints;
     }
 
-    void warnOfStranger(String ip, String protocol) {
+    void warnOfForeignProtocol(String ip, String protocol) {
         warn(ClientWarnings.Kind.STRANGER, "a connection from " + ip + " to the client port sent " + protocol);
     }
 
@@ -382,7 +382,7 @@ public final class ClientPort {
         return connections.size();
     }
 
-    WordAnswers words() {
+    FourLetterWordHandler words() {
         return words;
     }
 

@@ -22,7 +22,7 @@ final class FourLetterWords {
     static final String JOURNAL = "jrnl";
 
     /** Deviation: a Matriarch command for {@code matriarch ensemble}. It is in the default whitelist. */
-    static final String STANDING = "peer";
+    static final String PEER = "peer";
 
     /** Reports all metrics. */
     static final String MONITOR = "mntr";
@@ -41,9 +41,9 @@ final class FourLetterWords {
             "hash",
             "isro",
             JOURNAL,
-            LeadWord.NAME,
+            LeadCommand.NAME,
             MONITOR,
-            STANDING,
+            PEER,
             "ruok",
             RESET,
             "srvr",
@@ -55,7 +55,7 @@ final class FourLetterWords {
     private static final String NOT_SERVING = "This ZooKeeper instance is not currently serving requests\n";
 
     private final ServerConfig config;
-    private long traceMask = TraceMaskWord.DEFAULT_MASK;
+    private long traceMask = TraceMaskCommand.DEFAULT_MASK;
 
     FourLetterWords(ServerConfig config) {
         this.config = config;
@@ -109,22 +109,22 @@ final class FourLetterWords {
     }
 
     /** Compat: clients compare this text exactly. */
-    private static String readOnlyState(ServerFigures figures) {
-        if (figures.isServing()) {
+    private static String readOnlyState(ServerFigures stats) {
+        if (stats.isServing()) {
             return "rw";
         }
-        return figures.isReadOnly() ? "ro" : "null";
+        return stats.isReadOnly() ? "ro" : "null";
     }
 
     private String answerWhileServing(String word, Sources sources) {
-        ServerFigures figures = sources.figures();
-        if (!figures.isServing() && !figures.isReadOnly()) {
+        ServerFigures stats = sources.figures();
+        if (!stats.isServing() && !stats.isReadOnly()) {
             // Compat: hash omits the final newline.
             return word.equals("hash") ? NOT_SERVING.strip() : NOT_SERVING;
         }
         return switch (word) {
-            case "srvr" -> server(figures, sources, false);
-            case "stat" -> server(figures, sources, true);
+            case "srvr" -> server(stats, sources, false);
+            case "stat" -> server(stats, sources, true);
             case "cons" -> connections(sources);
             case RESET -> {
                 sources.inspection().clients().reset(false);
@@ -134,14 +134,14 @@ final class FourLetterWords {
                 sources.inspection().clients().reset(true);
                 yield "Connection stats reset.\n";
             }
-            case "conf" -> configuration(sources, figures.membership());
+            case "conf" -> configuration(sources, stats.membership());
             case "dump" ->
-                new DumpWord(new Now(System.nanoTime(), System.currentTimeMillis()), ZoneId.systemDefault())
+                new DumpCommand(new Now(System.nanoTime(), System.currentTimeMillis()), ZoneId.systemDefault())
                         .of(sources.inspection(), sources.connections());
             case "hash" -> digests(sources.inspection().tree().digestLog());
-            case "wchs" -> WatchWords.summary(sources.inspection().clients());
-            case "wchc" -> WatchWords.byConnection(sources.inspection().clients());
-            case "wchp" -> WatchWords.byPath(sources.inspection().clients());
+            case "wchs" -> WatchCommands.summary(sources.inspection().clients());
+            case "wchc" -> WatchCommands.byConnection(sources.inspection().clients());
+            case "wchp" -> WatchCommands.byPath(sources.inspection().clients());
             case "dirs" ->
                 "datadir_size: " + sizeOf(config.dataDir()) + "\nlogdir_size: " + sizeOf(config.dataLogDir()) + "\n";
             default -> word + " is not supported by this server.\n";
@@ -168,12 +168,12 @@ final class FourLetterWords {
         return text.toString();
     }
 
-    private static String server(ServerFigures figures, Sources sources, boolean withClients) {
+    private static String server(ServerFigures stats, Sources sources, boolean withClients) {
         List<ConnectionLine> connections = sources.connections();
         StringBuilder text = new StringBuilder("Zookeeper version: ")
                 .append(ServerVersion.text())
                 .append('\n');
-        if (figures.isReadOnly()) {
+        if (stats.isReadOnly()) {
             text.append("READ-ONLY mode; serving only read-only clients\n");
         }
         if (withClients) {
@@ -181,7 +181,7 @@ final class FourLetterWords {
             connections.forEach(line -> text.append(line.shortText()));
             text.append('\n');
         }
-        ServerFigures.Traffic traffic = figures.traffic();
+        ServerFigures.Traffic traffic = stats.traffic();
         text.append("Latency min/avg/max: ")
                 .append(traffic.minLatency())
                 .append('/')
@@ -197,13 +197,13 @@ final class FourLetterWords {
                 .append("\nOutstanding: ")
                 .append(traffic.outstanding())
                 .append("\nZxid: 0x")
-                .append(Long.toHexString(figures.lastApplied().value()))
+                .append(Long.toHexString(stats.lastApplied().value()))
                 .append("\nMode: ")
-                .append(figures.mode())
+                .append(stats.mode())
                 .append("\nNode count: ")
-                .append(figures.nodeCount())
+                .append(stats.nodeCount())
                 .append('\n');
-        if (figures.leader() != null) {
+        if (stats.leader() != null) {
             text.append("Proposal sizes last/min/max: -1/-1/-1\n");
         }
         return text.toString();

@@ -17,7 +17,7 @@ final class HandshakeThrottle {
     private long filledMillis;
     private long changedMillis;
     /** The probability of dropping a connection even though tokens are available. Read by other threads. */
-    private volatile double chance;
+    private volatile double dropProbability;
 
     HandshakeThrottle(HandshakeLimits limits, boolean hasLocalSessions, Metrics metrics, Random random) {
         this.limits = limits;
@@ -27,7 +27,9 @@ final class HandshakeThrottle {
         this.deficit = metrics.summary(
                 "connection_token_deficit", Detail.MEDIAN, "throttle tokens in use when a connection was admitted");
         metrics.gauge(
-                "connection_drop_probability", "probability that the throttle drops a new connection", () -> chance);
+                "connection_drop_probability",
+                "probability that the throttle drops a new connection",
+                () -> dropProbability);
     }
 
     /** Returns whether to admit a connection that creates or resumes a session. */
@@ -36,7 +38,7 @@ final class HandshakeThrottle {
             long nowMillis = TimeUnit.NANOSECONDS.toMillis(nowNanos);
             fill(nowMillis);
             int cost = isReturning ? limits.returnCost() : hasLocalSessions ? limits.localCost() : limits.newCost();
-            if (isClosedByChance(nowMillis) || tokens < cost) {
+            if (isRandomlyDropped(nowMillis) || tokens < cost) {
                 return false;
             }
             tokens -= cost;
@@ -58,18 +60,18 @@ final class HandshakeThrottle {
         }
     }
 
-    private boolean isClosedByChance(long nowMillis) {
+    private boolean isRandomlyDropped(long nowMillis) {
         if (limits.freezeMillis() < 0) {
             return false;
         }
         if (nowMillis - changedMillis > limits.freezeMillis()) {
             if (tokens == 0) {
-                chance = Math.min(1, chance + limits.chanceStep());
+                dropProbability = Math.min(1, dropProbability + limits.chanceStep());
             } else if (limits.tokens() - tokens <= Math.round(limits.tokens() * limits.calmShare())) {
-                chance = Math.max(0, chance - limits.chanceBackStep());
+                dropProbability = Math.max(0, dropProbability - limits.chanceBackStep());
             }
             changedMillis = nowMillis;
         }
-        return random.nextDouble() < chance;
+        return random.nextDouble() < dropProbability;
     }
 }

@@ -1,6 +1,6 @@
 package io.matriarch.server.config;
 
-import io.matriarch.storage.SavedText;
+import io.matriarch.storage.TextFileDecoder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -58,7 +58,7 @@ final class AdminReader {
         try {
             String password = file.isEmpty()
                     ? null
-                    : SavedText.decode(Files.readAllBytes(Path.of(file)), StandardCharsets.UTF_8)
+                    : TextFileDecoder.decode(Files.readAllBytes(Path.of(file)), StandardCharsets.UTF_8)
                             .strip();
             if (password == null || !password.isEmpty()) {
                 return new AdminSettings.Console(true, isOn("console.allowWrites", false), password);

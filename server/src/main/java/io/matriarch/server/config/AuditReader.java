@@ -13,7 +13,7 @@ final class AuditReader {
     private AuditReader() {}
 
     static boolean isAudited(Settings settings) {
-        boolean isAudited = settings.isOn("audit.enable", false);
+        boolean isAudited = settings.lenientBoolean("audit.enable", false);
         String logger = settings.textOr(LOGGER_KEY, "").strip();
         if (isAudited && !logger.isEmpty() && !APACHES_LOGGERS.contains(logger)) {
             settings.add(

@@ -41,7 +41,7 @@ final class AuthenticationReader {
         if (values.clientTls != null) {
             addCertificates();
         }
-        boolean hasDigest = settings.isTrue("DigestAuthenticationProvider.enabled", true);
+        boolean hasDigest = settings.strictBoolean("DigestAuthenticationProvider.enabled", true);
         for (String key : settings.keysFrom(PROVIDER)) {
             String provider = settings.textOr(key, "").strip();
             // Compat: listing the provider explicitly enables it even if it is disabled.
@@ -51,8 +51,8 @@ final class AuthenticationReader {
         rules = rules.withDigest(hasDigest ? algorithm() : null);
         schemes = hasDigest ? schemes : schemes.without(DIGEST);
         values.znodes = values.znodes.withSchemes(schemes);
-        values.authentication =
-                rules.withRequired(required()).withRefusedKept(settings.isOn("allowSaslFailedClients", false));
+        values.authentication = rules.withRequired(required())
+                .withFailedSaslAllowed(settings.lenientBoolean("allowSaslFailedClients", false));
     }
 
     private void addProvider(String key, String provider) {
@@ -77,7 +77,7 @@ final class AuthenticationReader {
     }
 
     private void addOwn(String key, String provider) {
-        AuthenticationScheme own = new ProviderClass(settings, key).load(provider);
+        AuthenticationScheme own = new AuthSchemeLoader(settings, key).load(provider);
         if (own == null) {
             return;
         }
@@ -112,11 +112,11 @@ final class AuthenticationReader {
 
     /** Compat: sessionRequireClientSASLAuth takes precedence over enforce.auth.*. */
     private Set<String> required() {
-        if (settings.isTrue(SASL_REQUIRED, false)) {
+        if (settings.strictBoolean(SASL_REQUIRED, false)) {
             checkRequired(SASL_REQUIRED, SASL);
             return Set.of(SASL);
         }
-        if (!settings.isTrue(ENFORCED, false)) {
+        if (!settings.strictBoolean(ENFORCED, false)) {
             return Set.of();
         }
         Set<String> required = words(settings.textOr(ENFORCED_SCHEMES, ""));

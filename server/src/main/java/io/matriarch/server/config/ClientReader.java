@@ -36,10 +36,10 @@ final class ClientReader {
         values.maxSessionTimeoutMillis = settings.number("maxSessionTimeout", -1);
         // Compat: read-only mode is a JVM option and cannot be set in the file.
         values.sessionRules = new SessionRules(
-                settings.isTrue("localSessionsEnabled", false),
-                settings.isTrue("localSessionsUpgradingEnabled", false),
+                settings.strictBoolean("localSessionsEnabled", false),
+                settings.strictBoolean("localSessionsUpgradingEnabled", false),
                 "true".equalsIgnoreCase(settings.systemProperty("readonlymode.enabled")),
-                settings.isTrue(FRESH_READS, false));
+                settings.strictBoolean(FRESH_READS, false));
         readFourLetterWords();
         readJuteMaxBuffer();
     }
@@ -75,7 +75,7 @@ final class ClientReader {
 
     /** Returns null if no client port accepts TLS or if the settings are invalid. */
     private @Nullable ClientTlsSettings readTls(@Nullable HostPort secure) {
-        boolean isUnified = settings.isOn("client.portUnification", false);
+        boolean isUnified = settings.lenientBoolean("client.portUnification", false);
         if (secure == null && !isUnified) {
             return null;
         }
@@ -96,7 +96,7 @@ final class ClientReader {
     /** Compat: an empty address means localhost, not all addresses. */
     private String hostIn(Setting setting) {
         if (!setting.value().isEmpty()) {
-            String fault = HostName.faultOf(setting.value());
+            String fault = HostName.syntaxErrorOf(setting.value());
             if (fault != null) {
                 settings.problems().add(setting.problem(fault));
             }

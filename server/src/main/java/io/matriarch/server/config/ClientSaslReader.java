@@ -59,7 +59,7 @@ final class ClientSaslReader {
             return isThere || isNamed ? file.section(section(), true) : null;
         } catch (SecurityException e) {
             if (isNamed || settings.systemProperty(JaasFile.OPTION) != null) {
-                file.complainOfUnread(e);
+                file.reportUnreadable(e);
             }
             return null;
         }
@@ -78,8 +78,8 @@ final class ClientSaslReader {
     }
 
     private @Nullable PrincipalNames names() {
-        boolean keepsHost = !settings.isOn("kerberos.removeHostFromPrincipal", false);
-        boolean keepsRealm = !settings.isOn("kerberos.removeRealmFromPrincipal", false);
+        boolean keepsHost = !settings.lenientBoolean("kerberos.removeHostFromPrincipal", false);
+        boolean keepsRealm = !settings.lenientBoolean("kerberos.removeRealmFromPrincipal", false);
         try {
             return PrincipalNames.of(settings.textOr(RULES, "DEFAULT"), keepsHost, keepsRealm);
         } catch (IllegalArgumentException e) {

@@ -1,6 +1,6 @@
 package io.matriarch.server.config;
 
-import io.matriarch.storage.SavedText;
+import io.matriarch.storage.TextFileDecoder;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
@@ -25,7 +25,7 @@ final class ConfigFile {
     static List<Setting> read(Path file, byte[] content) {
         // Compat: ZooKeeper reads the file as Latin-1 with Unicode escapes. Only files with a byte order mark, which it
         // cannot read, are decoded differently.
-        return parse(file.toString(), SavedText.decode(content, StandardCharsets.ISO_8859_1));
+        return parse(file.toString(), TextFileDecoder.decode(content, StandardCharsets.ISO_8859_1));
     }
 
     static List<Setting> parse(String fileName, String text) {

@@ -141,7 +141,7 @@ final class ConfigKeys {
         }
         String nearest = null;
         int least = Math.max(1, key.length() / 4) + 1;
-        for (Set<String> known : List.of(SUPPORTED, ApacheKeys.names())) {
+        for (Set<String> known : List.of(SUPPORTED, IgnoredZooKeeperKeys.names())) {
             for (String candidate : known) {
                 if (candidate.endsWith("." + key)) {
                     return candidate;

@@ -55,7 +55,7 @@ final class ConfigReader {
 
     /** Supplies the contents of files that do not exist yet. */
     ConfigReader withFiles(Map<Path, String> unwritten) {
-        settings.foresee(unwritten);
+        settings.setPendingFiles(unwritten);
         return this;
     }
 
@@ -85,7 +85,7 @@ final class ConfigReader {
         readAll();
         values.warnings.addAll(settings.warnings());
         int exitCode = settings.problems().isEmpty() ? 0 : refusal().exitCode();
-        return new ConfigLines(settings, new ServerConfig(values), options).check(exitCode);
+        return new ConfigCheckBuilder(settings, new ServerConfig(values), options).check(exitCode);
     }
 
     private ConfigException refusal() {
@@ -97,7 +97,7 @@ final class ConfigReader {
         if (new FilesReader(settings).read(values)) {
             settings.addOptions(options);
             options.stream().sorted().forEach(settings::checkOption);
-            new ApacheFlags(settings).check(serverFlags);
+            new UnreadJvmFlags(settings).check(serverFlags);
             new StorageReader(settings, values).read();
             new ReplicationReader(settings, values).read();
             new ClientReader(settings, values).read();

@@ -28,7 +28,7 @@ final class ConfigRules {
         }
     }
 
-    static void check(ConfigValues values, Complaints complaints) {
+    static void check(ConfigValues values, ConfigErrorSink complaints) {
         new DirectoryRules(complaints, DirectoryRules::isUsable).check(values);
         checkNumbers(values, complaints);
         checkSessionTimeouts(values, complaints);
@@ -43,7 +43,7 @@ final class ConfigRules {
         }
     }
 
-    private static void checkNumbers(ConfigValues values, Complaints complaints) {
+    private static void checkNumbers(ConfigValues values, ConfigErrorSink complaints) {
         if (values.tickMillis < 1 || values.tickMillis > MAX_TICK_MILLIS) {
             complaints.add("tickTime", "must be from 1 to " + MAX_TICK_MILLIS + " ms");
         } else if (!values.members.isEmpty()) {
@@ -60,26 +60,26 @@ final class ConfigRules {
         checkPort("secureClientPort", values.secureClientAddress(), complaints);
     }
 
-    private static void checkPort(String key, @Nullable HostPort address, Complaints complaints) {
+    private static void checkPort(String key, @Nullable HostPort address, ConfigErrorSink complaints) {
         if (address != null && (address.port() < 0 || address.port() > 65535)) {
             complaints.add(key, "must be from 0 to 65535; 0 selects any free port");
         }
     }
 
-    private static void checkTicks(String key, int ticks, int tickMillis, Complaints complaints) {
+    private static void checkTicks(String key, int ticks, int tickMillis, ConfigErrorSink complaints) {
         int most = Integer.MAX_VALUE / tickMillis;
         if (ticks < 1 || ticks > most) {
             complaints.add(key, "must be from 1 to " + most + ", in ticks of " + tickMillis + " ms");
         }
     }
 
-    private static void atLeast(int least, String key, int value, Complaints complaints) {
+    private static void atLeast(int least, String key, int value, ConfigErrorSink complaints) {
         if (value < least) {
             complaints.add(key, "must be at least " + least);
         }
     }
 
-    private static void checkSessionTimeouts(ConfigValues values, Complaints complaints) {
+    private static void checkSessionTimeouts(ConfigValues values, ConfigErrorSink complaints) {
         if (values.tickMillis < 1 || values.tickMillis > MAX_TICK_MILLIS) {
             return;
         }

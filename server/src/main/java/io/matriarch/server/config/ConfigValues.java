@@ -134,7 +134,7 @@ final class ConfigValues {
         if (clientSasl != null) {
             judged.add(AuthenticationRules.SASL);
         }
-        AuthenticationRules rules = authentication.withSuperDigest(superDigest).withJudged(judged);
+        AuthenticationRules rules = authentication.withSuperDigest(superDigest).withVerifiedByHost(judged);
         return new ClientAccess(rules, clientSasl, ownSchemes);
     }
 

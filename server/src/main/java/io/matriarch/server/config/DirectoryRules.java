@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 final class DirectoryRules {
     static final String VERSIONED = "version-2";
 
-    private final Complaints complaints;
+    private final ConfigErrorSink complaints;
     private final Predicate<Path> isUsable;
 
     /**
@@ -17,7 +17,7 @@ final class DirectoryRules {
      *
      * @param isUsable tests whether this process can list, enter and modify an existing directory
      */
-    DirectoryRules(Complaints complaints, Predicate<Path> isUsable) {
+    DirectoryRules(ConfigErrorSink complaints, Predicate<Path> isUsable) {
         this.complaints = complaints;
         this.isUsable = isUsable;
     }

@@ -12,14 +12,14 @@ final class ElectionRules {
     private static final Pattern BARE_LINE = Pattern.compile("(?:[^:;|\\[\\]]+|\\[[^\\]]+\\]):(\\d{1,5})");
 
     private final ConfigValues values;
-    private final Complaints complaints;
+    private final ConfigErrorSink complaints;
 
-    private ElectionRules(ConfigValues values, Complaints complaints) {
+    private ElectionRules(ConfigValues values, ConfigErrorSink complaints) {
         this.values = values;
         this.complaints = complaints;
     }
 
-    static void check(ConfigValues values, Complaints complaints) {
+    static void check(ConfigValues values, ConfigErrorSink complaints) {
         if (values.leadership.algorithm().isOverDatagrams() && !values.members.isEmpty()) {
             new ElectionRules(values, complaints).check();
         }

@@ -14,12 +14,12 @@ final class EnsembleReader {
 
     private final Settings settings;
     private final ConfigValues values;
-    private final OwnServer own;
+    private final LocalMemberReader own;
 
     EnsembleReader(Settings settings, ConfigValues values, LocalHosts hosts) {
         this.settings = settings;
         this.values = values;
-        this.own = new OwnServer(settings, values, hosts);
+        this.own = new LocalMemberReader(settings, values, hosts);
     }
 
     /** Must run after dataDir and the static client address are read. This server's own line can override that address. */
@@ -30,7 +30,7 @@ final class EnsembleReader {
             }
         }
         values.groups = new GroupReader(values.members, settings.problems()).read(settings.memberSettings());
-        boolean mayBeAlone = settings.isTrue("standaloneEnabled", true);
+        boolean mayBeAlone = settings.strictBoolean("standaloneEnabled", true);
         values.isStandaloneEnabled = mayBeAlone;
         if (settings.memberSettings().isEmpty()) {
             if (!mayBeAlone) {
@@ -53,7 +53,7 @@ final class EnsembleReader {
             MemberConfig member = MemberConfig.parse(sid, ElectionRules.lineOf(values, setting.value()));
             values.members.add(member);
             checkHosts(setting, member);
-            if (member.addresses().size() > 1 && !settings.isTrue("multiAddress.enabled", false)) {
+            if (member.addresses().size() > 1 && !settings.strictBoolean("multiAddress.enabled", false)) {
                 settings.problems()
                         .add(setting.problem("multiple addresses separated by | require multiAddress.enabled=true"
                                 + " (and no server older than ZooKeeper 3.6)"));
@@ -76,7 +76,7 @@ final class EnsembleReader {
         Stream.concat(
                         member.addresses().stream().map(MemberAddress::host),
                         client == null ? Stream.empty() : Stream.of(client.host()))
-                .map(HostName::faultOf)
+                .map(HostName::syntaxErrorOf)
                 .filter(Objects::nonNull)
                 .findFirst()
                 .ifPresent(fault -> settings.problems().add(setting.problem(fault)));
@@ -116,7 +116,7 @@ final class EnsembleReader {
     }
 
     private void readOracle(long participants) {
-        values.oracleFile = new DirectoryName(settings).readFile("oraclePath");
+        values.oracleFile = new PathSettingReader(settings).readFile("oraclePath");
         if (values.oracleFile == null) {
             return;
         }

@@ -3,7 +3,7 @@ package io.matriarch.server.config;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.HostPort;
-import io.matriarch.wire.election.Opening;
+import io.matriarch.wire.election.InitialMessage;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -11,7 +11,7 @@ import java.util.Set;
 final class EnsembleRules {
     private EnsembleRules() {}
 
-    static void check(ConfigValues values, Complaints complaints) {
+    static void check(ConfigValues values, ConfigErrorSink complaints) {
         if (values.members.isEmpty()) {
             return;
         }
@@ -36,15 +36,15 @@ final class EnsembleRules {
     }
 
     /** All election addresses of a server must fit in the initial message of an election connection (ELECTION-1.2). */
-    private static void checkOpening(String key, MemberConfig member, Complaints complaints) {
+    private static void checkOpening(String key, MemberConfig member, ConfigErrorSink complaints) {
         int length = -1;
         for (HostPort address : member.electionAddresses()) {
             length += Bytes.utf8(address.toString()).length() + 1;
         }
-        if (length > Opening.MAX_TEXT_BYTES) {
+        if (length > InitialMessage.MAX_TEXT_BYTES) {
             complaints.add(
                     key,
-                    "its election addresses take " + length + " bytes as text; at most " + Opening.MAX_TEXT_BYTES
+                    "its election addresses take " + length + " bytes as text; at most " + InitialMessage.MAX_TEXT_BYTES
                             + " are allowed");
         }
     }

@@ -1,6 +1,6 @@
 package io.matriarch.server.config;
 
-import io.matriarch.storage.SavedText;
+import io.matriarch.storage.TextFileDecoder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ final class FilesReader {
         try (InputStream in = settings.open(file)) {
             read = ConfigFile.read(file, in.readAllBytes());
         } catch (IOException e) {
-            settings.problems().add(file + ": cannot be read: " + SavedText.whyUnread(e));
+            settings.problems().add(file + ": cannot be read: " + TextFileDecoder.describeReadError(e));
             return false;
         }
         for (Setting setting : read) {
@@ -65,7 +65,7 @@ final class FilesReader {
         // has no effect.
         String meant = key.startsWith(Settings.PREFIX) ? key.substring(Settings.PREFIX.length()) : key;
         settings.addWithoutEffect(key);
-        if (SecurityRules.isDuty(meant, setting.value())) {
+        if (SecurityRules.restrictsAccess(meant, setting.value())) {
             settings.problems().add(setting.problem(withoutEffect(setting, meant)));
         } else if (!ConfigKeys.isHarmless(key, setting.value())) {
             settings.warnings().add(setting.problem(withoutEffect(setting, meant)));
@@ -81,20 +81,20 @@ final class FilesReader {
             return "has no effect in this file; pass it to the JVM as -D" + key + "="
                     + Secrets.shown(key, setting.value());
         }
-        String meaning = ApacheKeys.meaningOf(key);
+        String meaning = IgnoredZooKeeperKeys.meaningOf(key);
         if (meaning != null) {
             return "has no effect: " + meaning;
         }
         String nearest = ConfigKeys.nearest(key);
         if (nearest != null) {
-            settings.addMisspelt(nearest, setting);
+            settings.addMisspelled(nearest, setting);
         }
         return "is unknown and has no effect; "
                 + (nearest != null ? "did you mean " + nearest + "?" : "check the spelling");
     }
 
     private void readDynamicFile(ConfigValues values) {
-        Path file = new DirectoryName(settings).readFile("dynamicConfigFile");
+        Path file = new PathSettingReader(settings).readFile("dynamicConfigFile");
         if (file == null) {
             return;
         }

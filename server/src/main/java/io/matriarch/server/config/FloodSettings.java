@@ -22,9 +22,9 @@ public record FloodSettings(int outstandingRequests, ThrottleRules requests, Han
     static FloodSettings read(Settings settings) {
         ThrottleRules usual = ThrottleRules.DEFAULT;
         // Compat: here and below, a value less than 1 disables the limit.
-        int writes = Math.max(0, settings.number("request_throttle_max_requests", usual.writesUnderWay()));
-        boolean dropsStale = settings.isOn("request_throttle_drop_stale", true);
-        boolean closesStale = settings.isOn("request_stale_latency_check", false) && dropsStale && writes > 0;
+        int writes = Math.max(0, settings.number("request_throttle_max_requests", usual.maxWritesInFlight()));
+        boolean dropsStale = settings.lenientBoolean("request_throttle_drop_stale", true);
+        boolean closesStale = settings.lenientBoolean("request_stale_latency_check", false) && dropsStale && writes > 0;
         int largeBytes = settings.number("largeRequestThreshold", usual.largeBytes());
         int largeBytesInAll = settings.number("largeRequestMaxBytes", (int) usual.largeBytesInAll());
         ThrottleRules rules = new ThrottleRules(

@@ -34,7 +34,7 @@ public record HandshakeLimits(
         int newCost = 1;
         int localCost = 1;
         int returnCost = 1;
-        if (settings.isOn(PREFIX + "weight_enabled", false)) {
+        if (settings.lenientBoolean(PREFIX + "weight_enabled", false)) {
             localCost = settings.atLeast(1, PREFIX + "local_session_weight", 1);
             // Compat: no session costs less than a local session.
             newCost = Math.max(localCost, settings.atLeast(1, PREFIX + "global_session_weight", 3));

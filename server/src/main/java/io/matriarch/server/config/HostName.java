@@ -13,7 +13,7 @@ final class HostName {
      * Returns an error message if {@code host} cannot be a host name or address, or null if it can. Without this check, the server would
      * wait forever for the name to resolve.
      */
-    static @Nullable String faultOf(String host) {
+    static @Nullable String syntaxErrorOf(String host) {
         if (POSSIBLE.matcher(host).matches()) {
             return null;
         }

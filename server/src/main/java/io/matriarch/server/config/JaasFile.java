@@ -1,6 +1,6 @@
 package io.matriarch.server.config;
 
-import io.matriarch.storage.SavedText;
+import io.matriarch.storage.TextFileDecoder;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,7 +38,7 @@ final class JaasFile {
         try {
             entry = find(name);
         } catch (SecurityException e) {
-            complainOfUnread(e);
+            reportUnreadable(e);
             return null;
         }
         if (entry == null) {
@@ -47,7 +47,7 @@ final class JaasFile {
                     "section " + name + " is missing from the JAAS file; start the server with -D" + OPTION
                             + "=FILE, where FILE has that"
                             + " section"
-                            + hintAtMark());
+                            + byteOrderMarkHint());
             return null;
         }
         if (isKerberos(entry)) {
@@ -81,7 +81,7 @@ final class JaasFile {
         }
     }
 
-    void complainOfUnread(SecurityException e) {
+    void reportUnreadable(SecurityException e) {
         settings.add(
                 key,
                 "the JAAS file set by -D" + OPTION + " cannot be read: "
@@ -104,10 +104,10 @@ final class JaasFile {
     }
 
     /** Returns a hint if the file has a byte order mark, which the JVM treats as part of the first section's name. */
-    private String hintAtMark() {
+    private String byteOrderMarkHint() {
         String file = settings.systemProperty(OPTION);
         try {
-            return file != null && SavedText.isMarked(Files.readAllBytes(Path.of(file)))
+            return file != null && TextFileDecoder.isMarked(Files.readAllBytes(Path.of(file)))
                     ? "; " + file + " has a byte order mark or is in UTF-16: save it as UTF-8 without a byte order"
                             + " mark"
                     : "";

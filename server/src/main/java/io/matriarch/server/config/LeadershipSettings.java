@@ -50,7 +50,7 @@ public record LeadershipSettings(HeartbeatConfig heartbeat, Standing standing, E
                     PRIORITY_KEY,
                     "must be from 0 to " + Standing.MAX_PRIORITY + "; a higher value is preferred" + " as leader");
         }
-        return new Standing(isRight ? priority : 0, settings.isTrue(STANDS_KEY, true));
+        return new Standing(isRight ? priority : 0, settings.strictBoolean(STANDS_KEY, true));
     }
 
     /** If only one of the two keys is set, the default of the other is adjusted to keep min at or below max. */

@@ -47,8 +47,9 @@ public record ObserverSettings(int masterPort, ObserverConfig core) {
 
     private static boolean isLogging(Settings settings) {
         // Compat: observer.syncEnabled is the system property for the key syncEnabled. Both names are accepted.
-        boolean isLogging = settings.isOn("observer.syncEnabled", settings.isTrue("syncEnabled", true));
-        if (!isLogging && settings.isTrue("reconfigEnabled", false)) {
+        boolean isLogging =
+                settings.lenientBoolean("observer.syncEnabled", settings.strictBoolean("syncEnabled", true));
+        if (!isLogging && settings.strictBoolean("reconfigEnabled", false)) {
             settings.warn(
                     settings.has("observer.syncEnabled") ? "observer.syncEnabled" : "syncEnabled",
                     "has no effect with reconfigEnabled=true: an observer logs every transaction because it can"

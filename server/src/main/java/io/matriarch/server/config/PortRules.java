@@ -13,8 +13,8 @@ import java.util.Objects;
  */
 final class PortRules {
     private final ConfigValues values;
-    private final Complaints complaints;
-    private final List<Listening> known = new ArrayList<>();
+    private final ConfigErrorSink complaints;
+    private final List<ListenSocket> known = new ArrayList<>();
 
     /**
      * A socket that one of the servers will listen on.
@@ -23,8 +23,8 @@ final class PortRules {
      * @param machine the configured name of the host
      * @param address the listen address, which can be the wildcard address
      */
-    private record Listening(String key, String what, String machine, String address, int port) {
-        boolean clashesWith(Listening other) {
+    private record ListenSocket(String key, String what, String machine, String address, int port) {
+        boolean clashesWith(ListenSocket other) {
             return port == other.port
                     && port != 0
                     && machine.equals(other.machine)
@@ -32,7 +32,7 @@ final class PortRules {
         }
     }
 
-    PortRules(ConfigValues values, Complaints complaints) {
+    PortRules(ConfigValues values, ConfigErrorSink complaints) {
         this.values = values;
         this.complaints = complaints;
     }
@@ -62,7 +62,7 @@ final class PortRules {
                 .findFirst()
                 .orElse("");
         // Even if the address differs from the one in the server line, it belongs to the same machine.
-        add(new Listening(key, what, machine, canonical(address.host()), address.port()));
+        add(new ListenSocket(key, what, machine, canonical(address.host()), address.port()));
     }
 
     private void addMember(MemberConfig member) {
@@ -71,12 +71,12 @@ final class PortRules {
         boolean isOnAll = member.sid().equals(values.self) && values.listensOnAllAddresses;
         for (MemberAddress at : member.addresses()) {
             String address = isOnAll ? "0.0.0.0" : canonical(at.host());
-            add(new Listening(key, "quorum port", canonical(at.host()), address, at.quorumPort()));
-            add(new Listening(key, "election port", canonical(at.host()), address, at.electionPort()));
+            add(new ListenSocket(key, "quorum port", canonical(at.host()), address, at.quorumPort()));
+            add(new ListenSocket(key, "election port", canonical(at.host()), address, at.electionPort()));
         }
         HostPort client = member.client();
         if (client != null) {
-            add(new Listening(key, "client port", machine, canonical(client.host()), client.port()));
+            add(new ListenSocket(key, "client port", machine, canonical(client.host()), client.port()));
         }
     }
 
@@ -86,12 +86,12 @@ final class PortRules {
         if (port > 0 && member.isParticipant() && member.sid().equals(values.self)) {
             String machine = canonical(member.host());
             String address = values.listensOnAllAddresses ? "0.0.0.0" : machine;
-            add(new Listening("observerMasterPort", "observer master port", machine, address, port));
+            add(new ListenSocket("observerMasterPort", "observer master port", machine, address, port));
         }
     }
 
-    private void add(Listening added) {
-        for (Listening other : known) {
+    private void add(ListenSocket added) {
+        for (ListenSocket other : known) {
             if (added.clashesWith(other)) {
                 boolean isSameLine = added.key.equals(other.key);
                 complaints.add(

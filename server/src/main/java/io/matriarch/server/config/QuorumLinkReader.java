@@ -17,7 +17,7 @@ final class QuorumLinkReader {
         values.electionPortBindRetry = settings.number("electionPortBindRetry", values.electionPortBindRetry);
         values.connectTimeoutMillis = settings.number("cnxTimeout", values.connectTimeoutMillis);
         values.openingTimeoutMillis = settings.number("quorumCnxnTimeoutMs", -1);
-        values.listensOnAllAddresses = settings.isTrue("quorumListenOnAllIPs", false);
+        values.listensOnAllAddresses = settings.strictBoolean("quorumListenOnAllIPs", false);
         values.quorumTls = TlsReader.readForServers(settings);
         values.quorumSasl = new QuorumSaslReader(settings).read();
         readAlgorithm();

@@ -20,9 +20,9 @@ final class QuorumSaslReader {
     /** Returns null if SASL is disabled or if the settings are invalid. */
     @Nullable
     QuorumSasl read() {
-        boolean isEnabled = settings.isTrue(ENABLE, false);
-        boolean authenticates = settings.isTrue(PREFIX + "learnerRequireSasl", false);
-        boolean requires = settings.isTrue(PREFIX + "serverRequireSasl", false);
+        boolean isEnabled = settings.strictBoolean(ENABLE, false);
+        boolean authenticates = settings.strictBoolean(PREFIX + "learnerRequireSasl", false);
+        boolean requires = settings.strictBoolean(PREFIX + "serverRequireSasl", false);
         if (!isEnabled) {
             complainIfRequired("learnerRequireSasl", authenticates);
             complainIfRequired("serverRequireSasl", requires);
@@ -52,7 +52,7 @@ final class QuorumSaslReader {
     }
 
     private void complainWithoutDigest() {
-        if (settings.isTrue("fips-mode", false)) {
+        if (settings.strictBoolean("fips-mode", false)) {
             settings.add(
                     ENABLE,
                     "DIGEST-MD5 is not allowed with fips-mode=true; use Kerberos or TLS between servers instead");

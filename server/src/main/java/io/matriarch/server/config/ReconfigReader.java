@@ -16,7 +16,7 @@ final class ReconfigReader {
     }
 
     void read() {
-        values.isReconfigEnabled = settings.isTrue("reconfigEnabled", false);
+        values.isReconfigEnabled = settings.strictBoolean("reconfigEnabled", false);
         values.configFile = settings.file().toAbsolutePath().normalize();
         String digest = settings.textOr(SUPER_DIGEST, "").strip();
         if (!digest.isEmpty()) {

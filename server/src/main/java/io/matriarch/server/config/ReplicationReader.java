@@ -18,7 +18,7 @@ final class ReplicationReader {
     void read() {
         ReplicationConfig usual = ReplicationConfig.DEFAULT;
         ReplicationConfig read = new ReplicationConfig(
-                settings.isOn("digest.enabled", true),
+                settings.lenientBoolean("digest.enabled", true),
                 Math.max(1, settings.number("commitLogCount", usual.windowEntries())),
                 settings.fraction("snapshotSizeFactor", usual.snapshotSizeFactor()),
                 usual.maxTxnBytes(),

@@ -81,8 +81,8 @@ public final class Secrets {
         return ConfigKeys.isSupported(key)
                 || ConfigKeys.isMembership(key)
                 || ConfigKeys.isJvmOption(key)
-                || ApacheKeys.names().contains(key)
-                || (ApacheKeys.meaningOf(key) != null
+                || IgnoredZooKeeperKeys.names().contains(key)
+                || (IgnoredZooKeeperKeys.meaningOf(key) != null
                         && !WITH_SECRETS.matcher(key).find());
     }
 }

@@ -10,7 +10,7 @@ final class SecurityRules {
     private SecurityRules() {}
 
     /** Returns whether ignoring {@code key=value} would admit clients that the setting rejects. */
-    static boolean isDuty(String key, String value) {
+    static boolean restrictsAccess(String key, String value) {
         String text = value.strip().toLowerCase(Locale.ROOT);
         return switch (key) {
             case "enforce.auth.enabled", "sessionRequireClientSASLAuth" -> text.equals("true");

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * Holds the settings of a configuration by key, and the errors and warnings found so far. System properties serve as fallbacks for missing
  * keys. The reader of each group of keys takes its values from here.
  */
-final class Settings implements Complaints {
+final class Settings implements ConfigErrorSink {
     /** Compat: the prefix of the system property that corresponds to a key. */
     static final String PREFIX = "zookeeper.";
 
@@ -93,7 +93,7 @@ final class Settings implements Complaints {
     }
 
     /** Supplies the contents of files that do not exist yet. */
-    void foresee(Map<Path, String> textByFile) {
+    void setPendingFiles(Map<Path, String> textByFile) {
         unwritten = Map.copyOf(textByFile);
     }
 
@@ -112,7 +112,7 @@ final class Settings implements Complaints {
         return keys;
     }
 
-    /** Opens a file, or the content supplied for it by {@link #foresee}. */
+    /** Opens a file, or the content supplied for it by {@link #setPendingFiles}. */
     InputStream open(Path path) throws IOException {
         String text = unwritten.get(path);
         return text == null
@@ -159,7 +159,7 @@ final class Settings implements Complaints {
     }
 
     /** Records that {@code setting} is probably a misspelling of {@code key}. */
-    void addMisspelt(String key, Setting setting) {
+    void addMisspelled(String key, Setting setting) {
         misspelt.put(key, setting);
     }
 
@@ -237,9 +237,10 @@ final class Settings implements Complaints {
         if (value == null || key.isEmpty() || isInFile(key)) {
             return;
         }
-        String meaning = ApacheKeys.meaningOf(key);
-        boolean isSilent =
-                ConfigKeys.isSupported(key) || ConfigKeys.isHarmless(key, value) || ApacheKeys.isForClientsToo(key);
+        String meaning = IgnoredZooKeeperKeys.meaningOf(key);
+        boolean isSilent = ConfigKeys.isSupported(key)
+                || ConfigKeys.isHarmless(key, value)
+                || IgnoredZooKeeperKeys.isForClientsToo(key);
         if (meaning != null && !isSilent) {
             warnings.add(optionText(property, value, "has no effect: " + meaning));
         } else if (meaning == null && !isSilent && !key.contains("log")) {
@@ -310,7 +311,7 @@ final class Settings implements Complaints {
     }
 
     /** Reads true or false, ignoring case, and reports any other value as an error. */
-    boolean isTrue(String key, boolean otherwise) {
+    boolean strictBoolean(String key, boolean otherwise) {
         String text = textOr(key, String.valueOf(otherwise)).toLowerCase(Locale.ROOT);
         if (!text.equals("true") && !text.equals("false")) {
             add(key, "must be true or false" + Setting.remedyFor(text));
@@ -321,7 +322,7 @@ final class Settings implements Complaints {
     /**
      * Reads a lenient boolean. Compat: as in ZooKeeper, any value other than "true" means false. An invalid value only causes a warning.
      */
-    boolean isOn(String key, boolean otherwise) {
+    boolean lenientBoolean(String key, boolean otherwise) {
         String text = textOr(key, String.valueOf(otherwise)).strip().toLowerCase(Locale.ROOT);
         if (!text.equals("true") && !text.equals("false")) {
             warn(key, "is treated as false, like any value other than true in ZooKeeper; use true or false");

@@ -21,7 +21,7 @@ final class StorageReader {
     }
 
     void read() {
-        DirectoryName name = new DirectoryName(settings);
+        PathSettingReader name = new PathSettingReader(settings);
         values.dataDir = name.read("dataDir");
         values.isDataDirRefused = values.dataDir == null && !settings.problems().isEmpty();
         values.dataLogDir = name.read("dataLogDir");
@@ -34,11 +34,11 @@ final class StorageReader {
                 1L * KILO * settings.number("snapSizeLimitInKb", (int) (standard.maxBytesBetweenSnapshots() / KILO)),
                 readCompression(),
                 readSlowForceMillis(),
-                settings.isOn("db.autocreate", true),
-                settings.isOn("snapshot.trust.empty", false),
+                settings.lenientBoolean("db.autocreate", true),
+                settings.lenientBoolean("snapshot.trust.empty", false),
                 readRetained(),
                 settings.number("autopurge.purgeInterval", 0));
-        if (!settings.isOn("datadir.autocreate", true)) {
+        if (!settings.lenientBoolean("datadir.autocreate", true)) {
             requireVersioned("dataDir", values.dataDir);
             requireVersioned("dataLogDir", values.dataLogDir);
         }

@@ -1,7 +1,7 @@
 package io.matriarch.server.config;
 
 import io.matriarch.server.config.QuorumTls.Use;
-import io.matriarch.storage.SavedText;
+import io.matriarch.storage.TextFileDecoder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,9 +27,9 @@ final class TlsReader {
 
     /** Reads the settings for TLS between servers. Returns null if sslQuorum and portUnification are off, or if a store is invalid. */
     static @Nullable QuorumTls readForServers(Settings settings) {
-        boolean isSpoken = settings.isTrue("sslQuorum", false);
-        boolean isUnified = settings.isTrue("portUnification", false);
-        boolean isReloaded = settings.isTrue("sslQuorumReloadCertFiles", false);
+        boolean isSpoken = settings.strictBoolean("sslQuorum", false);
+        boolean isUnified = settings.strictBoolean("portUnification", false);
+        boolean isReloaded = settings.strictBoolean("sslQuorumReloadCertFiles", false);
         return isSpoken || isUnified
                 ? new TlsReader(settings, Use.SERVERS).read(isSpoken, isUnified, isReloaded)
                 : null;
@@ -51,10 +51,10 @@ final class TlsReader {
         }
         // Compat: host name verification is on by default for servers, whose hosts are known, and off for clients.
         boolean areHostsKnown = use == Use.SERVERS;
-        boolean verifiesServers = settings.isTrue(use.key("hostnameVerification"), true);
+        boolean verifiesServers = settings.strictBoolean(use.key("hostnameVerification"), true);
         boolean verifiesClients =
-                settings.isTrue(use.key("clientHostnameVerification"), areHostsKnown) && verifiesServers;
-        boolean allowsReverseLookup = settings.isTrue(use.key("allowReverseDnsLookup"), areHostsKnown);
+                settings.strictBoolean(use.key("clientHostnameVerification"), areHostsKnown) && verifiesServers;
+        boolean allowsReverseLookup = settings.strictBoolean(use.key("allowReverseDnsLookup"), areHostsKnown);
         if (keys == null || trusted == null) {
             return null;
         }
@@ -77,8 +77,8 @@ final class TlsReader {
 
     /** Compat: OCSP falls back to CRLs if the responder is unreachable, whether or not crl is set. */
     private QuorumTls.Revocation revocation() {
-        boolean byList = settings.isTrue(use.key("crl"), false);
-        boolean byAnswer = settings.isTrue(use.key("ocsp"), false);
+        boolean byList = settings.strictBoolean(use.key("crl"), false);
+        boolean byAnswer = settings.strictBoolean(use.key("ocsp"), false);
         if (byAnswer) {
             return QuorumTls.Revocation.OCSP;
         }
@@ -175,7 +175,7 @@ final class TlsReader {
             return settings.textOr(use.key(which + ".password"), "");
         }
         try {
-            String text = SavedText.decode(Files.readAllBytes(Path.of(path)), StandardCharsets.UTF_8);
+            String text = TextFileDecoder.decode(Files.readAllBytes(Path.of(path)), StandardCharsets.UTF_8);
             return text.endsWith("\n") ? text.substring(0, text.length() - 1).replaceAll("\r$", "") : text;
         } catch (IOException | InvalidPathException e) {
             // Omit the exception's message, which quotes the path. The value could be a password entered by mistake.

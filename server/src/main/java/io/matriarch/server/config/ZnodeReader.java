@@ -27,8 +27,8 @@ final class ZnodeReader {
     void read() {
         values.znodes = ZnodeConfig.DEFAULT
                 .withAclChecks(aclChecks())
-                .withTtl(settings.isOn(TTL, false))
-                .withQuotas(settings.isOn("enforceQuota", false))
+                .withTtl(settings.lenientBoolean(TTL, false))
+                .withQuotas(settings.lenientBoolean("enforceQuota", false))
                 .withRemoval(removal());
         values.memory = MemoryBudget.of(values.memory.heapBytes(), treePercent());
         boolean isTooHigh =

@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
 public final class DatagramPort implements ElectionTransport {
     private static final int FIRST_BIND_PAUSE_MILLIS = 1000;
     /** How long to wait before a server is reported as unresponsive. A running server responds immediately. */
-    private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
+    private static final long RESPONSE_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
 
     private static final Logger LOG = LoggerFactory.getLogger(DatagramPort.class);
 
@@ -119,7 +119,7 @@ public final class DatagramPort implements ElectionTransport {
 
     @Override
     public @Nullable Notification wordOf(Bytes datagram) {
-        return DatagramWords.of(algorithm, datagram);
+        return DatagramVotes.of(algorithm, datagram);
     }
 
     @Override
@@ -142,7 +142,7 @@ public final class DatagramPort implements ElectionTransport {
         long now = System.nanoTime();
         long since = owingNanos.computeIfAbsent(to, sid -> now);
         HostPort address = addresses.configured(to);
-        if (now - since > PATIENCE_NANOS && address != null) {
+        if (now - since > RESPONSE_TIMEOUT_NANOS && address != null) {
             contacts.with(to)
                     .failed(address, new Obstacle(Obstacle.Kind.NO_ANSWER, address + " does not answer over UDP"));
         }

@@ -93,7 +93,7 @@ final class ElectionChannel extends ChannelInboundHandlerAdapter {
                 decode();
             }
         } catch (MalformedException e) {
-            port.tellClosed(context.channel(), e);
+            port.logMalformedInput(context.channel(), e);
             end();
         } finally {
             ReferenceCountUtil.release(message);

@@ -3,8 +3,8 @@ package io.matriarch.server.election;
 import io.matriarch.core.port.Event;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.HostPort;
+import io.matriarch.wire.election.InitialMessage;
 import io.matriarch.wire.election.Notification;
-import io.matriarch.wire.election.Opening;
 import io.matriarch.wire.election.RepairMessage;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -35,14 +35,14 @@ final class ElectionLinks {
 
     /**
      * While looking, this server reconnects if it has sent a notification and received nothing for this long. After a partition, TCP may
-     * not retransmit for minutes (1.3). The timeout doubles up to {@link #MAX_PATIENCE_MILLIS}, because a ZooKeeper peer that is looking in
+     * not retransmit for minutes (1.3). The timeout doubles up to {@link #MAX_IDLE_TIMEOUT_MILLIS}, because a ZooKeeper peer that is looking in
      * the same round does not respond.
      */
-    static final int MIN_PATIENCE_MILLIS = 3000;
+    static final int MIN_IDLE_TIMEOUT_MILLIS = 3000;
 
-    static final int MAX_PATIENCE_MILLIS = 30_000;
+    static final int MAX_IDLE_TIMEOUT_MILLIS = 30_000;
     /** The idle timeout for a server that is not in the configuration. */
-    static final int STRANGER_PATIENCE_MILLIS = 120_000;
+    static final int NON_MEMBER_TIMEOUT_MILLIS = 120_000;
 
     private static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -86,10 +86,10 @@ final class ElectionLinks {
         for (PeerLink peer : peers.all()) {
             if (!peer.isConnectedOrDialling() && hasReasonToDial(peer)) {
                 deadline = Math.min(deadline, peer.nextDialNanos);
-            } else if (isAwaitingWord(peer)) {
-                deadline = Math.min(deadline, endOfPatienceNanos(peer));
+            } else if (isAwaitingNotification(peer)) {
+                deadline = Math.min(deadline, idleDeadlineNanos(peer));
             } else if (peer.live != PeerLink.NONE && !peer.isMember()) {
-                deadline = Math.min(deadline, endOfStrangerNanos(peer));
+                deadline = Math.min(deadline, nonMemberDeadlineNanos(peer));
             }
         }
         if (unopened > 0) {
@@ -146,34 +146,34 @@ final class ElectionLinks {
             }
         }
         for (PeerLink peer : List.copyOf(peers.all())) {
-            if (peer.live != PeerLink.NONE && !peer.isMember() && now - endOfStrangerNanos(peer) >= 0) {
+            if (peer.live != PeerLink.NONE && !peer.isMember() && now - nonMemberDeadlineNanos(peer) >= 0) {
                 drop(required(peer.live), "a server outside the configuration, idle for too long");
                 endUse(peer);
                 peer.pending = null;
-                peers.forgetIfIdleStranger(peer);
+                peers.removeIfIdleNonMember(peer);
                 continue;
             }
-            if (isAwaitingWord(peer) && now - endOfPatienceNanos(peer) >= 0) {
-                drop(required(peer.live), "silent for " + peer.patienceMillis + " ms during an election");
+            if (isAwaitingNotification(peer) && now - idleDeadlineNanos(peer) >= 0) {
+                drop(required(peer.live), "silent for " + peer.timeoutMillis + " ms during an election");
                 endUse(peer);
-                peer.patienceMillis = Math.min(2 * peer.patienceMillis, MAX_PATIENCE_MILLIS);
+                peer.timeoutMillis = Math.min(2 * peer.timeoutMillis, MAX_IDLE_TIMEOUT_MILLIS);
                 peer.nextDialNanos = now;
             }
             dialIfDue(now, peer);
         }
     }
 
-    private boolean isAwaitingWord(PeerLink peer) {
+    private boolean isAwaitingNotification(PeerLink peer) {
         return isLooking && peer.isMember() && peer.live != PeerLink.NONE && peer.last != null;
     }
 
-    private static long endOfStrangerNanos(PeerLink peer) {
-        return peer.heardNanos + STRANGER_PATIENCE_MILLIS * NANOS_PER_MILLI;
+    private static long nonMemberDeadlineNanos(PeerLink peer) {
+        return peer.heardNanos + NON_MEMBER_TIMEOUT_MILLIS * NANOS_PER_MILLI;
     }
 
-    private long endOfPatienceNanos(PeerLink peer) {
+    private long idleDeadlineNanos(PeerLink peer) {
         long since = peer.heardNanos - lookingSinceNanos > 0 ? peer.heardNanos : lookingSinceNanos;
-        return since + peer.patienceMillis * NANOS_PER_MILLI;
+        return since + peer.timeoutMillis * NANOS_PER_MILLI;
     }
 
     /**
@@ -194,7 +194,7 @@ final class ElectionLinks {
     }
 
     /** Handles the completed handshake of an inbound connection (1.3). */
-    void opened(long now, long id, Opening opening) {
+    void opened(long now, long id, InitialMessage opening) {
         Connection connection = connections.get(id);
         if (connection == null || connection.peer != null) {
             return;
@@ -207,7 +207,7 @@ final class ElectionLinks {
         if (sid.value() == Long.MAX_VALUE) {
             sid = new ServerId(--lastAnonymous);
         }
-        PeerLink peer = peers.memberOrStranger(now, sid, connection.origin);
+        PeerLink peer = peers.getOrAdd(now, sid, connection.origin);
         if (peer == null) {
             drop(connection, "too many servers outside the configuration");
         } else if (sid.compareTo(self) > 0) {
@@ -247,7 +247,7 @@ final class ElectionLinks {
         if (isRefused && peer.isMember()) {
             commands.add(new LinkCommand.Report(new Event.PeerRefused(peer.sid)));
         }
-        peers.forgetIfIdleStranger(peer);
+        peers.removeIfIdleNonMember(peer);
     }
 
     /** Handles a valid notification. */
@@ -256,7 +256,7 @@ final class ElectionLinks {
         if (connection != null && connection.peer != null) {
             connection.hasSpoken = true;
             connection.peer.heardNanos = now;
-            connection.peer.patienceMillis = MIN_PATIENCE_MILLIS;
+            connection.peer.timeoutMillis = MIN_IDLE_TIMEOUT_MILLIS;
             commands.add(new LinkCommand.Report(new Event.NotificationReceived(connection.peer.sid, notification)));
         }
     }
@@ -305,7 +305,7 @@ final class ElectionLinks {
                 backOff(now, peer);
             }
             dialIfDue(now, peer);
-            peers.forgetIfIdleStranger(peer);
+            peers.removeIfIdleNonMember(peer);
         }
     }
 
@@ -335,7 +335,7 @@ final class ElectionLinks {
         peer.owesCall = !addresses.isEmpty() || peer.isMember();
         peer.nextDialNanos = now;
         dialIfDue(now, peer);
-        peers.forgetIfIdleStranger(peer);
+        peers.removeIfIdleNonMember(peer);
     }
 
     private void beginUse(long now, Connection connection, PeerLink peer) {

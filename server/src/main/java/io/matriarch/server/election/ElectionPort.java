@@ -19,8 +19,8 @@ import io.matriarch.server.link.Transport;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.HostPort;
+import io.matriarch.wire.election.InitialMessage;
 import io.matriarch.wire.election.Notification;
-import io.matriarch.wire.election.Opening;
 import io.matriarch.wire.election.RepairMessage;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -57,14 +57,14 @@ public final class ElectionPort implements ElectionTransport {
     private final Map<Long, Channel> entering = new HashMap<>();
 
     private final Contacts contacts = new Contacts();
-    private final Namesakes namesakes = new Namesakes();
+    private final DuplicateIdDetector namesakes = new DuplicateIdDetector();
     private final RepeatedWarnings warnings;
     /** For each outbound connection, records the diagnosis if it closes before its first notification. */
     private final Map<Long, Runnable> unheard = new HashMap<>();
 
     private final PeerGates gates;
     private final Listeners listeners;
-    private Opening ownOpening;
+    private InitialMessage ownOpening;
     private @Nullable ScheduledFuture<?> alarm;
     private long alarmNanos = Long.MAX_VALUE;
     private boolean isPerforming;
@@ -119,9 +119,9 @@ public final class ElectionPort implements ElectionTransport {
         book.onChange(this::membersChanged);
     }
 
-    private static Opening ownOpening(AddressBook book) {
+    private static InitialMessage ownOpening(AddressBook book) {
         MemberConfig own = book.own();
-        return new Opening(book.self(), own == null ? List.of() : own.electionAddresses());
+        return new InitialMessage(book.self(), own == null ? List.of() : own.electionAddresses());
     }
 
     private static Map<ServerId, List<HostPort>> electionAddresses(AddressBook book) {
@@ -200,12 +200,12 @@ public final class ElectionPort implements ElectionTransport {
                 perform();
             }
         });
-        Runnable speaksTls = () -> turnAway(
+        Runnable speaksTls = () -> recordRejection(
                 origin,
                 "the server at " + origin
                         + " uses TLS, but this server uses plaintext; set sslQuorum to the same value on both");
-        Consumer<String> noTls = why -> turnAway(origin, why);
-        Consumer<String> noSasl = why -> turnAway(origin, "no SASL with the server at " + origin + ": " + why);
+        Consumer<String> noTls = why -> recordRejection(origin, why);
+        Consumer<String> noSasl = why -> recordRejection(origin, "no SASL with the server at " + origin + ": " + why);
         gates.tls()
                 .accepted(
                         channel,
@@ -221,21 +221,22 @@ public final class ElectionPort implements ElectionTransport {
                                                                         () -> opened(id, channel, origin, opening),
                                                                         noSasl)),
                                                 speaksTls,
-                                                cause -> tellClosed(channel, cause))),
+                                                cause -> logMalformedInput(channel, cause))),
                                 noTls));
         perform();
     }
 
-    private void opened(long id, Channel channel, String origin, Opening opening) {
+    private void opened(long id, Channel channel, String origin, InitialMessage opening) {
         ServerId sid = opening.sid();
         if (sid.equals(book.self())) {
-            turnAway(
+            recordRejection(
                     origin,
                     "the server at " + origin + " has the same id as this server, " + sid
                             + "; give each server a unique id in dataDir/myid");
         } else if (book.member(sid) != null) {
             contacts.with(sid).claims(opening.addresses());
-            String twice = namesakes.called(System.nanoTime(), sid, new Namesakes.Origin(origin, opening.addresses()));
+            String twice = namesakes.called(
+                    System.nanoTime(), sid, new DuplicateIdDetector.Origin(origin, opening.addresses()));
             if (twice != null) {
                 warnings.warn(twice);
             }
@@ -246,7 +247,7 @@ public final class ElectionPort implements ElectionTransport {
     }
 
     /** Logs that {@code channel} is being closed because of malformed input. */
-    void tellClosed(Channel channel, Throwable cause) {
+    void logMalformedInput(Channel channel, Throwable cause) {
         Throwable reason = cause instanceof DecoderException && cause.getCause() != null ? cause.getCause() : cause;
         LOG.debug(
                 "server {} closes the connection from {} to its election port: {}",
@@ -259,7 +260,7 @@ public final class ElectionPort implements ElectionTransport {
         return book.self();
     }
 
-    private void turnAway(String origin, String why) {
+    private void recordRejection(String origin, String why) {
         contacts.turnedAway(System.nanoTime(), origin, why);
     }
 
@@ -443,11 +444,11 @@ public final class ElectionPort implements ElectionTransport {
         alarmNanos = deadline;
         if (deadline != Long.MAX_VALUE) {
             long wait = Math.max(0, deadline - System.nanoTime());
-            alarm = transport.loop().schedule(this::ring, wait, TimeUnit.NANOSECONDS);
+            alarm = transport.loop().schedule(this::onTimer, wait, TimeUnit.NANOSECONDS);
         }
     }
 
-    private void ring() {
+    private void onTimer() {
         alarm = null;
         alarmNanos = Long.MAX_VALUE;
         if (!isClosed) {

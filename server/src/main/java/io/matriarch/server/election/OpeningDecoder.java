@@ -2,7 +2,7 @@ package io.matriarch.server.election;
 
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.JuteReader;
-import io.matriarch.wire.election.Opening;
+import io.matriarch.wire.election.InitialMessage;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelHandlerContext;
@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 final class OpeningDecoder extends ByteToMessageDecoder {
     private static final int TLS_HEADER_BYTES = 5;
 
-    private final Consumer<Opening> opened;
+    private final Consumer<InitialMessage> opened;
     private final Runnable speaksTls;
     private final Consumer<Throwable> failed;
 
@@ -26,7 +26,7 @@ final class OpeningDecoder extends ByteToMessageDecoder {
      * @param speaksTls called instead if a TLS handshake arrives on a plaintext port; the connection is then closed
      * @param failed called on malformed input; the connection is then closed
      */
-    OpeningDecoder(Consumer<Opening> opened, Runnable speaksTls, Consumer<Throwable> failed) {
+    OpeningDecoder(Consumer<InitialMessage> opened, Runnable speaksTls, Consumer<Throwable> failed) {
         this.opened = opened;
         this.speaksTls = speaksTls;
         this.failed = failed;
@@ -45,7 +45,7 @@ final class OpeningDecoder extends ByteToMessageDecoder {
             return;
         }
         JuteReader reader = new JuteReader(Bytes.wrap(ByteBufUtil.getBytes(in)));
-        Opening opening = Opening.tryDecode(reader);
+        InitialMessage opening = InitialMessage.tryDecode(reader);
         if (opening != null) {
             in.skipBytes(reader.position());
             opened.accept(opening);

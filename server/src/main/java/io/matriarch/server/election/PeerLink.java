@@ -39,7 +39,7 @@ final class PeerLink {
     /** When the live connection was established or last received a message. */
     long heardNanos;
     /** The idle timeout of the live connection while this server is looking. It doubles after each timeout. */
-    int patienceMillis = ElectionLinks.MIN_PATIENCE_MILLIS;
+    int timeoutMillis = ElectionLinks.MIN_IDLE_TIMEOUT_MILLIS;
     /** The earliest time for the next connection attempt. */
     long nextDialNanos;
 

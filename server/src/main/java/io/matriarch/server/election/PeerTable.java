@@ -39,7 +39,7 @@ final class PeerTable {
                 peer.configured = List.of();
                 peer.origin = "";
                 peer.pending = null;
-                forgetIfIdleStranger(peer);
+                removeIfIdleNonMember(peer);
             }
         }
         members.forEach((sid, addresses) -> {
@@ -57,7 +57,7 @@ final class PeerTable {
 
     /** Returns the peer with this id, adding a non-member if necessary. Returns null if there are too many non-members. */
     @Nullable
-    PeerLink memberOrStranger(long now, ServerId sid, String origin) {
+    PeerLink getOrAdd(long now, ServerId sid, String origin) {
         PeerLink known = peers.get(sid);
         if (known != null) {
             return known;
@@ -77,7 +77,7 @@ final class PeerTable {
         return stranger;
     }
 
-    void forgetIfIdleStranger(PeerLink peer) {
+    void removeIfIdleNonMember(PeerLink peer) {
         if (!peer.isMember() && !peer.isConnectedOrDialling() && !peer.owesCall) {
             peers.remove(peer.sid);
         }

@@ -33,13 +33,13 @@ public final class ChangeHistory {
     private static final Logger LOG = LoggerFactory.getLogger(ChangeHistory.class);
 
     private final PastLog log;
-    private final PastAccess access;
+    private final AclHistory access;
     private volatile String lastWarning = "";
 
     /** Creates a reader for the files that {@code options} locate. */
     public ChangeHistory(FileSystem files, StorageOptions options) {
         this.log = new PastLog(files, options);
-        this.access = new PastAccess(files, log);
+        this.access = new AclHistory(files, log);
     }
 
     /**
@@ -103,7 +103,7 @@ public final class ChangeHistory {
         }
         Map<String, List<Acl>> older = Map.of();
         if (!recorder.unknown.isEmpty()) {
-            PastAccess.Lists lists = access.at(from.after(), start, upTo, recorder.unknown);
+            AclHistory.Lists lists = access.at(from.after(), start, upTo, recorder.unknown);
             if (lists.start() != null) {
                 return Page.tooLate(from, lists.start());
             }
@@ -146,7 +146,7 @@ public final class ChangeHistory {
     }
 
     /** Collects changes until a page is full. */
-    private static final class Recorder implements Changes.Taker {
+    private static final class Recorder implements Changes.Visitor {
         private final String path;
         private final String below;
         private final List<Found> found = new ArrayList<>();
@@ -170,7 +170,7 @@ public final class ChangeHistory {
                 return false;
             }
             last = entry.zxid();
-            if (!Changes.tell(Txn.decode(entry.payload()), this)) {
+            if (!Changes.visit(Txn.decode(entry.payload()), this)) {
                 untold = last;
             }
             return untold == null;
@@ -179,7 +179,7 @@ public final class ChangeHistory {
         @Override
         public void created(String at, List<Acl> acl) {
             if (isWanted(at)) {
-                permitted(at, acl);
+                aclSet(at, acl);
                 add(Change.Kind.CREATED, at);
             }
         }
@@ -199,7 +199,7 @@ public final class ChangeHistory {
         }
 
         @Override
-        public void permitted(String at, List<Acl> acl) {
+        public void aclSet(String at, List<Acl> acl) {
             if (isWanted(at)) {
                 lists.put(at, acl);
                 chars += at.length()

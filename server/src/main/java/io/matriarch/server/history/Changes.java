@@ -19,7 +19,7 @@ final class Changes {
     private Changes() {}
 
     /** Receives the changes in transaction order. */
-    interface Taker {
+    interface Visitor {
         void created(String path, List<Acl> acl);
 
         /** The znode's data was set. */
@@ -28,7 +28,7 @@ final class Changes {
         void deleted(String path);
 
         /** The znode's ACL was set. */
-        void permitted(String path, List<Acl> acl);
+        void aclSet(String path, List<Acl> acl);
     }
 
     /**
@@ -36,11 +36,11 @@ final class Changes {
      *
      * @return false if the transaction does not list its changes, as in a closeSession from a ZooKeeper 3.5 leader
      */
-    static boolean tell(Txn txn, Taker taker) {
-        return tell(txn.body(), taker);
+    static boolean visit(Txn txn, Visitor taker) {
+        return visit(txn.body(), taker);
     }
 
-    private static boolean tell(TxnBody body, Taker taker) {
+    private static boolean visit(TxnBody body, Visitor taker) {
         if (body instanceof CreateTxn t) {
             taker.created(t.path(), t.acl());
         } else if (body instanceof CreateContainerTxn t) {
@@ -52,7 +52,7 @@ final class Changes {
         } else if (body instanceof DeleteTxn t) {
             taker.deleted(t.path());
         } else if (body instanceof SetAclTxn t) {
-            taker.permitted(t.path(), t.acl());
+            taker.aclSet(t.path(), t.acl());
         } else if (body instanceof CloseSessionTxn t) {
             List<String> paths = t.paths();
             if (paths == null) {
@@ -61,7 +61,7 @@ final class Changes {
             paths.forEach(taker::deleted);
         } else if (body instanceof MultiTxn multi && !multi.isFailed()) {
             for (SubTxn part : multi.parts()) {
-                tell(part.body(), taker);
+                visit(part.body(), taker);
             }
         }
         return true;

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * the writes. Stops at the {@link DiskReserve}, and deletes the file after any failure.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // every failure is reported through the returned future
-final class BodyToFile implements BodyTaker {
+final class BodyToFile implements BodyConsumer {
     private static final Logger LOG = LoggerFactory.getLogger(BodyToFile.class);
 
     private final Channel channel;
@@ -52,7 +52,7 @@ final class BodyToFile implements BodyTaker {
     }
 
     @Override
-    public boolean isHungry() {
+    public boolean needsInput() {
         return !isWriting && !isLastTaken && !hasFailed;
     }
 
@@ -70,7 +70,7 @@ final class BodyToFile implements BodyTaker {
     private void writeNext() {
         HttpContent part = isWriting ? null : waiting.poll();
         if (part == null) {
-            channel.config().setAutoRead(isHungry());
+            channel.config().setAutoRead(needsInput());
             return;
         }
         isWriting = true;
@@ -124,7 +124,7 @@ final class BodyToFile implements BodyTaker {
     /** Fails the upload if the client disconnected before the end of the body. */
     @Override
     public void ended() {
-        if (isHungry() && !channel.isActive()) {
+        if (needsInput() && !channel.isActive()) {
             end(new EOFException("the client disconnected before the end of the request body"));
         }
     }

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
  * Collects the body of a request, within a limit of its own and the budget of all requests. A body with a declared length is accepted
  * or rejected before any of it is read. A chunked body is charged as it arrives.
  */
-final class BodyToMemory implements BodyTaker {
+final class BodyToMemory implements BodyConsumer {
     private final int maxBytes;
     private final int expansion;
     private final RequestBudget.Reservation reservation;
@@ -38,7 +38,7 @@ final class BodyToMemory implements BodyTaker {
     }
 
     @Override
-    public boolean isHungry() {
+    public boolean needsInput() {
         return !whole.isDone();
     }
 

@@ -83,7 +83,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     private Phase phase = Phase.WAITING;
     /** Consumes the body of the current request, if the handler has requested it. */
-    private @Nullable BodyTaker body;
+    private @Nullable BodyConsumer body;
 
     private HttpConnection(HttpServer owner, Channel channel, HttpHandler handler) {
         this.owner = owner;
@@ -118,11 +118,11 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         received.add(message);
-        takeUp();
+        processInput();
     }
 
     /** Processes queued input until a request is in progress. */
-    private void takeUp() {
+    private void processInput() {
         while (phase == Phase.WAITING && !received.isEmpty()) {
             Object message = received.remove();
             if (message instanceof io.netty.handler.codec.http.HttpRequest head) {
@@ -131,23 +131,23 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             // Any other message is the empty last part of a completed request.
             ReferenceCountUtil.release(message);
         }
-        BodyTaker taker = phase == Phase.ANSWERING ? body : null;
+        BodyConsumer taker = phase == Phase.ANSWERING ? body : null;
         while (taker != null && received.peek() instanceof HttpContent part) {
             received.remove();
             owner.used(this);
             taker.take(part);
         }
-        boolean isDeaf = phase == Phase.CLOSING || phase == Phase.STREAMING;
-        if (isDeaf) {
+        boolean isDiscardingInput = phase == Phase.CLOSING || phase == Phase.STREAMING;
+        if (isDiscardingInput) {
             received.clear();
         }
-        boolean isWanted = taker != null && taker.isHungry();
+        boolean isWanted = taker != null && taker.needsInput();
         if (received.hasOverflowed() && (phase == Phase.WAITING || isWanted)) {
             // The rest was dropped. A client that pipelines must be ready to repeat it (RFC 9112, 9.3.2).
             sent(true, Next.REST_OF_BODY);
             return;
         }
-        channel.config().setAutoRead(phase == Phase.WAITING || isDeaf || isWanted);
+        channel.config().setAutoRead(phase == Phase.WAITING || isDiscardingInput || isWanted);
     }
 
     private HttpRequest.Body bodyAfter(
@@ -163,12 +163,12 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             public CompletableFuture<Bytes> toMemory(int maxBytes, int expansion) {
                 BodyToMemory taker =
                         new BodyToMemory(HttpUtil.getContentLength(head, 0L), maxBytes, expansion, reservation);
-                return taker.isHungry() ? handOver(taker, BodyToMemory::whole, isAsked) : taker.whole();
+                return taker.needsInput() ? handOver(taker, BodyToMemory::whole, isAsked) : taker.whole();
             }
         };
     }
 
-    private <B extends BodyTaker, T> CompletableFuture<T> handOver(
+    private <B extends BodyConsumer, T> CompletableFuture<T> handOver(
             B taker, Function<B, CompletableFuture<T>> result, boolean isAsked) {
         return CompletableFuture.supplyAsync(
                         () -> {
@@ -177,7 +177,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
                                 channel.writeAndFlush(new DefaultFullHttpResponse(
                                         HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE, Unpooled.EMPTY_BUFFER));
                             }
-                            takeUp();
+                            processInput();
                             if (!channel.isActive()) {
                                 taker.ended();
                             }
@@ -316,7 +316,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             throw new UncheckedIOException(e);
         }
         channel.write(head);
-        new FileAnswer(channel, output, file, () -> owner.used(this), isSuccess -> sent(isSuccess, next)).sendNext();
+        new FileResponse(channel, output, file, () -> owner.used(this), isSuccess -> sent(isSuccess, next)).sendNext();
     }
 
     private void rejectResponse(Next next, boolean mayReject) {
@@ -334,8 +334,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         HttpUtil.setTransferEncodingChunked(head, true);
         channel.writeAndFlush(head);
         phase = Phase.STREAMING;
-        takeUp();
-        stream.accept(new LiveAnswer(channel, output, () -> owner.used(this)));
+        processInput();
+        stream.accept(new StreamingResponse(channel, output, () -> owner.used(this)));
     }
 
     private static HttpResponseStatus statusOf(HttpAnswer answer) {
@@ -361,13 +361,13 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         } else if (next == Next.REQUEST) {
             phase = Phase.WAITING;
             owner.used(this);
-            takeUp();
+            processInput();
         } else {
             phase = Phase.CLOSING;
             if (channel instanceof DuplexChannel plain && channel.pipeline().get(SslHandler.class) == null) {
                 plain.shutdownOutput();
             }
-            takeUp();
+            processInput();
             channel.eventLoop().schedule(this::close, LINGER_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
@@ -375,7 +375,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         // A client that is waiting for the server's response is not idle.
-        boolean isOurTurn = phase == Phase.ANSWERING && (body == null || !body.isHungry());
+        boolean isOurTurn = phase == Phase.ANSWERING && (body == null || !body.needsInput());
         if (event instanceof IdleStateEvent && !isOurTurn) {
             context.close();
         }

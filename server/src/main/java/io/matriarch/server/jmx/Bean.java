@@ -18,31 +18,31 @@ import org.jspecify.annotations.Nullable;
 final class Bean implements DynamicMBean {
     static final String TEXT = "java.lang.String";
 
-    private final Map<String, Told> attributes = new LinkedHashMap<>();
-    private final Map<String, Told> operations = new LinkedHashMap<>();
+    private final Map<String, Accessor> attributes = new LinkedHashMap<>();
+    private final Map<String, Accessor> operations = new LinkedHashMap<>();
 
     /**
      * An attribute or operation.
      *
      * @param type the Java type name: int, long, double, boolean, void, or {@link #TEXT}
      */
-    private record Told(String type, Supplier<? extends @Nullable Object> value) {}
+    private record Accessor(String type, Supplier<? extends @Nullable Object> value) {}
 
     /** Adds an attribute. While its value is null, the attribute is reported as not found. */
-    Bean tells(String name, String type, Supplier<? extends @Nullable Object> value) {
-        attributes.put(name, new Told(type, value));
+    Bean attribute(String name, String type, Supplier<? extends @Nullable Object> value) {
+        attributes.put(name, new Accessor(type, value));
         return this;
     }
 
     /** Adds an operation without parameters. */
-    Bean does(String name, String type, Supplier<? extends @Nullable Object> action) {
-        operations.put(name, new Told(type, action));
+    Bean operation(String name, String type, Supplier<? extends @Nullable Object> action) {
+        operations.put(name, new Accessor(type, action));
         return this;
     }
 
     @Override
     public Object getAttribute(String name) throws AttributeNotFoundException {
-        Told attribute = attributes.get(name);
+        Accessor attribute = attributes.get(name);
         Object value = attribute == null ? null : attribute.value.get();
         if (value == null) {
             throw new AttributeNotFoundException(
@@ -55,7 +55,7 @@ final class Bean implements DynamicMBean {
     public AttributeList getAttributes(String[] names) {
         AttributeList values = new AttributeList();
         for (String name : names) {
-            Told attribute = attributes.get(name);
+            Accessor attribute = attributes.get(name);
             Object value = attribute == null ? null : attribute.value.get();
             if (value != null) {
                 values.add(new Attribute(name, value));
@@ -78,7 +78,7 @@ final class Bean implements DynamicMBean {
     @Override
     public @Nullable Object invoke(String name, Object @Nullable [] parameters, String @Nullable [] signature)
             throws ReflectionException {
-        Told operation = operations.get(name);
+        Accessor operation = operations.get(name);
         if (operation == null) {
             throw new ReflectionException(new NoSuchMethodException(name), "no such attribute or operation: " + name);
         }

@@ -24,13 +24,13 @@ final class RoleBeans {
 
     private final AskedServer server;
     private final ServerConfig config;
-    private final Sight sight;
+    private final ServerStateCache sight;
     private final Instant started = Instant.now();
 
     RoleBeans(AskedServer server) {
         this.server = server;
         this.config = server.config();
-        this.sight = new Sight(server);
+        this.sight = new ServerStateCache(server);
     }
 
     /** Compat: the format of {@code java.util.Date.toString()}. */
@@ -44,54 +44,57 @@ final class RoleBeans {
     /** Builds {@code name0=ReplicatedServer_id1}. */
     Bean replicated(String name) {
         return new Bean()
-                .tells("Name", TEXT, () -> name)
-                .tells("QuorumSize", "int", () -> asInt("quorum_size"))
-                .tells("InitLimit", "int", config::initLimit)
-                .tells("SyncLimit", "int", config::syncLimit)
-                .tells("SslQuorum", "boolean", () -> config.quorumTls().isPresent())
-                .tells("PortUnification", "boolean", () -> config.quorumTls()
+                .attribute("Name", TEXT, () -> name)
+                .attribute("QuorumSize", "int", () -> asInt("quorum_size"))
+                .attribute("InitLimit", "int", config::initLimit)
+                .attribute("SyncLimit", "int", config::syncLimit)
+                .attribute("SslQuorum", "boolean", () -> config.quorumTls().isPresent())
+                .attribute("PortUnification", "boolean", () -> config.quorumTls()
                         .map(QuorumTls::isUnified)
                         .orElse(false))
-                .tells("ObserverElectionDelayMS", "long", () ->
+                .attribute("ObserverElectionDelayMS", "long", () ->
                         (long) config.observers().core().electionDelayMillis())
-                .tells("DigestEnabled", "boolean", () -> config.replication().isDigesting());
+                .attribute(
+                        "DigestEnabled", "boolean", () -> config.replication().isDigesting());
     }
 
     /** Builds the {@code name1=replica.N} bean for this server. */
     Bean own(String name) {
         Bean bean = member(name, config.self().value());
         clients(bean);
-        return bean.tells(
+        return bean.attribute(
                         "State",
                         TEXT,
                         () -> status(status -> status.role().name().toLowerCase(Locale.ROOT)))
-                .tells("InitLimit", "int", config::initLimit)
-                .tells("SyncLimit", "int", config::syncLimit)
-                .tells("ElectionType", "int", () -> 3)
-                .tells(
+                .attribute("InitLimit", "int", config::initLimit)
+                .attribute("SyncLimit", "int", config::syncLimit)
+                .attribute("ElectionType", "int", () -> 3)
+                .attribute(
                         "ConfigVersion",
                         "long",
                         () -> status(status -> status.configuration().version()))
-                .tells(
+                .attribute(
                         "QuorumSystemInfo",
                         TEXT,
                         () -> status(status -> status.configuration().text()))
-                .tells(
+                .attribute(
                         "PartOfEnsemble",
                         "boolean",
                         () -> status(status -> status.configuration().member(config.self()) != null))
-                .tells("StartTime", TEXT, this::started);
+                .attribute("StartTime", TEXT, this::started);
     }
 
     /** Builds the {@code name1=replica.N} bean for any member. */
     Bean member(String name, long sid) {
         return new Bean()
-                .tells("Name", TEXT, () -> name)
-                .tells("QuorumAddress", TEXT, () -> of(sid, member -> address(member, MemberAddress::quorumPort)))
-                .tells("ElectionAddress", TEXT, () -> of(sid, member -> address(member, MemberAddress::electionPort)))
-                .tells("ClientAddress", TEXT, () -> of(sid, member -> textOf(member.client())))
-                .tells("LearnerType", TEXT, () -> of(sid, each -> each.isParticipant() ? "PARTICIPANT" : "OBSERVER"))
-                .tells(
+                .attribute("Name", TEXT, () -> name)
+                .attribute("QuorumAddress", TEXT, () -> of(sid, member -> address(member, MemberAddress::quorumPort)))
+                .attribute(
+                        "ElectionAddress", TEXT, () -> of(sid, member -> address(member, MemberAddress::electionPort)))
+                .attribute("ClientAddress", TEXT, () -> of(sid, member -> textOf(member.client())))
+                .attribute(
+                        "LearnerType", TEXT, () -> of(sid, each -> each.isParticipant() ? "PARTICIPANT" : "OBSERVER"))
+                .attribute(
                         "Leader",
                         "boolean",
                         () -> status(status ->
@@ -124,52 +127,52 @@ final class RoleBeans {
     /** Builds {@code name0=StandaloneServer_port2181}, or the common part of role beans such as {@code name2=Leader}. */
     Bean serving() {
         Bean bean = new Bean()
-                .tells("Version", TEXT, ServerVersion::text)
-                .tells("StartTime", TEXT, this::started)
-                .tells("ClientPort", TEXT, this::clientPort)
-                .tells("AvgRequestLatency", "double", () -> asDouble("avg_latency"))
-                .tells("MaxRequestLatency", "long", () -> asLong("max_latency"))
-                .tells("MinRequestLatency", "long", () -> asLong("min_latency"))
-                .tells("PacketsReceived", "long", () -> asLong("packets_received"))
-                .tells("PacketsSent", "long", () -> asLong("packets_sent"))
-                .tells("OutstandingRequests", "long", () -> asLong("outstanding_requests"))
-                .tells("NumAliveConnections", "long", () -> asLong("num_alive_connections"))
-                .tells("FsyncThresholdExceedCount", "long", () -> asLong("fsync_threshold_exceed_count"))
-                .tells("LastClientResponseSize", "int", () -> asInt("last_client_response_size"))
-                .tells("MinClientResponseSize", "int", () -> asInt("min_client_response_size"))
-                .tells("MaxClientResponseSize", "int", () -> asInt("max_client_response_size"))
-                .tells("DataDirSize", "long", () -> DirectoryFacts.sizeOf(config.dataDir()))
-                .tells("LogDirSize", "long", () -> DirectoryFacts.sizeOf(config.dataLogDir()))
-                .tells("JuteMaxBufferSize", "int", config::juteMaxBuffer)
-                .does("resetLatency", "void", this::reset)
-                .does("resetStatistics", "void", this::reset);
+                .attribute("Version", TEXT, ServerVersion::text)
+                .attribute("StartTime", TEXT, this::started)
+                .attribute("ClientPort", TEXT, this::clientPort)
+                .attribute("AvgRequestLatency", "double", () -> asDouble("avg_latency"))
+                .attribute("MaxRequestLatency", "long", () -> asLong("max_latency"))
+                .attribute("MinRequestLatency", "long", () -> asLong("min_latency"))
+                .attribute("PacketsReceived", "long", () -> asLong("packets_received"))
+                .attribute("PacketsSent", "long", () -> asLong("packets_sent"))
+                .attribute("OutstandingRequests", "long", () -> asLong("outstanding_requests"))
+                .attribute("NumAliveConnections", "long", () -> asLong("num_alive_connections"))
+                .attribute("FsyncThresholdExceedCount", "long", () -> asLong("fsync_threshold_exceed_count"))
+                .attribute("LastClientResponseSize", "int", () -> asInt("last_client_response_size"))
+                .attribute("MinClientResponseSize", "int", () -> asInt("min_client_response_size"))
+                .attribute("MaxClientResponseSize", "int", () -> asInt("max_client_response_size"))
+                .attribute("DataDirSize", "long", () -> DirectoryFacts.sizeOf(config.dataDir()))
+                .attribute("LogDirSize", "long", () -> DirectoryFacts.sizeOf(config.dataLogDir()))
+                .attribute("JuteMaxBufferSize", "int", config::juteMaxBuffer)
+                .operation("resetLatency", "void", this::reset)
+                .operation("resetStatistics", "void", this::reset);
         return clients(bean);
     }
 
     private Bean clients(Bean bean) {
-        return bean.tells("TickTime", "int", config::tickMillis)
-                .tells("MinSessionTimeout", "int", config::minSessionTimeoutMillis)
-                .tells("MaxSessionTimeout", "int", config::maxSessionTimeoutMillis)
-                .tells("MaxClientCnxnsPerHost", "int", config::maxClientConnections)
-                .tells("MaxCnxns", "int", config::maxConnections);
+        return bean.attribute("TickTime", "int", config::tickMillis)
+                .attribute("MinSessionTimeout", "int", config::minSessionTimeoutMillis)
+                .attribute("MaxSessionTimeout", "int", config::maxSessionTimeoutMillis)
+                .attribute("MaxClientCnxnsPerHost", "int", config::maxClientConnections)
+                .attribute("MaxCnxns", "int", config::maxConnections);
     }
 
     /** Builds {@code name2=Leader}. */
     Bean leader() {
         return syncing()
-                .tells("CurrentZxid", TEXT, this::lastZxid)
-                .tells("LastProposalSize", "int", () -> asInt("last_proposal_size"))
-                .tells("MinProposalSize", "int", () -> asInt("min_proposal_size"))
-                .tells("MaxProposalSize", "int", () -> asInt("max_proposal_size"));
+                .attribute("CurrentZxid", TEXT, this::lastZxid)
+                .attribute("LastProposalSize", "int", () -> asInt("last_proposal_size"))
+                .attribute("MinProposalSize", "int", () -> asInt("min_proposal_size"))
+                .attribute("MaxProposalSize", "int", () -> asInt("max_proposal_size"));
     }
 
     /** Builds the common part for leaders and followers, which both synchronize other servers. */
     private Bean syncing() {
         return serving()
-                .tells("MaxConcurrentSnapSyncs", "int", () -> config.observers()
+                .attribute("MaxConcurrentSnapSyncs", "int", () -> config.observers()
                         .core()
                         .maxSnapSyncs())
-                .tells("MaxConcurrentDiffSyncs", "int", () -> config.observers()
+                .attribute("MaxConcurrentDiffSyncs", "int", () -> config.observers()
                         .core()
                         .maxDiffSyncs());
     }
@@ -177,7 +180,7 @@ final class RoleBeans {
     /** Builds {@code name2=Follower} or {@code name2=Observer}. */
     Bean learner(boolean isFollower) {
         return (isFollower ? syncing() : serving())
-                .tells(
+                .attribute(
                         "QuorumAddress",
                         TEXT,
                         () -> of(config.self().value(), member -> address(member, MemberAddress::quorumPort)));
@@ -185,17 +188,17 @@ final class RoleBeans {
 
     /** Builds {@code name2=LeaderElection}, which exists while there is no leader. */
     Bean election() {
-        return new Bean().tells("Name", TEXT, () -> "LeaderElection").tells("StartTime", TEXT, this::started);
+        return new Bean().attribute("Name", TEXT, () -> "LeaderElection").attribute("StartTime", TEXT, this::started);
     }
 
     /** Builds {@code InMemoryDataTree}. */
     Bean tree() {
         return new Bean()
-                .tells("NodeCount", "int", () -> asInt("znode_count"))
-                .tells("WatchCount", "int", () -> asInt("watch_count"))
-                .tells("LastZxid", TEXT, this::lastZxid)
-                .does("countEphemerals", "int", () -> asInt("ephemerals_count"))
-                .does("approximateDataSize", "long", () -> asLong("approximate_data_size"));
+                .attribute("NodeCount", "int", () -> asInt("znode_count"))
+                .attribute("WatchCount", "int", () -> asInt("watch_count"))
+                .attribute("LastZxid", TEXT, this::lastZxid)
+                .operation("countEphemerals", "int", () -> asInt("ephemerals_count"))
+                .operation("approximateDataSize", "long", () -> asLong("approximate_data_size"));
     }
 
     private @Nullable Object reset() {

@@ -76,7 +76,7 @@ public final class ServerBeans implements AutoCloseable {
     }
 
     /** Waits until the startup delay ends, other code in this JVM starts JMX, a newer refresh arrives, or the server closes. */
-    private void rest(long look) {
+    private void awaitStartupDelay(long look) {
         try {
             while (System.nanoTime() - restsUntilNanos < 0
                     && look == looks.get()
@@ -90,7 +90,7 @@ public final class ServerBeans implements AutoCloseable {
     }
 
     private void show(long look, PeerStatus status, int port) {
-        rest(look);
+        awaitStartupDelay(look);
         if (look < looks.get()) {
             return;
         }

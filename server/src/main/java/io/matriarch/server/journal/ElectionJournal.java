@@ -58,7 +58,7 @@ public final class ElectionJournal {
     private final Consumer<Runnable> later;
     private final ThreadPoolExecutor writer;
     private final AtomicInteger waiting = new AtomicInteger();
-    private final RepeatedWords words = new RepeatedWords();
+    private final RepeatedVoteFilter words = new RepeatedVoteFilter();
 
     private List<Noted> noted = new ArrayList<>();
     private long leftOut;

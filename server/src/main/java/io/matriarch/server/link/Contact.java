@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** The results of the latest attempts to reach one port of another server. Times are monotonic, in nanoseconds. Core thread only. */
 public final class Contact {
     /** An address or connection that has not responded for this long is reported. */
-    static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
+    static final long RESPONSE_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
 
     private final Map<HostPort, Obstacle> obstacles = new LinkedHashMap<>();
     private List<HostPort> dialled = List.of();
@@ -98,14 +98,14 @@ public final class Contact {
 
     /** Returns the current connectivity problem, or null if none is known. */
     public @Nullable Obstacle obstacle(long now) {
-        if (isDialling && obstacles.size() < dialled.size() && now - dialledNanos > PATIENCE_NANOS) {
+        if (isDialling && obstacles.size() < dialled.size() && now - dialledNanos > RESPONSE_TIMEOUT_NANOS) {
             return new Obstacle(Obstacle.Kind.NO_ANSWER, named(dialled) + " does not answer");
         } else if (!obstacles.isEmpty()) {
             Obstacle.Kind kind = obstacles.values().iterator().next().kind();
             String text =
                     obstacles.values().stream().map(Obstacle::text).distinct().collect(Collectors.joining(" and "));
             return new Obstacle(kind, text);
-        } else if (isQuiet && now - quietNanos > PATIENCE_NANOS) {
+        } else if (isQuiet && now - quietNanos > RESPONSE_TIMEOUT_NANOS) {
             return new Obstacle(Obstacle.Kind.SILENT, named(dialled) + " accepts connections but sends nothing");
         }
         return null;

@@ -11,7 +11,7 @@ public final class LinkTable {
 
     /** Registers {@code link}. */
     public void add(LinkId id, Link link) {
-        links.keep(id.value(), link);
+        links.putLong(id.value(), link);
     }
 
     /** Returns the connection, or null if it has closed. The core may not have processed the close yet. */

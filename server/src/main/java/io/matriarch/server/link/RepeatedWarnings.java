@@ -28,12 +28,12 @@ public final class RepeatedWarnings {
     private final TraceEvent.Topic topic;
     private final int maxTexts;
     private final int linesPerMinute;
-    private final Map<String, Telling> tellings = new LinkedHashMap<>();
+    private final Map<String, Repetitions> repetitions = new LinkedHashMap<>();
     private long minuteNanos;
     private int linesInMinute;
     private int leftOut;
 
-    private static final class Telling {
+    private static final class Repetitions {
         int count;
         long dueNanos;
         long pauseSeconds = FIRST_PAUSE_SECONDS;
@@ -83,15 +83,15 @@ public final class RepeatedWarnings {
 
     private void warn(String text, int least) {
         long now = nanos.getAsLong();
-        Telling telling = tellings.computeIfAbsent(text, added -> new Telling());
-        if (tellings.size() > maxTexts) {
-            tellings.remove(tellings.keySet().iterator().next());
+        Repetitions repetition = repetitions.computeIfAbsent(text, added -> new Repetitions());
+        if (repetitions.size() > maxTexts) {
+            repetitions.remove(repetitions.keySet().iterator().next());
         }
-        telling.count++;
-        if (telling.count == least || (telling.count > least && now - telling.dueNanos >= 0)) {
-            telling.dueNanos = now + TimeUnit.SECONDS.toNanos(telling.pauseSeconds);
-            telling.pauseSeconds = Math.min(2 * telling.pauseSeconds, LAST_PAUSE_SECONDS);
-            trace(text + (telling.count == 1 ? "" : " (" + telling.count + " times)"), now);
+        repetition.count++;
+        if (repetition.count == least || (repetition.count > least && now - repetition.dueNanos >= 0)) {
+            repetition.dueNanos = now + TimeUnit.SECONDS.toNanos(repetition.pauseSeconds);
+            repetition.pauseSeconds = Math.min(2 * repetition.pauseSeconds, LAST_PAUSE_SECONDS);
+            trace(text + (repetition.count == 1 ? "" : " (" + repetition.count + " times)"), now);
         }
     }
 

@@ -89,7 +89,7 @@ public final class Transport {
      * #isDirect}.
      */
     ServerBootstrap server(Consumer<DirectSocket> accepted) {
-        return listening(() -> new DirectListening((IoEventLoop) loop, scratch, accepted))
+        return listening(() -> new DirectAcceptor((IoEventLoop) loop, scratch, accepted))
                 // Netty requires a child handler, although no child channel is ever created.
                 .childHandler(new ChannelInboundHandlerAdapter());
     }

@@ -38,13 +38,13 @@ public final class JvmFigures {
 
     /** Reads all JVM and process metrics. This takes about a millisecond. */
     public static List<Family> read() {
-        JvmFigures figures = new JvmFigures();
-        figures.memory();
-        figures.garbageCollection();
-        figures.threads(ManagementFactory.getThreadMXBean());
-        figures.classes(ManagementFactory.getClassLoadingMXBean());
-        figures.process(ManagementFactory.getRuntimeMXBean());
-        return figures.families;
+        JvmFigures jvm = new JvmFigures();
+        jvm.memory();
+        jvm.garbageCollection();
+        jvm.threads(ManagementFactory.getThreadMXBean());
+        jvm.classes(ManagementFactory.getClassLoadingMXBean());
+        jvm.process(ManagementFactory.getRuntimeMXBean());
+        return jvm.families;
     }
 
     private void gauge(String name, String help, Number value) {

@@ -13,7 +13,7 @@ public final class Keyed<F> {
     static final String OTHERS = "(others)";
 
     private final Supplier<F> create;
-    private final Map<String, F> figures = new ConcurrentHashMap<>();
+    private final Map<String, F> instances = new ConcurrentHashMap<>();
 
     Keyed(Supplier<F> create) {
         this.create = create;
@@ -21,15 +21,15 @@ public final class Keyed<F> {
 
     /** Returns the instance for {@code key}, creating it on first use. */
     public F of(String key) {
-        F known = figures.get(key);
+        F known = instances.get(key);
         if (known != null) {
             return known;
         }
-        return figures.computeIfAbsent(figures.size() < MAX_KEYS ? key : OTHERS, name -> create.get());
+        return instances.computeIfAbsent(instances.size() < MAX_KEYS ? key : OTHERS, name -> create.get());
     }
 
     /** Returns all instances, sorted by key. */
     Map<String, F> all() {
-        return new TreeMap<>(figures);
+        return new TreeMap<>(instances);
     }
 }

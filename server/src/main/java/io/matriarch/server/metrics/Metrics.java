@@ -28,7 +28,7 @@ public final class Metrics {
     private static final String LABEL = "key";
 
     private final Periods periods = new Periods();
-    private final Map<String, Supplier<@Nullable Family>> figures = new ConcurrentSkipListMap<>();
+    private final Map<String, Supplier<@Nullable Family>> registered = new ConcurrentSkipListMap<>();
     private final Map<String, Runnable> resets = new ConcurrentSkipListMap<>();
 
     /** Registers a thread-safe counter. */
@@ -100,9 +100,9 @@ public final class Metrics {
 
     /** Returns the current values of all metrics, sorted by name. */
     public List<Family> families() {
-        List<Family> families = new ArrayList<>(figures.size());
-        for (Supplier<@Nullable Family> figure : figures.values()) {
-            Family family = figure.get();
+        List<Family> families = new ArrayList<>(registered.size());
+        for (Supplier<@Nullable Family> metric : registered.values()) {
+            Family family = metric.get();
             if (family != null) {
                 families.add(family);
             }
@@ -114,22 +114,23 @@ public final class Metrics {
         return detail == Detail.TAIL ? Family.Type.DETAILED_SUMMARY : Family.Type.SUMMARY;
     }
 
-    private <F> F single(String name, Family.Type type, String help, F figure, Function<F, Value> read) {
-        register(name, () -> new Family(name, type, help, List.of(new Sample(Map.of(), read.apply(figure)))));
-        return figure;
+    private <F> F single(String name, Family.Type type, String help, F metric, Function<F, Value> read) {
+        register(name, () -> new Family(name, type, help, List.of(new Sample(Map.of(), read.apply(metric)))));
+        return metric;
     }
 
-    private <F> Keyed<F> keyed(String name, Family.Type type, String help, Keyed<F> figures, Function<F, Value> read) {
+    private <F> Keyed<F> keyed(
+            String name, Family.Type type, String help, Keyed<F> registered, Function<F, Value> read) {
         register(name, () -> {
             List<Sample> samples = new ArrayList<>();
-            figures.all().forEach((key, figure) -> samples.add(new Sample(Map.of(LABEL, key), read.apply(figure))));
+            registered.all().forEach((key, metric) -> samples.add(new Sample(Map.of(LABEL, key), read.apply(metric))));
             return new Family(name, type, help, samples);
         });
-        return figures;
+        return registered;
     }
 
-    private void register(String name, Supplier<@Nullable Family> figure) {
-        if (figures.putIfAbsent(name, figure) != null) {
+    private void register(String name, Supplier<@Nullable Family> metric) {
+        if (registered.putIfAbsent(name, metric) != null) {
             throw new IllegalArgumentException("the metric " + name + " is already registered");
         }
     }

@@ -46,12 +46,12 @@ public final class QuorumPort {
     private final int lengthLimit;
     private final AddressBook book;
     private final Dialler dialler;
-    private final MachineQuestions machines;
+    private final HostProbes machines;
     private final int observerMasterPort;
     private final Listeners listeners;
     private final Listeners observerListeners;
     private final Contacts contacts = new Contacts();
-    private final PortWatch watch;
+    private final QuorumPortChecker watch;
     private final boolean isOnAll;
     private final PeerGates gates;
     private final PeerBacklogs backlogs;
@@ -105,13 +105,13 @@ public final class QuorumPort {
                 Math.max(QuorumPacket.DEFAULT_LENGTH_LIMIT, Math.min(MOST_LENGTH_LIMIT, 2L * limits.juteMaxBuffer()));
         this.backlogs = new PeerBacklogs(Math.max(backlogBytes, (long) MIN_BACKLOG_PACKETS * lengthLimit));
         this.dialler = new Dialler(transport, names, limits.connectTimeoutMillis());
-        this.machines = new MachineQuestions(transport, events);
+        this.machines = new HostProbes(transport, events);
         this.observerMasterPort = limits.observerMasterPort();
         this.isOnAll = limits.listensOnAllAddresses();
-        this.watch = new PortWatch(
+        this.watch = new QuorumPortChecker(
                 transport.loop(),
                 names,
-                PortWatch.PAUSE_MILLIS,
+                QuorumPortChecker.PAUSE_MILLIS,
                 problem -> events.add(new Event.QuorumPortChecked(problem)));
         this.listeners = new Listeners(
                 transport,
@@ -295,7 +295,7 @@ public final class QuorumPort {
     public void askMachine(LinkId id, QuorumLink link) {
         InetSocketAddress address = link.dialledAddress();
         if (address != null) {
-            machines.ask(id, address);
+            machines.probe(id, address);
         }
     }
 

@@ -55,12 +55,12 @@ public final class ElectionRehearsal {
         long beganNanos = System.nanoTime();
         int led = 0;
         while (led < leaders && System.nanoTime() - beganNanos < limitNanos) {
-            RehearsedEnsemble ensemble = new RehearsedEnsemble(led);
-            led += ensemble.elects() && ensemble.handsOver() ? 2 : 0;
+            WarmUpEnsemble ensemble = new WarmUpEnsemble(led);
+            led += ensemble.elects() && ensemble.transfersLeadership() ? 2 : 0;
             ensemble.losesLeader();
             if (!ensemble.elects()) {
                 throw new IllegalStateException(
-                        "two of three servers elected no leader within " + RehearsedEnsemble.MAX_STEPS + " steps");
+                        "two of three servers elected no leader within " + WarmUpEnsemble.MAX_STEPS + " steps");
             }
             led++;
         }

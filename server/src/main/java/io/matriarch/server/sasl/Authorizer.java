@@ -14,5 +14,5 @@ interface Authorizer {
      * @return the authorized id, or null to reject the identity
      */
     @Nullable
-    String authorize(String proved, String wanted, ServerDialogue.Claim claim);
+    String authorize(String proved, String wanted, AcceptorExchange.Claim claim);
 }

@@ -23,14 +23,14 @@ final class ClientLogins {
     }
 
     /** Creates the exchange for one client. */
-    ServerDialogue dialogue() {
+    AcceptorExchange dialogue() {
         return config.acceptor() instanceof QuorumSasl.Passwords known
                 ? Digest.acceptor(SERVICE, known, this::authorize)
                 : Kerberos.acceptor(Objects.requireNonNull(keys), this::authorize);
     }
 
     /** Compat: the authorization id that the client requests is ignored. */
-    private String authorize(String proved, String wanted, ServerDialogue.Claim claim) {
+    private String authorize(String proved, String wanted, AcceptorExchange.Claim claim) {
         claim.by((keys == null ? "user " : "principal ") + proved);
         return config.names().idOf(proved, defaultRealm());
     }

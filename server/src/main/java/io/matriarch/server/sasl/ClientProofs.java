@@ -35,7 +35,7 @@ public final class ClientProofs {
     private final Consumer<String> warnings;
     private final @Nullable ClientLogins logins;
     private final Map<String, AuthenticationScheme> ownSchemes = new HashMap<>();
-    private final Map<LinkId, ClientExchange> exchanges = new HashMap<>();
+    private final Map<LinkId, ClientSaslSession> exchanges = new HashMap<>();
     private final Map<LinkId, Runnable> tasks = new HashMap<>();
     private final ThreadPoolExecutor threads;
 
@@ -81,9 +81,9 @@ public final class ClientProofs {
         if (own != null) {
             run(link, address, () -> identified(own, said, address));
         } else if (scheme.equals(AuthenticationRules.SASL) && logins != null) {
-            ClientExchange exchange = exchanges.get(link);
+            ClientSaslSession exchange = exchanges.get(link);
             if (exchange == null) {
-                exchange = new ClientExchange(logins);
+                exchange = new ClientSaslSession(logins);
                 exchanges.put(link, exchange);
             }
             run(link, address, exchange.step(said));
@@ -98,7 +98,7 @@ public final class ClientProofs {
         if (task != null) {
             threads.remove(task);
         }
-        ClientExchange exchange = exchanges.remove(link);
+        ClientSaslSession exchange = exchanges.remove(link);
         if (exchange != null) {
             exchange.end();
         }
@@ -111,11 +111,11 @@ public final class ClientProofs {
                 : new Verdict(null, null, List.of(new Id(scheme.name(), id)));
     }
 
-    private void run(LinkId link, String address, Judgement judgement) {
+    private void run(LinkId link, String address, CredentialCheck judgement) {
         Runnable task = () -> {
             Verdict verdict = verdictOf(judgement);
             try {
-                loop.execute(() -> tell(link, address, verdict));
+                loop.execute(() -> reportResult(link, address, verdict));
             } catch (RejectedExecutionException e) {
                 // The server has stopped and closed its connections.
                 return;
@@ -126,7 +126,7 @@ public final class ClientProofs {
     }
 
     /** An exception from a mechanism or a custom scheme rejects only this client. */
-    private static Verdict verdictOf(Judgement judgement) {
+    private static Verdict verdictOf(CredentialCheck judgement) {
         try {
             return judgement.make();
         } catch (RuntimeException e) {
@@ -134,7 +134,7 @@ public final class ClientProofs {
         }
     }
 
-    private void tell(LinkId link, String address, Verdict verdict) {
+    private void reportResult(LinkId link, String address, Verdict verdict) {
         tasks.remove(link);
         if (verdict.refusal() != null) {
             warnings.accept("a client at " + address + " did not prove who it is: " + verdict.refusal());
@@ -145,7 +145,7 @@ public final class ClientProofs {
 
     /** A verification task, which may block. */
     @FunctionalInterface
-    interface Judgement {
+    interface CredentialCheck {
         Verdict make();
     }
 

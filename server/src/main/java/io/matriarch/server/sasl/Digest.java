@@ -26,8 +26,8 @@ final class Digest {
 
     private Digest() {}
 
-    static Dialogue initiator(QuorumSasl.Password own) {
-        return new ClientDialogue("user " + own.user(), Dialogue.Login.NONE, subject -> {
+    static SaslExchange initiator(QuorumSasl.Password own) {
+        return new InitiatorExchange("user " + own.user(), SaslExchange.Login.NONE, subject -> {
             SaslClient client = Sasl.createSaslClient(
                     new String[] {MECHANISM},
                     own.user(),
@@ -42,8 +42,8 @@ final class Digest {
         });
     }
 
-    static ServerDialogue acceptor(Service service, QuorumSasl.Passwords known, Authorizer authorizer) {
-        return new ServerDialogue(Dialogue.Login.NONE, (subject, claim) -> {
+    static AcceptorExchange acceptor(Service service, QuorumSasl.Passwords known, Authorizer authorizer) {
+        return new AcceptorExchange(SaslExchange.Login.NONE, (subject, claim) -> {
             SaslServer server = Sasl.createSaslServer(
                     MECHANISM,
                     service.protocol(),
@@ -72,12 +72,12 @@ final class Digest {
     }
 
     /** Accepts a user only if the authorization id equals the authentication id. */
-    static @Nullable String authorize(String proved, String wanted, ServerDialogue.Claim claim) {
+    static @Nullable String authorize(String proved, String wanted, AcceptorExchange.Claim claim) {
         return proved.equals(wanted) ? proved : null;
     }
 
     private static void answer(
-            Callback[] callbacks, QuorumSasl.Passwords known, Authorizer authorizer, ServerDialogue.Claim claim)
+            Callback[] callbacks, QuorumSasl.Passwords known, Authorizer authorizer, AcceptorExchange.Claim claim)
             throws UnsupportedCallbackException {
         for (Callback callback : callbacks) {
             if (callback instanceof NameCallback name) {

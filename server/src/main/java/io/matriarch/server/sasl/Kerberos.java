@@ -22,10 +22,10 @@ final class Kerberos {
      *
      * @param host the configured host of the server being connected to
      */
-    static Dialogue initiator(QuorumSasl.Ticket ticket, KerberosLogin login, String host) {
+    static SaslExchange initiator(QuorumSasl.Ticket ticket, KerberosLogin login, String host) {
         String named = ticket.host().equals("_HOST") ? host : ticket.host();
         String who = "ticket for " + ticket.service() + "/" + named;
-        return new ClientDialogue(who, login, subject -> {
+        return new InitiatorExchange(who, login, subject -> {
             if (subject == null) {
                 throw new SaslException("not logged in to Kerberos");
             }
@@ -46,8 +46,8 @@ final class Kerberos {
         });
     }
 
-    static ServerDialogue acceptor(Dialogue.Login login, Authorizer authorizer) {
-        return new ServerDialogue(login, (subject, claim) -> {
+    static AcceptorExchange acceptor(SaslExchange.Login login, Authorizer authorizer) {
+        return new AcceptorExchange(login, (subject, claim) -> {
             if (subject == null) {
                 throw new SaslException("not logged in to Kerberos");
             }
@@ -66,7 +66,7 @@ final class Kerberos {
         });
     }
 
-    private static void authorize(Callback[] callbacks, Authorizer authorizer, ServerDialogue.Claim claim)
+    private static void authorize(Callback[] callbacks, Authorizer authorizer, AcceptorExchange.Claim claim)
             throws UnsupportedCallbackException {
         for (Callback callback : callbacks) {
             if (!(callback instanceof AuthorizeCallback authorize)) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * not expire and need no KDC. Clients that have a ticket can therefore authenticate while the KDC is down, and a replaced keytab takes
  * effect immediately. Thread-safe.
  */
-final class KerberosKeys implements Dialogue.Login {
+final class KerberosKeys implements SaslExchange.Login {
     /** JAAS options that apply only to obtaining a ticket for outgoing connections. */
     private static final Set<String> OF_TICKETS = Set.of("useTicketCache", "ticketCache", "renewTGT");
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Logs in to Kerberos with a JAAS section on first use, and again on the first use after 80% of the ticket's lifetime. There is no
  * background renewal. A login contacts the KDC and can block for minutes, so it must not run on the core thread. Thread-safe.
  */
-final class KerberosLogin implements Dialogue.Login {
+final class KerberosLogin implements SaslExchange.Login {
     private static final double RENEWED_AFTER = 0.8;
 
     private final String section;
@@ -40,7 +40,7 @@ final class KerberosLogin implements Dialogue.Login {
     public synchronized Subject subject() throws SaslException {
         Subject known = subject;
         KerberosTicket ticket = known == null ? null : ticketOf(known);
-        if (known != null && (ticket == null || partOver(ticket) < RENEWED_AFTER)) {
+        if (known != null && (ticket == null || elapsedFraction(ticket) < RENEWED_AFTER)) {
             return known;
         }
         try {
@@ -50,7 +50,7 @@ final class KerberosLogin implements Dialogue.Login {
         } catch (LoginException e) {
             String why =
                     "Kerberos login failed for section " + section + " of the JAAS file: " + KerberosFailure.explain(e);
-            if (known == null || ticket == null || partOver(ticket) >= 1) {
+            if (known == null || ticket == null || elapsedFraction(ticket) >= 1) {
                 throw new SaslException(why, e);
             }
             warnings.accept(why + "; the current ticket is valid until "
@@ -95,7 +95,7 @@ final class KerberosLogin implements Dialogue.Login {
     }
 
     /** Returns the elapsed fraction of a ticket's lifetime: 0 at its start, 1 at its expiry, and more after that. */
-    private double partOver(KerberosTicket ticket) {
+    private double elapsedFraction(KerberosTicket ticket) {
         Instant start = (ticket.getStartTime() == null ? ticket.getAuthTime() : ticket.getStartTime()).toInstant();
         long life = Duration.between(start, ticket.getEndTime().toInstant()).toMillis();
         return (double) Duration.between(start, clock.instant()).toMillis() / Math.max(1, life);

@@ -75,12 +75,13 @@ public final class PeerSasl implements Gate {
 
     @Override
     public void accepted(Channel channel, Gate.Passage passage) {
-        Supplier<Dialogue> dialogues = () -> config.acceptor() instanceof QuorumSasl.Passwords known
+        Supplier<SaslExchange> dialogues = () -> config.acceptor() instanceof QuorumSasl.Passwords known
                 ? Digest.acceptor(Digest.QUORUM, known, Digest::authorize)
                 : Kerberos.acceptor(Objects.requireNonNull(keys), Kerberos.members(book.hosts()));
         boolean requires = config.requires();
         channel.pipeline()
-                .addLast(new SaslAcceptor(dialogues, accepting, requires, timeoutMillis, told(channel, passage)));
+                .addLast(new SaslAcceptor(
+                        dialogues, accepting, requires, timeoutMillis, withWarnings(channel, passage)));
     }
 
     /**
@@ -93,15 +94,16 @@ public final class PeerSasl implements Gate {
             passage.ready();
             return;
         }
-        Dialogue dialogue = config.initiator() instanceof QuorumSasl.Password own
+        SaslExchange dialogue = config.initiator() instanceof QuorumSasl.Password own
                 ? Digest.initiator(own)
                 : Kerberos.initiator(
                         (QuorumSasl.Ticket) config.initiator(), Objects.requireNonNull(ownLogin), address.host());
-        channel.pipeline().addLast(new SaslInitiator(dialogue, dialling, timeoutMillis, told(channel, passage)));
+        channel.pipeline()
+                .addLast(new SaslInitiator(dialogue, dialling, timeoutMillis, withWarnings(channel, passage)));
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the result of closing a rejected connection does not matter
-    private Gate.Passage told(Channel channel, Gate.Passage passage) {
+    private Gate.Passage withWarnings(Channel channel, Gate.Passage passage) {
         String who = channel.remoteAddress() instanceof InetSocketAddress remote
                 ? remote.getAddress().getHostAddress()
                 : "an unknown address";

@@ -17,14 +17,14 @@ final class SaslAcceptor extends SaslStage {
     /** The maximum number of challenges, as in ZooKeeper. */
     private static final int MAX_ROUNDS = 5;
 
-    private final Supplier<Dialogue> dialogues;
+    private final Supplier<SaslExchange> dialogues;
     private final boolean requires;
-    private @Nullable Dialogue dialogue;
+    private @Nullable SaslExchange dialogue;
     private int rounds;
 
     /** If authentication is optional, the timeout is halved. A server that does not authenticate might never send anything. */
     SaslAcceptor(
-            Supplier<Dialogue> dialogues,
+            Supplier<SaslExchange> dialogues,
             Executor executor,
             boolean requires,
             int timeoutMillis,
@@ -40,7 +40,7 @@ final class SaslAcceptor extends SaslStage {
             goOnOrRefuse(context, "it did not authenticate; set quorum.auth.learnerRequireSasl=true on that server");
             return;
         }
-        Dialogue current = dialogue == null ? dialogues.get() : dialogue;
+        SaslExchange current = dialogue == null ? dialogues.get() : dialogue;
         dialogue = current;
         AuthPacket packet = packetOf(in);
         if (packet == null) {
@@ -50,10 +50,10 @@ final class SaslAcceptor extends SaslStage {
             throw new SaslException("it aborted the exchange");
         }
         byte[] token = tokenOf(packet);
-        think(context, () -> current.answer(token), challenge -> answered(context, current, challenge));
+        runMechanism(context, () -> current.answer(token), challenge -> answered(context, current, challenge));
     }
 
-    private void answered(ChannelHandlerContext context, Dialogue current, byte @Nullable [] challenge)
+    private void answered(ChannelHandlerContext context, SaslExchange current, byte @Nullable [] challenge)
             throws SaslException {
         if (current.isComplete()) {
             send(context, AuthPacket.Status.SUCCESS, challenge);

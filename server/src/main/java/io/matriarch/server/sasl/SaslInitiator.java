@@ -12,16 +12,16 @@ import javax.security.sasl.SaslException;
  * success.
  */
 final class SaslInitiator extends SaslStage {
-    private final Dialogue dialogue;
+    private final SaslExchange dialogue;
 
-    SaslInitiator(Dialogue dialogue, Executor executor, int timeoutMillis, Gate.Passage passage) {
+    SaslInitiator(SaslExchange dialogue, Executor executor, int timeoutMillis, Gate.Passage passage) {
         super(executor, timeoutMillis, passage);
         this.dialogue = dialogue;
     }
 
     @Override
     void begin(ChannelHandlerContext context) {
-        think(context, dialogue::begin, first -> send(context, AuthPacket.Status.IN_PROGRESS, first));
+        runMechanism(context, dialogue::begin, first -> send(context, AuthPacket.Status.IN_PROGRESS, first));
     }
 
     @Override
@@ -33,7 +33,7 @@ final class SaslInitiator extends SaslStage {
         byte[] token = tokenOf(packet);
         switch (packet.status()) {
             case IN_PROGRESS ->
-                think(
+                runMechanism(
                         context,
                         () -> dialogue.answer(token),
                         answer -> send(context, AuthPacket.Status.IN_PROGRESS, answer));
@@ -48,7 +48,7 @@ final class SaslInitiator extends SaslStage {
             pass(context);
             return;
         }
-        think(context, () -> dialogue.answer(token), nothing -> {
+        runMechanism(context, () -> dialogue.answer(token), nothing -> {
             if (!dialogue.isComplete()) {
                 throw new SaslException("it reported success without completing mutual authentication");
             }

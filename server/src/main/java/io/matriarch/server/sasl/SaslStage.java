@@ -33,7 +33,7 @@ abstract class SaslStage extends ByteToMessageDecoder {
     private final int timeoutMillis;
     private final Gate.Passage passage;
     private @Nullable ScheduledFuture<?> alarm;
-    private boolean isThinking;
+    private boolean isStepRunning;
     private boolean isOver;
 
     /**
@@ -76,17 +76,17 @@ abstract class SaslStage extends ByteToMessageDecoder {
     }
 
     /** Runs a step of the mechanism on the executor, then continues with its token on the event loop. No input is decoded meanwhile. */
-    final void think(ChannelHandlerContext context, Thought thought, Consequence then) {
-        isThinking = true;
+    final void runMechanism(ChannelHandlerContext context, MechanismStep thought, TokenCallback then) {
+        isStepRunning = true;
         try {
             executor.execute(() -> {
                 Outcome outcome = outcomeOf(thought);
                 if (context.executor().inEventLoop()) {
-                    thought(context, outcome, then);
+                    onStepCompleted(context, outcome, then);
                 } else {
                     try {
                         context.executor().execute(() -> {
-                            thought(context, outcome, then);
+                            onStepCompleted(context, outcome, then);
                             readOn(context);
                         });
                     } catch (RejectedExecutionException e) {
@@ -96,12 +96,12 @@ abstract class SaslStage extends ByteToMessageDecoder {
                 }
             });
         } catch (RejectedExecutionException e) {
-            isThinking = false;
+            isStepRunning = false;
             failed(context, "too many concurrent SASL exchanges");
         }
     }
 
-    private static Outcome outcomeOf(Thought thought) {
+    private static Outcome outcomeOf(MechanismStep thought) {
         try {
             return new Outcome(thought.take(), null);
         } catch (SaslException | MalformedException e) {
@@ -109,8 +109,8 @@ abstract class SaslStage extends ByteToMessageDecoder {
         }
     }
 
-    private void thought(ChannelHandlerContext context, Outcome outcome, Consequence then) {
-        isThinking = false;
+    private void onStepCompleted(ChannelHandlerContext context, Outcome outcome, TokenCallback then) {
+        isStepRunning = false;
         if (isOver) {
             removed();
             return;
@@ -149,7 +149,7 @@ abstract class SaslStage extends ByteToMessageDecoder {
 
     @Override
     protected final void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
-        if (!isThinking) {
+        if (!isStepRunning) {
             run(context, () -> read(context, in));
         }
     }
@@ -157,7 +157,7 @@ abstract class SaslStage extends ByteToMessageDecoder {
     @Override
     protected final void decodeLast(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
         run(context, () -> {
-            if (in.isReadable() && !isThinking) {
+            if (in.isReadable() && !isStepRunning) {
                 read(context, in);
             }
             failed(context, HUNG_UP);
@@ -192,7 +192,7 @@ abstract class SaslStage extends ByteToMessageDecoder {
         if (alarm != null) {
             alarm.cancel(false);
         }
-        if (!isThinking) {
+        if (!isStepRunning) {
             removed();
         }
     }
@@ -217,13 +217,13 @@ abstract class SaslStage extends ByteToMessageDecoder {
 
     /** A step of the mechanism that produces a token or null. */
     @FunctionalInterface
-    interface Thought {
+    interface MechanismStep {
         byte @Nullable [] take() throws SaslException;
     }
 
     /** A callback that receives the token of a completed step. */
     @FunctionalInterface
-    interface Consequence {
+    interface TokenCallback {
         void take(byte @Nullable [] token) throws SaslException;
     }
 

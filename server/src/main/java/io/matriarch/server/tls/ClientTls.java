@@ -79,7 +79,7 @@ public final class ClientTls {
      */
     public void accepted(Channel channel, boolean isUnified, Gate.Passage passage) {
         channel.pipeline().addLast(new SilentSoFar());
-        OtherSide client = new OtherSide(
+        RemoteEndpoint client = new RemoteEndpoint(
                 "a client at " + Handshakes.hostOf(channel),
                 true,
                 isUnified

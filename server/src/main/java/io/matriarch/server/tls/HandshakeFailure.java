@@ -39,12 +39,12 @@ final class HandshakeFailure {
                 || String.valueOf(cause.getMessage()).contains("Insufficient buffer remaining for AEAD");
     }
 
-    static String explain(@Nullable Throwable failure, OtherSide other, QuorumTls config) {
+    static String explain(@Nullable Throwable failure, RemoteEndpoint other, QuorumTls config) {
         String prefix = "no TLS with " + other.name() + ": ";
         String certificate = "its certificate";
         Throwable cause = failure;
         for (int i = 0; cause != null && i < MAX_CAUSES; i++) {
-            if (cause instanceof TellingTrust.Refusal refusal) {
+            if (cause instanceof SubjectReportingTrustManager.RejectedCertificateException refusal) {
                 certificate += " " + refusal.subject();
             }
             // Check expiry first: the JDK wraps it in the same exception that it uses for an untrusted certificate.
@@ -69,7 +69,7 @@ final class HandshakeFailure {
         return prefix + (failure == null ? "unknown" : failure.getMessage());
     }
 
-    private static @Nullable String reasonOf(Throwable cause, OtherSide other, QuorumTls config) {
+    private static @Nullable String reasonOf(Throwable cause, RemoteEndpoint other, QuorumTls config) {
         String text = String.valueOf(cause.getMessage());
         if (cause instanceof NotSslRecordException) {
             return "it uses plaintext; " + other.clearTextRemedy();

@@ -101,25 +101,26 @@ final class Handshakes {
      * @param isUnified whether plaintext is also accepted
      * @param steps runs the expensive steps of the handshake
      */
-    void accept(Channel channel, boolean isUnified, Executor steps, OtherSide other, Gate.Passage passage) {
+    void accept(Channel channel, boolean isUnified, Executor steps, RemoteEndpoint other, Gate.Passage passage) {
         // Only clients need this. Server connections are few, and either run on the event loop or are long-lived.
-        HandshakeSteps ofClient = config.use() == QuorumTls.Use.CLIENTS ? new HandshakeSteps(channel, steps) : null;
+        HandshakeExecutor ofClient =
+                config.use() == QuorumTls.Use.CLIENTS ? new HandshakeExecutor(channel, steps) : null;
         Executor worthwhile = ofClient == null ? steps : ofClient;
         channel.pipeline()
-                .addLast(new HeldInput(ofClient == null ? () -> {} : ofClient::inputEnded))
-                .addLast(HELD, new HeldBytes());
+                .addLast(new HandshakeInputLimiter(ofClient == null ? () -> {} : ofClient::inputEnded))
+                .addLast(HELD, new DecryptedInputBuffer());
         Runnable shaking = () -> {
             if (meter != null && limit > 0 && meter.underWay() >= limit) {
-                turnAway(channel, meter, passage);
+                rejectOverLimit(channel, meter, passage);
             } else {
-                shake(channel, context.server().newHandler(channel.alloc(), worthwhile), other, passage);
+                startHandshake(channel, context.server().newHandler(channel.alloc(), worthwhile), other, passage);
             }
         };
         if (!isUnified) {
             shaking.run();
             return;
         }
-        channel.pipeline().addBefore(HELD, null, new FirstBytes(config.detectionTimeoutMillis(), isTls -> {
+        channel.pipeline().addBefore(HELD, null, new TlsDetector(config.detectionTimeoutMillis(), isTls -> {
             if (isTls) {
                 shaking.run();
             } else {
@@ -134,7 +135,7 @@ final class Handshakes {
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the result of closing a rejected connection does not matter
-    private void turnAway(Channel channel, HandshakeMeter counted, Gate.Passage passage) {
+    private void rejectOverLimit(Channel channel, HandshakeMeter counted, Gate.Passage passage) {
         counted.refused();
         warnings.warn(limit + " client TLS handshakes are in progress, the maximum that"
                 + " netty.server.outstandingHandshake.limit allows; additional connections are closed, and"
@@ -144,12 +145,12 @@ final class Handshakes {
     }
 
     /** Starts the handshake on an outgoing connection to {@code host}. */
-    void begin(Channel channel, String host, int port, OtherSide other, Gate.Passage passage) {
-        channel.pipeline().addLast(HELD, new HeldBytes());
-        shake(channel, context.client().newHandler(channel.alloc(), host, port, threads), other, passage);
+    void begin(Channel channel, String host, int port, RemoteEndpoint other, Gate.Passage passage) {
+        channel.pipeline().addLast(HELD, new DecryptedInputBuffer());
+        startHandshake(channel, context.client().newHandler(channel.alloc(), host, port, threads), other, passage);
     }
 
-    private void shake(Channel channel, SslHandler tls, OtherSide other, Gate.Passage passage) {
+    private void startHandshake(Channel channel, SslHandler tls, RemoteEndpoint other, Gate.Passage passage) {
         if (meter != null) {
             meter.began();
         }
@@ -176,7 +177,7 @@ final class Handshakes {
     }
 
     /** Verifies the certificate, synchronously if possible, because a server that only requests a connection back closes immediately. */
-    private void verify(Channel channel, SslHandler tls, OtherSide other, Gate.Passage passage) {
+    private void verify(Channel channel, SslHandler tls, RemoteEndpoint other, Gate.Passage passage) {
         if (!(channel.remoteAddress() instanceof InetSocketAddress remote)) {
             conclude(channel, passage, "its remote address is unknown");
             return;
@@ -201,19 +202,19 @@ final class Handshakes {
         }
         channel.config().setAutoRead(false);
         boolean isBegun = inBackground(() -> {
-            String verdict = asksDns && PeerNames.isNamedByDns(shown, remote) ? null : objection;
+            String verdict = asksDns && PeerHostnameVerifier.isNamedByDns(shown, remote) ? null : objection;
             if (verdict == null && revocation != null) {
                 String why = revocation.objection(chain);
                 verdict = why == null ? null : "no TLS with " + other.name() + ": " + why;
             }
-            told(channel, passage, verdict);
+            concludeOnEventLoop(channel, passage, verdict);
         });
         if (!isBegun) {
             conclude(channel, passage, "too many concurrent TLS handshakes; " + other.name() + " must retry");
         }
     }
 
-    private void told(Channel channel, Gate.Passage passage, @Nullable String verdict) {
+    private void concludeOnEventLoop(Channel channel, Gate.Passage passage, @Nullable String verdict) {
         try {
             loop.execute(() -> conclude(channel, passage, verdict));
         } catch (RejectedExecutionException e) {
@@ -239,11 +240,11 @@ final class Handshakes {
     private void pass(Channel channel, Gate.Passage passage) {
         passage.ready();
         channel.pipeline().remove(HELD);
-        if (channel.pipeline().get(HeldInput.class) != null) {
+        if (channel.pipeline().get(HandshakeInputLimiter.class) != null) {
             // Remove it later: the TLS handler must first process the bytes that followed the handshake.
             loop.execute(() -> {
-                if (channel.pipeline().get(HeldInput.class) != null) {
-                    channel.pipeline().remove(HeldInput.class);
+                if (channel.pipeline().get(HandshakeInputLimiter.class) != null) {
+                    channel.pipeline().remove(HandshakeInputLimiter.class);
                 }
             });
         }

@@ -29,7 +29,7 @@ public final class OperatorTls implements Gate {
             passage.ready();
             return;
         }
-        channel.pipeline().addLast(new FirstBytes(context.config().detectionTimeoutMillis(), isTls -> {
+        channel.pipeline().addLast(new TlsDetector(context.config().detectionTimeoutMillis(), isTls -> {
             if (isTls) {
                 beginTls(channel);
             } else {

@@ -17,7 +17,7 @@ import java.util.concurrent.Executor;
  */
 public final class PeerTls implements Gate {
     private final QuorumTls config;
-    private final PeerNames names;
+    private final PeerHostnameVerifier names;
     private final Handshakes handshakes;
 
     /**
@@ -32,7 +32,7 @@ public final class PeerTls implements Gate {
             RepeatedWarnings warnings,
             int handshakeTimeoutMillis) {
         this.config = context.config();
-        this.names = new PeerNames(config, book);
+        this.names = new PeerHostnameVerifier(config, book);
         this.handshakes = new Handshakes(context, loop, warnings, handshakeTimeoutMillis, null, 0);
     }
 
@@ -56,13 +56,13 @@ public final class PeerTls implements Gate {
     }
 
     private void accepted(Channel channel, Executor steps, Passage passage) {
-        OtherSide caller = new OtherSide(
+        RemoteEndpoint caller = new RemoteEndpoint(
                 "a server at " + Handshakes.hostOf(channel),
                 true,
                 config.isUnified()
                         ? "keep portUnification enabled until that server has sslQuorum=true"
                         : "set sslQuorum=true on that server, and portUnification=true on this server until then",
-                shown -> names.objectionToClient(shown, (InetSocketAddress) channel.remoteAddress()));
+                shown -> names.verifyIncoming(shown, (InetSocketAddress) channel.remoteAddress()));
         handshakes.accept(channel, config.isUnified(), steps, caller, passage);
     }
 
@@ -72,11 +72,11 @@ public final class PeerTls implements Gate {
             passage.ready();
             return;
         }
-        OtherSide server = new OtherSide(
+        RemoteEndpoint server = new RemoteEndpoint(
                 address.toString(),
                 false,
                 "set portUnification=true on that server before you set sslQuorum=true on this server",
-                shown -> names.objectionToServer(shown, address, (InetSocketAddress) channel.remoteAddress()));
+                shown -> names.verifyOutgoing(shown, address, (InetSocketAddress) channel.remoteAddress()));
         handshakes.begin(channel, address.host(), address.port(), server, passage);
     }
 }

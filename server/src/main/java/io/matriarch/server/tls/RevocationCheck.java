@@ -73,7 +73,7 @@ final class RevocationCheck {
             validator.validate(found.getCertPath(), parameters);
             return null;
         } catch (CertPathValidatorException e) {
-            return said(e);
+            return describe(e);
         } catch (GeneralSecurityException e) {
             return "cannot determine the revocation status of its certificate: " + e.getMessage();
         }
@@ -88,7 +88,7 @@ final class RevocationCheck {
         return (PKIXCertPathBuilderResult) CertPathBuilder.getInstance("PKIX").build(parameters);
     }
 
-    private String said(CertPathValidatorException failure) {
+    private String describe(CertPathValidatorException failure) {
         Throwable cause = failure;
         for (int i = 0; cause != null && i < MAX_CAUSES; i++) {
             if (cause instanceof CertificateRevokedException revoked) {

@@ -92,7 +92,8 @@ public final class TlsContext {
             TrustManagerFactory trusted = TrustManagerFactory.getInstance("PKIX");
             KeyStore trustStore = stored(config.trustStore());
             trusted.init(trustStore);
-            TrustManager judge = new TellingTrust((X509ExtendedTrustManager) trusted.getTrustManagers()[0]);
+            TrustManager judge =
+                    new SubjectReportingTrustManager((X509ExtendedTrustManager) trusted.getTrustManagers()[0]);
             SslContext server = common(SslContextBuilder.forServer(keys), judge)
                     .clientAuth(
                             switch (config.clientAuth()) {
@@ -122,7 +123,7 @@ public final class TlsContext {
 
     private static KeyStore stored(KeyStoreFile file) {
         try {
-            return StoredKeys.read(file);
+            return KeyStoreLoader.read(file);
         } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
             throw new TlsException(
                     file + " cannot be used: " + e.getMessage() + "; check the file, its type and its" + " password",

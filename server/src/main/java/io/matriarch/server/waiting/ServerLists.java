@@ -20,18 +20,18 @@ final class ServerLists {
      *
      * @param theirs the configuration text from the other server's notifications; ignored if null or malformed
      */
-    static @Nullable String difference(ServerId self, Configuration ours, @Nullable String theirs) {
+    static @Nullable String difference(ServerId self, Configuration local, @Nullable String theirs) {
         Configuration other = parsed(theirs);
-        if (other == null || other.version() != ours.version()) {
+        if (other == null || other.version() != local.version()) {
             return null; // the older configuration is about to be replaced by the newer one
         }
         if (other.member(self) == null) {
             return "its server list does not include server " + self;
-        } else if (!other.participants().equals(ours.participants())) {
+        } else if (!other.participants().equals(local.participants())) {
             return "its server list has the voters " + names(other.participants()) + ", but this server's list has "
-                    + names(ours.participants());
+                    + names(local.participants());
         }
-        for (Member member : ours.members().values()) {
+        for (Member member : local.members().values()) {
             Member there = other.member(member.sid());
             if (there != null && !ports(there).equals(ports(member))) {
                 return "its server list has server " + member.sid() + " on ports " + ports(there)

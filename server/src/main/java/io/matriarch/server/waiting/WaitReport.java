@@ -38,7 +38,7 @@ final class WaitReport {
     private final Set<ServerId> swapped;
     private final boolean hasDatabase;
     private final long now;
-    private final List<ServerId> there = new ArrayList<>();
+    private final List<ServerId> availableVoters = new ArrayList<>();
 
     /**
      * Creates a report of the current state.
@@ -60,16 +60,16 @@ final class WaitReport {
         for (ServerId voter : members.participants()) {
             if (voter.equals(self)
                     ? !hasNoDatabase()
-                    : isThere(election.with(voter))
+                    : isAvailable(election.with(voter))
                             && !status.integrity().foreignPeers().containsKey(voter)) {
-                there.add(voter);
+                availableVoters.add(voter);
             }
         }
     }
 
     /** Returns the voters that are reachable and can vote, including this server. */
-    List<ServerId> there() {
-        return there;
+    List<ServerId> availableVoters() {
+        return availableVoters;
     }
 
     /**
@@ -95,7 +95,7 @@ final class WaitReport {
             text.append(". About this server: it ").append(NO_DATABASE);
         }
         for (ServerId voter : members.participants()) {
-            String what = voter.equals(self) ? null : clause(voter);
+            String what = voter.equals(self) ? null : problemOf(voter);
             if (what != null) {
                 text.append(". About server ").append(voter).append(": ").append(what);
             }
@@ -103,25 +103,25 @@ final class WaitReport {
         return text.toString();
     }
 
-    private boolean isThere(Contact contact) {
-        Notification word = contact.word();
-        return word != null && contact.obstacle(now) == null && !hasNoDatabase(word);
+    private boolean isAvailable(Contact contact) {
+        Notification notification = contact.word();
+        return notification != null && contact.obstacle(now) == null && !hasNoDatabase(notification);
     }
 
     private boolean hasNoDatabase() {
         return !hasDatabase;
     }
 
-    private static boolean hasNoDatabase(Notification word) {
-        return word.state() == PeerState.LOOKING && word.zxid().equals(Zxid.NONE);
+    private static boolean hasNoDatabase(Notification notification) {
+        return notification.state() == PeerState.LOOKING && notification.zxid().equals(Zxid.NONE);
     }
 
     /** Returns whether the only problem is that some voters have not responded yet. */
     private boolean areOthersStarting() {
         return hasDatabase
-                && !isQuorumThere()
+                && !isQuorumAvailable()
                 && members.participants().stream()
-                        .allMatch(voter -> voter.equals(self) || mayBeStarting(voter) || clause(voter) == null);
+                        .allMatch(voter -> voter.equals(self) || mayBeStarting(voter) || problemOf(voter) == null);
     }
 
     private boolean mayBeStarting(ServerId voter) {
@@ -159,22 +159,23 @@ final class WaitReport {
             return "server " + leader + " is the leader, but this server cannot join it";
         } else if (!members.isParticipant(self)) {
             return "this server is an observer, and "
-                    + (there.isEmpty() ? "no voter responds" : "no leader is known to " + heard());
+                    + (availableVoters.isEmpty() ? "no voter responds" : "no leader is known to " + heard());
         }
-        if (there.isEmpty()) {
+        if (availableVoters.isEmpty()) {
             return needed() + " are needed, and no reachable voter has a database";
         }
-        String present =
-                there.size() == 1 ? "only server " + there.get(0) + " is available" : heard() + " are available";
+        String present = availableVoters.size() == 1
+                ? "only server " + availableVoters.get(0) + " is available"
+                : heard() + " are available";
         return needed() + " are needed, and " + present
-                + (isQuorumThere() ? ", but they do not agree on a leader" : "");
+                + (isQuorumAvailable() ? ", but they do not agree on a leader" : "");
     }
 
     /** Returns the voter that reports itself as the leader, or null if there is none. */
     private @Nullable ServerId leaderOfOthers() {
-        for (ServerId voter : there) {
-            Notification word = election.with(voter).word();
-            if (!voter.equals(self) && word != null && word.state() == PeerState.LEADING) {
+        for (ServerId voter : availableVoters) {
+            Notification notification = election.with(voter).word();
+            if (!voter.equals(self) && notification != null && notification.state() == PeerState.LEADING) {
                 return voter;
             }
         }
@@ -191,7 +192,7 @@ final class WaitReport {
     }
 
     private String heard() {
-        return (there.size() == 1 ? "server " : "servers ") + ServerLists.names(there);
+        return (availableVoters.size() == 1 ? "server " : "servers ") + ServerLists.names(availableVoters);
     }
 
     private String needed() {
@@ -201,13 +202,13 @@ final class WaitReport {
                 : "a hierarchical quorum of " + voters + " voters";
     }
 
-    private boolean isQuorumThere() {
-        return Membership.of(self, members).active().isQuorum(there::contains);
+    private boolean isQuorumAvailable() {
+        return Membership.of(self, members).active().isQuorum(availableVoters::contains);
     }
 
     // --- problems with individual servers ----------------------------------------------------------------------------
 
-    private @Nullable String clause(ServerId voter) {
+    private @Nullable String problemOf(ServerId voter) {
         EnsembleId foreign = status.integrity().foreignPeers().get(voter);
         if (foreign != null) {
             return "it belongs to another ensemble, " + foreign + ", and this server belongs to "
@@ -220,30 +221,32 @@ final class WaitReport {
         String otherPort = member == null ? null : ServerLists.otherPort(member, contact.claimed());
         if (otherPort != null) {
             return otherPort + "; use the same server lines on all servers";
-        } else if (obstacle != null && namesake(voter) != null) {
-            return obstacle.text() + ", and the server at that address identifies itself as server " + namesake(voter)
-                    + "; correct the server lines, or dataDir/myid on that server";
+        } else if (obstacle != null && serverAtAddressOf(voter) != null) {
+            return obstacle.text() + ", and the server at that address identifies itself as server "
+                    + serverAtAddressOf(voter) + "; correct the server lines, or dataDir/myid on that server";
         } else if (obstacle != null) {
             return obstacleOf(voter, obstacle, election.turnedAwayFrom(now, contact.reached()));
         }
-        Notification word = contact.word();
-        if (word == null) {
+        Notification notification = contact.word();
+        if (notification == null) {
             return "it has not responded yet";
         }
-        if (hasNoDatabase(word) && word.claim() != null && !word.claim().isBlank()) {
+        if (hasNoDatabase(notification)
+                && notification.claim() != null
+                && !notification.claim().isBlank()) {
             return "its data is damaged or disputed, so it cannot vote; check its log";
-        } else if (hasNoDatabase(word)) {
+        } else if (hasNoDatabase(notification)) {
             return "it " + NO_DATABASE;
         }
-        String difference = ServerLists.difference(self, members, word.config());
+        String difference = ServerLists.difference(self, members, notification.config());
         if (difference != null) {
             return difference + "; use the same server lines on all servers";
         }
-        return status.role() == PeerState.LOOKING && isQuorumThere() ? opinion(voter, word) : null;
+        return status.role() == PeerState.LOOKING && isQuorumAvailable() ? describeVote(voter, notification) : null;
     }
 
     /** Returns another server that reports the election address configured for {@code voter}, or null if there is none. */
-    private @Nullable ServerId namesake(ServerId voter) {
+    private @Nullable ServerId serverAtAddressOf(ServerId voter) {
         Member member = members.member(voter);
         for (ServerId other : members.members().keySet()) {
             List<HostPort> claimed = election.with(other).claimed();
@@ -277,14 +280,16 @@ final class WaitReport {
     }
 
     /** Describes an available voter when a quorum is available: its vote or role, and whether its quorum port is unreachable. */
-    private String opinion(ServerId voter, Notification word) {
+    private String describeVote(ServerId voter, Notification notification) {
         Obstacle way = quorum.with(voter).obstacle(now);
         String stand =
-                switch (word.state()) {
+                switch (notification.state()) {
                     case LEADING -> "it is the leader";
-                    case FOLLOWING, OBSERVING -> "it follows server " + word.leader();
+                    case FOLLOWING, OBSERVING -> "it follows server " + notification.leader();
                     case LOOKING ->
-                        word.leader().value() < 0 ? "it votes for no server" : "it votes for server " + word.leader();
+                        notification.leader().value() < 0
+                                ? "it votes for no server"
+                                : "it votes for server " + notification.leader();
                 };
         return way == null
                 ? stand

@@ -44,7 +44,7 @@ public final class WaitWatch {
     private boolean hasWarned;
     private boolean hasServed;
     private boolean hasDatabase = true;
-    private List<ServerId> told = List.of();
+    private List<ServerId> reportedVoters = List.of();
 
     /**
      * The state of the connections to the other servers.
@@ -70,8 +70,8 @@ public final class WaitWatch {
         if (alarm == null) {
             sinceNanos = System.nanoTime();
             hasWarned = false;
-            startAnew(sinceNanos);
-            look();
+            resetBackoff(sinceNanos);
+            scheduleCheck();
         }
     }
 
@@ -98,16 +98,16 @@ public final class WaitWatch {
         }
     }
 
-    private void startAnew(long now) {
+    private void resetBackoff(long now) {
         pauseSeconds = FIRST_SECONDS;
         dueNanos = now + TimeUnit.SECONDS.toNanos(pauseSeconds);
     }
 
-    private void look() {
-        alarm = loop.schedule(this::ring, 1, TimeUnit.SECONDS);
+    private void scheduleCheck() {
+        alarm = loop.schedule(this::onTimer, 1, TimeUnit.SECONDS);
     }
 
-    private void ring() {
+    private void onTimer() {
         PeerStatus now = status.get();
         if (now != null && isSettled(now)) {
             hasServed = true;
@@ -115,19 +115,19 @@ public final class WaitWatch {
             end(now);
             return;
         }
-        look();
+        scheduleCheck();
         if (now == null) {
             return;
         }
         long nanos = System.nanoTime();
-        if (hasWarned && !report(now, Set.of()).there().equals(told)) {
-            told = report(now, Set.of()).there();
-            startAnew(nanos);
+        if (hasWarned && !report(now, Set.of()).availableVoters().equals(reportedVoters)) {
+            reportedVoters = report(now, Set.of()).availableVoters();
+            resetBackoff(nanos);
         }
         if (nanos - dueNanos >= 0) {
             pauseSeconds = Math.min(2 * pauseSeconds, MOST_SECONDS);
             dueNanos = nanos + TimeUnit.SECONDS.toNanos(pauseSeconds);
-            knock(now);
+            probeAndWarn(now);
         }
     }
 
@@ -157,7 +157,7 @@ public final class WaitWatch {
         PeerStatus now = status.get();
         if (now != null && !isSettled(now) && alarm != null) {
             WaitReport report = report(now, swapped);
-            told = report.there();
+            reportedVoters = report.availableVoters();
             hasWarned = true;
             String text = losses.areMany(System.nanoTime())
                     ? losses.headline(seconds()) + report.details()
@@ -172,7 +172,7 @@ public final class WaitWatch {
      * Probes the quorum port of each voter whose election port refuses connections, then warns. If it is open, the ports are probably
      * swapped.
      */
-    private void knock(PeerStatus now) {
+    private void probeAndWarn(PeerStatus now) {
         long nanos = System.nanoTime();
         List<ServerId> refusing = new ArrayList<>();
         for (ServerId voter : now.configuration().participants()) {
@@ -189,16 +189,16 @@ public final class WaitWatch {
             warn(Set.of());
             return;
         }
-        Knocks knocks = new Knocks(refusing.size());
+        PortProbes knocks = new PortProbes(refusing.size());
         refusing.forEach(voter -> ways.knocking().dial(ways.book().quorumAddresses(voter), knocks.at(voter)));
     }
 
     /** Collects the results of the probes and warns when all have completed. */
-    private final class Knocks {
+    private final class PortProbes {
         private final Set<ServerId> open = new TreeSet<>();
         private int left;
 
-        Knocks(int left) {
+        PortProbes(int left) {
             this.left = left;
         }
 

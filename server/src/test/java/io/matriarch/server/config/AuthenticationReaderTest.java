@@ -102,7 +102,7 @@ class AuthenticationReaderTest {
                 .isFalse();
         ServerConfig own = read("", "authProvider.1=" + Tokens.class.getName() + "\n");
         assertThat(own.znodes().schemes().has("token")).isTrue();
-        assertThat(own.clientAccess().rules().judgedByHost()).containsExactly("token");
+        assertThat(own.clientAccess().rules().verifiedByHost()).containsExactly("token");
     }
 
     @Test

@@ -134,9 +134,9 @@ class ConfigCheckTest {
     /** A key that gets an effect needs words in KeyMeanings. */
     @Test
     void everyKeyWithAnEffectHasAMeaning() {
-        assertThat(ConfigKeys.supported()).allMatch(KeyMeanings::isKnown);
+        assertThat(ConfigKeys.supported()).allMatch(KeyDescriptions::isKnown);
         ServerConfig alone = ServerConfig.builder().dataDir(dir).build();
         assertThat(ConfigKeys.supported())
-                .allSatisfy(key -> assertThat(KeyMeanings.of(key, alone)).isNotBlank());
+                .allSatisfy(key -> assertThat(KeyDescriptions.of(key, alone)).isNotBlank());
     }
 }

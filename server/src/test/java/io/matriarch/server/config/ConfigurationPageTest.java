@@ -48,6 +48,6 @@ class ConfigurationPageTest {
                 .allMatch(row -> row.endsWith(".N")
                         || row.endsWith("*")
                         || ConfigKeys.isSupported(row)
-                        || ApacheKeys.meaningOf(row) != null);
+                        || IgnoredZooKeeperKeys.meaningOf(row) != null);
     }
 }

@@ -2,7 +2,7 @@ package io.matriarch.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.server.Spoiler;
+import io.matriarch.server.InputMutator;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -90,7 +90,7 @@ class GeneratedConfigTest {
     @Test
     void zooCfg() throws Exception {
         List<byte[]> lines = bytes(LINES);
-        Spoiler.tryAll(spoiler -> {
+        InputMutator.tryAll(spoiler -> {
             List<byte[]> parts = new ArrayList<>();
             for (byte[] line : lines) {
                 if (spoiler.hits(0.5)) {
@@ -98,7 +98,7 @@ class GeneratedConfigTest {
                 }
             }
             parts.add(("\ndataDir=" + dir + "\n").getBytes(StandardCharsets.UTF_8));
-            Files.write(file, Spoiler.joined(parts.toArray(byte[][]::new)));
+            Files.write(file, InputMutator.joined(parts.toArray(byte[][]::new)));
             read(Map.of());
         });
     }
@@ -118,7 +118,7 @@ class GeneratedConfigTest {
                         "quorum.auth.learnerRequireSasl=true",
                         "quorum.auth.serverRequireSasl=true"));
         System.setProperty(JaasFile.OPTION, jaas.toString());
-        Spoiler.tryAll(spoiler -> {
+        InputMutator.tryAll(spoiler -> {
             Files.write(jaas, spoiler.spoiled(List.of(JAAS.getBytes(StandardCharsets.UTF_8))));
             Configuration.setConfiguration(null);
             read(Map.of(JaasFile.OPTION, jaas.toString()));

@@ -6,8 +6,8 @@ import io.matriarch.core.port.Event;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.HostPort;
+import io.matriarch.wire.election.InitialMessage;
 import io.matriarch.wire.election.Notification;
-import io.matriarch.wire.election.Opening;
 import io.matriarch.wire.election.PeerState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -115,7 +115,7 @@ class ElectionLinksPairTest {
                 return false;
             }
         }
-        long soon = now + ElectionLinks.MIN_PATIENCE_MILLIS / 2 * MILLI;
+        long soon = now + ElectionLinks.MIN_IDLE_TIMEOUT_MILLIS / 2 * MILLI;
         return sides[0].links.deadlineNanos() > soon && sides[1].links.deadlineNanos() > soon;
     }
 
@@ -153,7 +153,7 @@ class ElectionLinksPairTest {
         wire.isConnected = true;
         wire.atAcceptor = wire.acceptor.links.accepted(now, "192.0.2.1");
         wire.acceptor.wires.put(wire.atAcceptor, wire);
-        wire.toAcceptor.add(new Opening(wire.dialler.sid, List.of(new HostPort("back", 3))));
+        wire.toAcceptor.add(new InitialMessage(wire.dialler.sid, List.of(new HostPort("back", 3))));
         wire.dialler.links.connected(now, wire.atDialler);
         perform(wire.acceptor);
         perform(wire.dialler);
@@ -161,7 +161,7 @@ class ElectionLinksPairTest {
 
     private void arrive(Wire wire, Side at, long connection, Object what) {
         boolean isKnown = at.wires.get(connection) == wire;
-        if (what instanceof Opening opening && isKnown) {
+        if (what instanceof InitialMessage opening && isKnown) {
             at.links.opened(now, connection, opening);
         } else if (what instanceof Notification notification && isKnown) {
             at.links.received(now, connection, notification);

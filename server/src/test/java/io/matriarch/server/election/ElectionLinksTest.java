@@ -6,8 +6,8 @@ import io.matriarch.core.port.Event;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.HostPort;
+import io.matriarch.wire.election.InitialMessage;
 import io.matriarch.wire.election.Notification;
-import io.matriarch.wire.election.Opening;
 import io.matriarch.wire.election.PeerState;
 import java.util.ArrayList;
 import java.util.List;
@@ -146,7 +146,7 @@ class ElectionLinksTest {
     @Test
     void c6BareOpeningIsCalledBackAtTheConfiguredAddress() {
         long request = links.accepted(now, ORIGIN);
-        links.opened(now, request, new Opening(ONE, List.of()));
+        links.opened(now, request, new InitialMessage(ONE, List.of()));
 
         assertThat(links.commands()).contains(new LinkCommand.Dial(request + 1, ONE, List.of(AT_ONE)));
     }
@@ -155,7 +155,7 @@ class ElectionLinksTest {
     void c6AllAddressesOfAnOpeningAreTriedForTheCallBackButWildcards() {
         HostPort v6 = new HostPort("fe80::1", 6);
         long request = links.accepted(now, ORIGIN);
-        links.opened(now, request, new Opening(ONE, List.of(ELSEWHERE, new HostPort("::", 5), v6)));
+        links.opened(now, request, new InitialMessage(ONE, List.of(ELSEWHERE, new HostPort("::", 5), v6)));
 
         assertThat(links.commands()).contains(new LinkCommand.Dial(request + 1, ONE, List.of(ELSEWHERE, v6)));
     }
@@ -243,7 +243,7 @@ class ElectionLinksTest {
     void c8SilentStrangerIsHungUpOnAndASpeakingOneIsNot() {
         long silent = accept(new ServerId(8));
         long speaking = accept(new ServerId(9));
-        now += (ElectionLinks.STRANGER_PATIENCE_MILLIS - 1) * MILLI;
+        now += (ElectionLinks.NON_MEMBER_TIMEOUT_MILLIS - 1) * MILLI;
         links.received(now, speaking, vote(1));
         links.commands();
         assertThat(links.deadlineNanos()).isEqualTo(now + MILLI);
@@ -436,7 +436,7 @@ class ElectionLinksTest {
         links.send(now, ONE, vote(1));
         links.connected(now, 2);
         links.commands();
-        now += (ElectionLinks.MIN_PATIENCE_MILLIS - 1) * MILLI;
+        now += (ElectionLinks.MIN_IDLE_TIMEOUT_MILLIS - 1) * MILLI;
         links.received(now, 2, vote(1));
         links.timePassed(now);
         assertThat(links.commands())
@@ -452,7 +452,7 @@ class ElectionLinksTest {
                         new LinkCommand.Dial(3, THREE, List.of(AT_THREE)));
 
         long fresh = accept(THREE);
-        now += (2 * ElectionLinks.MIN_PATIENCE_MILLIS - 1) * MILLI;
+        now += (2 * ElectionLinks.MIN_IDLE_TIMEOUT_MILLIS - 1) * MILLI;
         links.received(now, 2, vote(1));
         links.commands();
         links.timePassed(now);
@@ -501,8 +501,8 @@ class ElectionLinksTest {
         return new LinkCommand.Report(new Event.ElectionLinkUp(peer));
     }
 
-    private static Opening opening(ServerId sid, HostPort address) {
-        return new Opening(sid, List.of(address));
+    private static InitialMessage opening(ServerId sid, HostPort address) {
+        return new InitialMessage(sid, List.of(address));
     }
 
     private static Notification vote(long round) {

@@ -13,8 +13,8 @@ import io.matriarch.server.link.Transport;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.HostPort;
+import io.matriarch.wire.election.InitialMessage;
 import io.matriarch.wire.election.Notification;
-import io.matriarch.wire.election.Opening;
 import io.matriarch.wire.election.PeerState;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -87,7 +87,8 @@ class ElectionPortTest {
     void c2SmallerPeerIsCalledBackWithOurOpeningInOnePiece() throws Exception {
         try (ServerSocket atOne = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 Socket request = dial()) {
-            Opening asking = new Opening(new ServerId(1), List.of(new HostPort("127.0.0.1", atOne.getLocalPort())));
+            InitialMessage asking =
+                    new InitialMessage(new ServerId(1), List.of(new HostPort("127.0.0.1", atOne.getLocalPort())));
             request.getOutputStream().write(asking.encode().toByteArray());
             assertThat(request.getInputStream().readAllBytes()).isEmpty();
             try (Socket call = atOne.accept()) {
@@ -107,7 +108,7 @@ class ElectionPortTest {
     void twoServersOfOneIdAreNoticedByTheirCallsInTurn() throws Exception {
         List<Socket> calls = new ArrayList<>();
         int ownPort = members.get(1).electionPort();
-        for (int i = 0; i <= Namesakes.CHANGES; i++) {
+        for (int i = 0; i <= DuplicateIdDetector.CHANGES; i++) {
             InetAddress from = InetAddress.getByName(i % 2 == 0 ? "127.0.0.3" : "127.0.0.4");
             Socket call = new Socket(InetAddress.getLoopbackAddress(), ownPort, from, 0);
             calls.add(call);
@@ -125,12 +126,12 @@ class ElectionPortTest {
     @Test
     void twoServersOfOneIdOnOneHostAreToldApartByWhatTheyClaim() throws Exception {
         List<Socket> calls = new ArrayList<>();
-        for (int i = 0; i <= Namesakes.CHANGES; i++) {
+        for (int i = 0; i <= DuplicateIdDetector.CHANGES; i++) {
             Socket call = dial();
             calls.add(call);
             HostPort claimed = new HostPort("127.0.0.1", i % 2 == 0 ? 4003 : 4004);
             call.getOutputStream()
-                    .write(new Opening(THREE, List.of(claimed)).encode().toByteArray());
+                    .write(new InitialMessage(THREE, List.of(claimed)).encode().toByteArray());
             events.next(Event.ElectionLinkUp.class);
         }
         assertThat(events.nextTrace().sentence())
@@ -250,7 +251,9 @@ class ElectionPortTest {
     }
 
     private static byte[] opening(ServerId sid) {
-        return new Opening(sid, List.of(new HostPort("127.0.0.1", 9))).encode().toByteArray();
+        return new InitialMessage(sid, List.of(new HostPort("127.0.0.1", 9)))
+                .encode()
+                .toByteArray();
     }
 
     private static byte[] v1(long version, long sid, int length, String text) throws IOException {

@@ -110,7 +110,7 @@ class DirectSocketTest {
             assertThat(backlog.join()).as("bytes that the socket did not take").isPositive();
             assertThat(taken).isNotDone();
 
-            Numbers.assertArriving(client.getInputStream());
+            TestPayload.assertArriving(client.getInputStream());
             assertThat(taken.get(10, TimeUnit.SECONDS)).isTrue();
             assertThat(transport.loop().submit(socket::waitingBytes).get()).isZero();
         }
@@ -118,7 +118,7 @@ class DirectSocketTest {
 
     private static long sendNumbers(DirectSocket socket, CompletableFuture<Boolean> taken) {
         Outbox outbox = new Outbox(socket, touched -> {});
-        Numbers.send(outbox);
+        TestPayload.send(outbox);
         outbox.flushThen(taken::complete);
         return outbox.backlogBytes();
     }
@@ -129,12 +129,12 @@ class DirectSocketTest {
             DirectSocket socket = accepted.get(10, TimeUnit.SECONDS);
             onLoop(() -> {
                 Outbox outbox = new Outbox(socket, touched -> {});
-                Numbers.send(outbox);
-                outbox.flushThen(isTaken -> Numbers.send(outbox));
+                TestPayload.send(outbox);
+                outbox.flushThen(isTaken -> TestPayload.send(outbox));
             });
 
-            Numbers.assertArriving(client.getInputStream());
-            Numbers.assertArriving(client.getInputStream());
+            TestPayload.assertArriving(client.getInputStream());
+            TestPayload.assertArriving(client.getInputStream());
         }
     }
 

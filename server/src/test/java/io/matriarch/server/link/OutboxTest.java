@@ -42,14 +42,14 @@ class OutboxTest {
                         .as("bytes that the socket did not take")
                         .isPositive();
 
-                Numbers.assertArriving(reader.getInputStream());
+                TestPayload.assertArriving(reader.getInputStream());
             }
         }
     }
 
     private static long sendNumbers(Channel channel) {
         Outbox outbox = new Outbox(channel, touched -> {});
-        Numbers.send(outbox);
+        TestPayload.send(outbox);
         return outbox.backlogBytes();
     }
 }

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Stands where the core would: keeps what the ports report. */
 public final class RecordedEvents implements EventQueue {
-    private static final int PATIENCE_SECONDS = 10;
+    private static final int TIMEOUT_SECONDS = 10;
 
     private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
     private final BlockingQueue<TraceEvent> traces = new LinkedBlockingQueue<>();
@@ -32,7 +32,7 @@ public final class RecordedEvents implements EventQueue {
 
     /** The next event, which must be of this kind. */
     public <E extends Event> E next(Class<E> kind) throws InterruptedException {
-        Event event = events.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        Event event = events.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         if (!kind.isInstance(event)) {
             throw new AssertionError("expected " + kind.getSimpleName() + ", not " + event);
         }
@@ -41,7 +41,7 @@ public final class RecordedEvents implements EventQueue {
 
     /** The next trace. */
     public TraceEvent nextTrace() throws InterruptedException {
-        TraceEvent event = traces.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        TraceEvent event = traces.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         if (event == null) {
             throw new AssertionError("nothing was traced");
         }
@@ -50,7 +50,7 @@ public final class RecordedEvents implements EventQueue {
 
     /** The next trace of this or of the other. */
     public TraceEvent nextTraceOr(RecordedEvents other) throws InterruptedException {
-        for (int i = 0; i < 100 * PATIENCE_SECONDS; i++) {
+        for (int i = 0; i < 100 * TIMEOUT_SECONDS; i++) {
             TraceEvent event = traces.poll(5, TimeUnit.MILLISECONDS);
             event = event == null ? other.traces.poll(5, TimeUnit.MILLISECONDS) : event;
             if (event != null) {

@@ -118,7 +118,7 @@ class QuorumPortTest {
             events.next(Event.LeaderLinkUp.class);
             link = (QuorumLink) links.get(dialled);
             onLoop(() -> quorum.askMachine(dialled, link));
-            assertThat(events.next(Event.MachineAnswered.class)).isEqualTo(new Event.MachineAnswered(dialled, false));
+            assertThat(events.next(Event.HostResponded.class)).isEqualTo(new Event.HostResponded(dialled, false));
             try (Socket follower = leader.accept();
                     Socket question = leader.accept()) {
                 assertThat(follower.getPort()).isNotEqualTo(question.getPort());
@@ -127,7 +127,7 @@ class QuorumPortTest {
         }
         events.next(Event.LinkDown.class);
         onLoop(() -> quorum.askMachine(dialled, link));
-        assertThat(events.next(Event.MachineAnswered.class)).isEqualTo(new Event.MachineAnswered(dialled, true));
+        assertThat(events.next(Event.HostResponded.class)).isEqualTo(new Event.HostResponded(dialled, true));
     }
 
     @Test

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class ElectionRehearsalTest {
     @Test
     void threeServersElectAndTwoElectAnewWhenTheirLeaderIsGone() {
-        RehearsedEnsemble ensemble = new RehearsedEnsemble(1);
+        WarmUpEnsemble ensemble = new WarmUpEnsemble(1);
         assertThat(ensemble.elects()).isTrue();
         long said = ensemble.traces();
         ensemble.losesLeader();
@@ -18,10 +18,10 @@ class ElectionRehearsalTest {
 
     @Test
     void aFollowerLeadsByWishAndWritesUnderWayAreAnswered() {
-        RehearsedEnsemble ensemble = new RehearsedEnsemble(2);
+        WarmUpEnsemble ensemble = new WarmUpEnsemble(2);
         assertThat(ensemble.elects()).isTrue();
-        assertThat(ensemble.handsOver()).isTrue();
-        assertThat(ensemble.handsOver()).isTrue();
+        assertThat(ensemble.transfersLeadership()).isTrue();
+        assertThat(ensemble.transfersLeadership()).isTrue();
     }
 
     @Test

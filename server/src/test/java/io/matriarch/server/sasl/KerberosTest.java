@@ -45,7 +45,7 @@ class KerberosTest {
     @TempDir
     static Path dir;
 
-    private static KeyCentre keys;
+    private static TestKdc keys;
 
     private final RecordedEvents atSmaller = new RecordedEvents();
     private final RecordedEvents atLarger = new RecordedEvents();
@@ -53,7 +53,7 @@ class KerberosTest {
 
     @BeforeAll
     static void startKdc() throws Exception {
-        keys = new KeyCentre(dir, "zkquorum/localhost", "learner/localhost", "learner/elsewhere.example");
+        keys = new TestKdc(dir, "zkquorum/localhost", "learner/localhost", "learner/elsewhere.example");
     }
 
     @AfterAll

@@ -13,8 +13,8 @@ import io.matriarch.wire.JuteWriter;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.HostPort;
+import io.matriarch.wire.election.InitialMessage;
 import io.matriarch.wire.election.Notification;
-import io.matriarch.wire.election.Opening;
 import io.matriarch.wire.election.PeerState;
 import io.matriarch.wire.quorum.AuthPacket;
 import io.matriarch.wire.quorum.PacketType;
@@ -254,7 +254,7 @@ class PeerSaslTest {
     }
 
     private static byte[] opening() {
-        return new Opening(new ServerId(2), List.of(new HostPort("127.0.0.1", 9)))
+        return new InitialMessage(new ServerId(2), List.of(new HostPort("127.0.0.1", 9)))
                 .encode()
                 .toByteArray();
     }

@@ -92,7 +92,7 @@ final class Authority implements AutoCloseable {
 
     /** The certificates that a server with this key shows. */
     static List<X509Certificate> chain(KeyStoreFile key) throws GeneralSecurityException, IOException {
-        KeyStore keys = StoredKeys.read(key);
+        KeyStore keys = KeyStoreLoader.read(key);
         List<X509Certificate> chain = new ArrayList<>();
         for (Certificate each : keys.getCertificateChain(keys.aliases().nextElement())) {
             chain.add((X509Certificate) each);
@@ -156,7 +156,7 @@ final class Authority implements AutoCloseable {
     }
 
     private KeyStore open() throws GeneralSecurityException, IOException {
-        return StoredKeys.read(new KeyStoreFile(store, PASSWORD, KeyStoreFile.Type.PKCS12));
+        return KeyStoreLoader.read(new KeyStoreFile(store, PASSWORD, KeyStoreFile.Type.PKCS12));
     }
 
     private KeyStoreFile saved(KeyStore keys, String name) throws GeneralSecurityException, IOException {

@@ -23,7 +23,7 @@ import io.matriarch.server.quorum.QuorumPort;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.HostPort;
-import io.matriarch.wire.election.Opening;
+import io.matriarch.wire.election.InitialMessage;
 import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
 import java.io.IOException;
@@ -279,7 +279,8 @@ class PeerTlsTest {
         onLoop(election::open);
         for (int i = 0; i < 10; i++) {
             try (SSLServerSocket atOne = leader(good)) {
-                Opening asking = new Opening(new ServerId(1), List.of(new HostPort("localhost", atOne.getLocalPort())));
+                InitialMessage asking =
+                        new InitialMessage(new ServerId(1), List.of(new HostPort("localhost", atOne.getLocalPort())));
                 try (Socket request = Certificates.context(good, trust)
                         .getSocketFactory()
                         .createSocket(InetAddress.getLoopbackAddress(), electionPort)) {

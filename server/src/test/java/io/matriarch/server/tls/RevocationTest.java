@@ -113,7 +113,7 @@ class RevocationTest {
     @Test
     void certificateInTheTrustStoreItselfIsNotAskedAbout() throws Exception {
         KeyStoreFile pinned = authority.trusted(bad);
-        assertThat(new RevocationCheck(StoredKeys.read(pinned), Revocation.CRL, QuorumTls.Use.SERVERS)
+        assertThat(new RevocationCheck(KeyStoreLoader.read(pinned), Revocation.CRL, QuorumTls.Use.SERVERS)
                         .objection(Authority.chain(bad)))
                 .isNull();
     }
@@ -168,7 +168,7 @@ class RevocationTest {
     }
 
     private @Nullable String objection(KeyStoreFile key, Revocation revocation) throws Exception {
-        return new RevocationCheck(StoredKeys.read(trust), revocation, QuorumTls.Use.SERVERS)
+        return new RevocationCheck(KeyStoreLoader.read(trust), revocation, QuorumTls.Use.SERVERS)
                 .objection(Authority.chain(key));
     }
 

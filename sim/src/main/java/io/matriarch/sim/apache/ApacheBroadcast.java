@@ -18,7 +18,7 @@ import io.matriarch.wire.quorum.ForwardedRequest;
 import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
 import io.matriarch.wire.quorum.Revalidation;
-import io.matriarch.wire.quorum.RevalidationAnswer;
+import io.matriarch.wire.quorum.RevalidationResponse;
 import io.matriarch.wire.quorum.SessionTouch;
 import io.matriarch.wire.txn.CreateSessionTxn;
 import io.matriarch.wire.txn.Txn;
@@ -64,7 +64,7 @@ final class ApacheBroadcast {
     private record Sync(LearnerHandler handler, Zxid after, Map<Integer, Long> pings) {}
 
     private final ApacheServer server;
-    private final ApacheSurroundings around;
+    private final ApacheEnvironment around;
     private final ApacheLeader leader;
     private final List<LearnerHandler> handlers;
     private final ArrayDeque<Outstanding> outstanding = new ArrayDeque<>();
@@ -138,7 +138,7 @@ final class ApacheBroadcast {
      * still count, as on a real leader.
      */
     void forgetAcks(LearnerHandler current) {
-        if (around.isOurs(current.sid)) {
+        if (around.isMatriarch(current.sid)) {
             return;
         }
         outstanding.forEach(proposal -> proposal.acks.remove(current.sid));
@@ -180,7 +180,7 @@ final class ApacheBroadcast {
                 handler.send(
                         PacketType.REVALIDATE,
                         packet.zxid(),
-                        new RevalidationAnswer(asked.sessionId(), isAlive).encode());
+                        new RevalidationResponse(asked.sessionId(), isAlive).encode());
             }
             case PacketType.REQUEST -> request(handler, packet);
             default -> {}

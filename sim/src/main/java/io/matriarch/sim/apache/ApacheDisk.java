@@ -5,7 +5,7 @@ import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.FrozenTree;
 import io.matriarch.core.tree.TreeListener;
-import io.matriarch.sim.time.Chance;
+import io.matriarch.sim.time.RandomSource;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.SnapshotPiece;
 import io.matriarch.wire.txn.Txn;
@@ -100,8 +100,8 @@ public final class ApacheDisk {
     }
 
     /** Simulates a power loss, which drops a random suffix of the records that were not fsynced. */
-    public void losePower(Chance chance) {
-        int kept = forced + chance.below(log.size() - forced + 1);
+    public void losePower(RandomSource random) {
+        int kept = forced + random.below(log.size() - forced + 1);
         log.subList(kept, log.size()).clear();
         forced = kept;
     }

@@ -21,9 +21,9 @@ final class ApacheElection {
 
     private final ApacheServer server;
     private final ApacheMembership membership;
-    private final FinalWait finalWait;
-    private final Map<Integer, Word> received = new TreeMap<>();
-    private final Map<Integer, Word> outOfElection = new TreeMap<>();
+    private final FinalizeWaitChecks finalWait;
+    private final Map<Integer, ApacheVote> received = new TreeMap<>();
+    private final Map<Integer, ApacheVote> outOfElection = new TreeMap<>();
 
     private long round;
     private boolean isLooking;
@@ -33,26 +33,26 @@ final class ApacheElection {
      */
     private boolean isStopped;
 
-    private Word ownVote;
-    private Word proposal;
+    private ApacheVote ownVote;
+    private ApacheVote proposal;
     /** The last decision, which is sent in response to notifications while this server is not looking. */
-    private Word current;
+    private ApacheVote current;
 
     private boolean isFinal;
     private long intervalMillis;
     private int timer;
 
-    ApacheElection(ApacheServer server, ApacheMembership membership, Word selfVote) {
+    ApacheElection(ApacheServer server, ApacheMembership membership, ApacheVote selfVote) {
         this.server = server;
         this.membership = membership;
-        this.finalWait = new FinalWait(server);
+        this.finalWait = new FinalizeWaitChecks(server);
         this.ownVote = selfVote;
         this.proposal = selfVote;
         this.current = startUpVote(selfVote);
     }
 
-    private static Word startUpVote(Word own) {
-        return new Word(PeerState.LOOKING, own.leader(), own.zxid(), own.peerEpoch(), -1, VERSION);
+    private static ApacheVote startUpVote(ApacheVote own) {
+        return new ApacheVote(PeerState.LOOKING, own.leader(), own.zxid(), own.peerEpoch(), -1, VERSION);
     }
 
     long round() {
@@ -76,11 +76,11 @@ final class ApacheElection {
 
     /** Records the leader that a reconfiguration designated (ELECTION-4.4). */
     void name(int designated, Zxid reconfiguration) {
-        current = new Word(PeerState.LOOKING, designated, reconfiguration.value(), -1, -1, VERSION);
+        current = new ApacheVote(PeerState.LOOKING, designated, reconfiguration.value(), -1, -1, VERSION);
     }
 
     /** Enters LOOKING with this initial vote. */
-    void look(Word vote) {
+    void look(ApacheVote vote) {
         isLooking = true;
         round++;
         ownVote = vote;
@@ -95,7 +95,7 @@ final class ApacheElection {
 
     /** Updates the epoch that notifications report, after synchronization (ELECTION-2.3). */
     void refreshEpoch(long epoch) {
-        current = new Word(current.state(), current.leader(), current.zxid(), epoch, current.round(), VERSION);
+        current = new ApacheVote(current.state(), current.leader(), current.zxid(), epoch, current.round(), VERSION);
     }
 
     // --- receiving ---------------------------------------------------------------------------------------------------
@@ -111,12 +111,12 @@ final class ApacheElection {
         }
         if (!membership.isVoter(from)) {
             Notification answer = notification(isLooking ? PeerState.LOOKING : server.state(), current, round);
-            server.around().checks().toldStranger(answer);
-            server.around().tell(from, answer);
+            server.around().checks().respondedToNonVoter(answer);
+            server.around().sendNotification(from, answer);
             return;
         }
         if (isLooking) {
-            Word word = Word.of(notification);
+            ApacheVote word = ApacheVote.of(notification);
             boolean isBehind = word.state() == PeerState.LOOKING && word.round() < round;
             take(from, word);
             if (isBehind && isLooking) {
@@ -132,7 +132,7 @@ final class ApacheElection {
         finalWait.forget(peer);
     }
 
-    private void take(int from, Word word) {
+    private void take(int from, ApacheVote word) {
         if (isFinal) {
             if (beats(word, proposal)) {
                 isFinal = false;
@@ -154,11 +154,11 @@ final class ApacheElection {
         }
     }
 
-    private boolean isElectable(Word word) {
+    private boolean isElectable(ApacheVote word) {
         return word.leader() >= 1 && membership.isVoter((int) word.leader());
     }
 
-    private void looking(int from, Word word) {
+    private void looking(int from, ApacheVote word) {
         if (word.zxid() == -1) {
             return;
         }
@@ -175,20 +175,21 @@ final class ApacheElection {
             broadcast();
         }
         received.put(from, word.inVersion(0));
-        Word ours = new Word(PeerState.LOOKING, proposal.leader(), proposal.zxid(), proposal.peerEpoch(), round, 0);
-        if (membership.isVoter(server.sid()) && isQuorum(received, ours)) {
+        ApacheVote proposed =
+                new ApacheVote(PeerState.LOOKING, proposal.leader(), proposal.zxid(), proposal.peerEpoch(), round, 0);
+        if (membership.isVoter(server.sid()) && isQuorum(received, proposed)) {
             isFinal = true;
-            finalWait.began(ours);
+            finalWait.began(proposed);
             arm(FINAL_WAIT_MILLIS);
         }
     }
 
     /** Handles a notification from a server that is following or leading (ELECTION-3.8). */
-    private void settled(int from, Word word) {
+    private void settled(int from, ApacheVote word) {
         boolean isLeadersWordLate = server.release() == ApacheRelease.R3_5_10;
         if (word.round() == round) {
             received.put(from, word.inVersion(0));
-            Map<Integer, Word> witnesses = isLeadersWordLate ? outOfElection : received;
+            Map<Integer, ApacheVote> witnesses = isLeadersWordLate ? outOfElection : received;
             if (isQuorum(received, word) && isLeaderSeen(witnesses, word)) {
                 decide(word, round);
                 return;
@@ -201,22 +202,22 @@ final class ApacheElection {
         }
     }
 
-    private boolean isLeaderSeen(Map<Integer, Word> words, Word word) {
+    private boolean isLeaderSeen(Map<Integer, ApacheVote> words, ApacheVote word) {
         if (word.leader() == server.sid()) {
             return round == word.round();
         }
-        Word leaders = words.get((int) word.leader());
+        ApacheVote leaders = words.get((int) word.leader());
         return leaders != null && leaders.state() == PeerState.LEADING;
     }
 
-    private boolean isQuorum(Map<Integer, Word> words, Word word) {
+    private boolean isQuorum(Map<Integer, ApacheVote> words, ApacheVote word) {
         return membership.isQuorum(sid -> {
-            Word theirs = words.get(sid);
+            ApacheVote theirs = words.get(sid);
             return theirs != null && theirs.agreesWith(word);
         });
     }
 
-    private boolean beats(Word word, Word other) {
+    private boolean beats(ApacheVote word, ApacheVote other) {
         boolean hasWeight = word.leader() >= 1 && membership.weight((int) word.leader()) > 0;
         return hasWeight && word.isGreaterThan(other);
     }
@@ -249,14 +250,14 @@ final class ApacheElection {
         arm(intervalMillis);
     }
 
-    private void decide(Word vote, long inRound) {
+    private void decide(ApacheVote vote, long inRound) {
         isLooking = false;
         isFinal = false;
         timer++;
         finalWait.ended();
         PeerState joining = server.isObserver() ? PeerState.OBSERVING : PeerState.FOLLOWING;
         PeerState as = vote.leader() == server.sid() ? PeerState.LEADING : joining;
-        current = new Word(as, vote.leader(), vote.zxid(), vote.peerEpoch(), inRound, VERSION);
+        current = new ApacheVote(as, vote.leader(), vote.zxid(), vote.peerEpoch(), inRound, VERSION);
         server.decided(as, (int) vote.leader());
     }
 
@@ -269,7 +270,7 @@ final class ApacheElection {
             }
         }
         if (membership.isVoter(server.sid())) {
-            Word own = new Word(
+            ApacheVote own = new ApacheVote(
                     PeerState.LOOKING, proposal.leader(), proposal.zxid(), proposal.peerEpoch(), round, VERSION);
             server.around().after(0, () -> {
                 if (isLooking && !isStopped) {
@@ -279,13 +280,13 @@ final class ApacheElection {
         }
     }
 
-    private void say(int to, PeerState state, Word vote, long inRound) {
+    private void say(int to, PeerState state, ApacheVote vote, long inRound) {
         Notification said = notification(state, vote, inRound);
         server.around().checks().candidacy(said);
-        server.around().tell(to, said);
+        server.around().sendNotification(to, said);
     }
 
-    private Notification notification(PeerState state, Word vote, long inRound) {
+    private Notification notification(PeerState state, ApacheVote vote, long inRound) {
         return new Notification(
                 state,
                 new ServerId(vote.leader()),

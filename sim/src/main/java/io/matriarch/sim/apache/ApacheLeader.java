@@ -30,7 +30,7 @@ final class ApacheLeader implements LearnerMaster {
     }
 
     private final ApacheServer server;
-    private final ApacheSurroundings around;
+    private final ApacheEnvironment around;
     private final List<LearnerHandler> handlers = new ArrayList<>();
     private final Set<Integer> supporters = new TreeSet<>();
 

@@ -33,7 +33,7 @@ final class ApacheLearner implements StreamEnd, VirtualNetwork.Dialler, Inbound.
     }
 
     private final ApacheServer server;
-    private final ApacheSurroundings around;
+    private final ApacheEnvironment around;
     /** The server to connect to: the elected leader or an observer master. */
     private final int leader;
     /** Whether the connection is to the observer master port, on which a leader refuses connections. */
@@ -174,7 +174,7 @@ final class ApacheLearner implements StreamEnd, VirtualNetwork.Dialler, Inbound.
 
     /** Handles an event that a correct leader never causes. It violates an invariant if the upstream server is Matriarch. */
     void harmed(String what) {
-        if (around.isOurs(leader)) {
+        if (around.isMatriarch(leader)) {
             throw new InvariantViolation(
                     Invariant.PEER_UNHARMED,
                     "server " + server.sid() + ", ZooKeeper " + server.release() + ", " + what + " under server "
@@ -185,7 +185,7 @@ final class ApacheLearner implements StreamEnd, VirtualNetwork.Dialler, Inbound.
 
     /** Like {@link #harmed}, but blames the leader even through a ZooKeeper observer master, which forwards everything in order. */
     void misled(String what) {
-        if (isLedByOurs()) {
+        if (isLedByMatriarch()) {
             throw new InvariantViolation(
                     Invariant.PEER_UNHARMED,
                     "server " + server.sid() + ", ZooKeeper " + server.release() + ", " + what + " by server " + leader
@@ -197,9 +197,9 @@ final class ApacheLearner implements StreamEnd, VirtualNetwork.Dialler, Inbound.
     /**
      * Returns whether the leader is a Matriarch server. An observer master may follow another leader than the one that this server elected.
      */
-    boolean isLedByOurs() {
+    boolean isLedByMatriarch() {
         Integer leads = isToMaster ? around.checks().leaderOf(epoch) : Integer.valueOf(leader);
-        return leads != null && around.isOurs(leads);
+        return leads != null && around.isMatriarch(leads);
     }
 
     /** Exits the process, as ZooKeeper does (ZAB-8.3, ZAB-10.2). */

@@ -26,7 +26,7 @@ final class ApacheLink {
     }
 
     void send(QuorumPacket packet) {
-        ApacheSurroundings around = server.around();
+        ApacheEnvironment around = server.around();
         if (isChecked) {
             around.checks()
                     .emitted(new Effect.SendPacket(id, packet), around.now().nanos());
@@ -50,11 +50,12 @@ final class ApacheLink {
     }
 
     void received(QuorumPacket packet) {
-        ApacheSurroundings around = server.around();
+        ApacheEnvironment around = server.around();
         around.trace(() -> "receives " + packet + " over " + id);
         if (isChecked) {
             around.checks()
-                    .aboutTo(new Event.PacketReceived(id, packet), around.now().nanos());
+                    .beforeStep(
+                            new Event.PacketReceived(id, packet), around.now().nanos());
         }
     }
 

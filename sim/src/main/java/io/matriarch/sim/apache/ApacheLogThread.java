@@ -18,12 +18,12 @@ final class ApacheLogThread {
     private record Item(LogEntry entry, boolean isPromised, Runnable whenDurable) {}
 
     private final ApacheDisk disk;
-    private final ApacheSurroundings around;
+    private final ApacheEnvironment around;
     private final ArrayDeque<Item> queue = new ArrayDeque<>();
-    private List<Item> underWay = List.of();
+    private List<Item> inFlight = List.of();
     private boolean isBusy;
 
-    ApacheLogThread(ApacheDisk disk, ApacheSurroundings around) {
+    ApacheLogThread(ApacheDisk disk, ApacheEnvironment around) {
         this.disk = disk;
         this.around = around;
     }
@@ -47,14 +47,14 @@ final class ApacheLogThread {
 
     /** Returns whether this server has acknowledged an entry that is not durable yet. */
     boolean owesPromise() {
-        return queue.stream().anyMatch(Item::isPromised) || underWay.stream().anyMatch(Item::isPromised);
+        return queue.stream().anyMatch(Item::isPromised) || inFlight.stream().anyMatch(Item::isPromised);
     }
 
     /** Writes and fsyncs all entries immediately, without running their callbacks. */
     void flush() {
         queue.forEach(this::write);
         queue.clear();
-        underWay = List.of();
+        inFlight = List.of();
         disk.force();
         around.checks().forced();
     }
@@ -75,13 +75,13 @@ final class ApacheLogThread {
         List<Item> group = new ArrayList<>(queue);
         queue.clear();
         group.forEach(this::write);
-        underWay = group;
+        inFlight = group;
         around.after(around.forceNanos(), () -> forced(group));
     }
 
     private void forced(List<Item> group) {
-        if (underWay == group) {
-            underWay = List.of();
+        if (inFlight == group) {
+            inFlight = List.of();
             disk.force();
             around.checks().forced();
             group.forEach(item -> item.whenDurable.run());

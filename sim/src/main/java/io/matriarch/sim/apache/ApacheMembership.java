@@ -159,7 +159,7 @@ final class ApacheMembership {
         }
         known.commit(agreed);
         stored();
-        if (agreed.isSameBut(before)) {
+        if (agreed.equalsIgnoringVersion(before)) {
             return false;
         }
         ApacheElection election = server.election();
@@ -191,7 +191,7 @@ final class ApacheMembership {
         known.commit(newer);
         stored();
         isSettled = false;
-        return !newer.isSameBut(before);
+        return !newer.equalsIgnoringVersion(before);
     }
 
     /** Returns whether the next role starts without an election, and clears that flag. */

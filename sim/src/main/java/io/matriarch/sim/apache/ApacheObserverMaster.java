@@ -13,7 +13,7 @@ import io.matriarch.wire.quorum.LearnerInfo;
 import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
 import io.matriarch.wire.quorum.Revalidation;
-import io.matriarch.wire.quorum.RevalidationAnswer;
+import io.matriarch.wire.quorum.RevalidationResponse;
 import io.matriarch.wire.quorum.SessionTouch;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ApacheObserverMaster implements LearnerMaster {
     private final ApacheServer server;
-    private final ApacheSurroundings around;
+    private final ApacheEnvironment around;
     private final long epoch;
     private final Consumer<QuorumPacket> toLeader;
     private final ApacheSynchronization synchronization;
@@ -148,8 +148,8 @@ final class ApacheObserverMaster implements LearnerMaster {
         handler.sid = (int) info.sid().value();
         handler.isObserver = true;
         handler.state = LearnerHandler.State.AWAITING_ACKEPOCH;
-        LeaderInfo ours = new LeaderInfo(LearnerInfo.PROTOCOL_VERSION, Capabilities.NONE);
-        handler.send(PacketType.LEADERINFO, Zxid.of(epoch, 0).value(), ours.encode());
+        LeaderInfo leaderInfo = new LeaderInfo(LearnerInfo.PROTOCOL_VERSION, Capabilities.NONE);
+        handler.send(PacketType.LEADERINFO, Zxid.of(epoch, 0).value(), leaderInfo.encode());
     }
 
     private void ackEpoch(LearnerHandler handler, QuorumPacket packet) {
@@ -199,7 +199,7 @@ final class ApacheObserverMaster implements LearnerMaster {
                         entry.zxid().value(),
                         ApacheActivation.data(designated, entry.payload()));
         for (LearnerHandler handler : List.copyOf(handlers)) {
-            boolean isForgotten = !entry.zxid().isAfter(blindUpTo) && around.isOurs(handler.sid);
+            boolean isForgotten = !entry.zxid().isAfter(blindUpTo) && around.isMatriarch(handler.sid);
             if (handler.isForwarding && !isForgotten) {
                 handler.send(inform);
             }
@@ -221,7 +221,7 @@ final class ApacheObserverMaster implements LearnerMaster {
 
     /** Matches a response with the oldest pending revalidation, and ignores it if the session differs. */
     void revalidated(QuorumPacket packet) {
-        RevalidationAnswer answer = RevalidationAnswer.decode(packet.data());
+        RevalidationResponse answer = RevalidationResponse.decode(packet.data());
         Asked head = revalidations.peekFirst();
         if (head == null || head.question.sessionId() != answer.sessionId()) {
             return;

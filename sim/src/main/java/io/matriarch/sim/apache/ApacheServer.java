@@ -62,7 +62,7 @@ public final class ApacheServer {
      * @param commitLogCount the number of committed transactions kept in memory for DIFF
      * @param hasObserverPort whether {@code observerMasterPort} is set, so that a follower serves observers and an observer connects to
      *     followers
-     * @param hasClient whether it forwards synthetic client requests ({@link PassedOn}) to Matriarch leaders
+     * @param hasClient whether it forwards synthetic client requests ({@link SyntheticClient}) to Matriarch leaders
      * @param sessionRules the session settings, which are the same on all servers
      * @param sessionTimeoutMillis the session timeout of the synthetic client
      */
@@ -95,7 +95,7 @@ public final class ApacheServer {
 
     private final Setup setup;
     private final ApacheDisk disk;
-    private final ApacheSurroundings around;
+    private final ApacheEnvironment around;
     private final ApacheLogThread log;
     private final ApacheMembership membership;
     private final ApacheElection election;
@@ -107,11 +107,11 @@ public final class ApacheServer {
     private PeerState state = PeerState.LOOKING;
     private @Nullable ApacheLearner learner;
     private @Nullable ApacheLeader leader;
-    private @Nullable ApacheReaders readers;
+    private @Nullable ApacheReadOnlyServer readers;
     private int links;
 
     /** Creates a server from the state on {@code disk}. */
-    public ApacheServer(Setup setup, ApacheDisk disk, ApacheSurroundings around) {
+    public ApacheServer(Setup setup, ApacheDisk disk, ApacheEnvironment around) {
         this.setup = setup;
         this.disk = disk;
         this.around = around;
@@ -299,7 +299,7 @@ public final class ApacheServer {
         membership.takeSettled();
         endReaders();
         if (setup.sessionRules.hasReadOnly()) {
-            readers = new ApacheReaders(this);
+            readers = new ApacheReadOnlyServer(this);
         }
         election.look(ownVote());
     }
@@ -311,12 +311,12 @@ public final class ApacheServer {
         }
     }
 
-    private Word ownVote() {
+    private ApacheVote ownVote() {
         if (membership.isObserver()) {
-            return new Word(PeerState.LOOKING, Long.MIN_VALUE, Long.MIN_VALUE, Long.MIN_VALUE, 0, 2);
+            return new ApacheVote(PeerState.LOOKING, Long.MIN_VALUE, Long.MIN_VALUE, Long.MIN_VALUE, 0, 2);
         }
         long candidate = membership.isCandidate() ? setup.sid : Long.MIN_VALUE;
-        return new Word(PeerState.LOOKING, candidate, last.value(), disk.currentEpoch(), 0, 2);
+        return new ApacheVote(PeerState.LOOKING, candidate, last.value(), disk.currentEpoch(), 0, 2);
     }
 
     // --- the database ------------------------------------------------------------------------------------------------
@@ -402,7 +402,7 @@ public final class ApacheServer {
         return election;
     }
 
-    ApacheSurroundings around() {
+    ApacheEnvironment around() {
         return around;
     }
 

@@ -17,7 +17,7 @@ final class ApacheSynchronization {
 
     private final LearnerMaster master;
     private final ApacheServer server;
-    private final ApacheSurroundings around;
+    private final ApacheEnvironment around;
 
     ApacheSynchronization(LearnerMaster master, ApacheServer server) {
         this.master = master;

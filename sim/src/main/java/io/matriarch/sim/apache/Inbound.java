@@ -28,14 +28,14 @@ final class Inbound {
         void ended(String reason);
     }
 
-    private final ApacheSurroundings around;
+    private final ApacheEnvironment around;
     private final Reader reader;
     private final ArrayDeque<Object> queue = new ArrayDeque<>();
     private @Nullable SnapshotDecoder decoder;
     private boolean isBusy;
     private long heardNanos;
 
-    Inbound(ApacheSurroundings around, Reader reader) {
+    Inbound(ApacheEnvironment around, Reader reader) {
         this.around = around;
         this.reader = reader;
         hear();

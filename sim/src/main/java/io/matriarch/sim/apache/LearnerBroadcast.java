@@ -8,7 +8,7 @@ import io.matriarch.sim.net.StreamEnd;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
-import io.matriarch.wire.quorum.RevalidationAnswer;
+import io.matriarch.wire.quorum.RevalidationResponse;
 import io.matriarch.wire.quorum.SessionTouch;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -22,10 +22,10 @@ final class LearnerBroadcast {
 
     private final ApacheLearner learner;
     private final ApacheServer server;
-    private final ApacheSurroundings around;
+    private final ApacheEnvironment around;
     private final ApacheLink link;
     private final ApacheActivation activation;
-    private final PassedOn passedOn;
+    private final SyntheticClient passedOn;
     /** Entries that were passed to the log thread and are not committed yet. */
     private final ArrayDeque<LogEntry> pending;
 
@@ -47,7 +47,7 @@ final class LearnerBroadcast {
         this.link = link;
         this.activation = activation;
         this.pending = pending;
-        this.passedOn = new PassedOn(server.setup(), around.now().nanos());
+        this.passedOn = new SyntheticClient(server.setup(), around.now().nanos());
     }
 
     /** Processes the work deferred until UPTODATE: logs {@code proposed}, and then commits the zxids in {@code committed}. */
@@ -57,7 +57,7 @@ final class LearnerBroadcast {
         if (server.setup().hasObserverPort() && !server.isObserver()) {
             observers = new ApacheObserverMaster(server, learner.epoch(), link::send);
         }
-        if (learner.isLedByOurs() && server.setup().hasClient()) {
+        if (learner.isLedByMatriarch() && server.setup().hasClient()) {
             passOn();
         }
     }
@@ -81,12 +81,12 @@ final class LearnerBroadcast {
     private void passOn() {
         if (!learner.isOver() && passedOn.hasMore()) {
             for (QuorumPacket request : passedOn.burst()) {
-                if (observers != null && PassedOn.isSync(request)) {
+                if (observers != null && SyntheticClient.isSync(request)) {
                     observers.ownSync();
                 }
                 link.send(request);
             }
-            around.after(PassedOn.PAUSE_MILLIS * MILLI, this::passOn);
+            around.after(SyntheticClient.PAUSE_MILLIS * MILLI, this::passOn);
         }
     }
 
@@ -146,7 +146,7 @@ final class LearnerBroadcast {
                 if (observers != null) {
                     observers.revalidated(packet);
                 }
-                complain(passedOn.revalidated(RevalidationAnswer.decode(packet.data())));
+                complain(passedOn.revalidated(RevalidationResponse.decode(packet.data())));
             }
             default -> {}
         }

@@ -36,7 +36,7 @@ final class LearnerHandler implements StreamEnd {
 
     Zxid history = Zxid.ZERO;
     boolean isForwarding;
-    private boolean isSnapshotUnderWay;
+    private boolean isSnapshotInFlight;
 
     long heardNanos;
     /** The send times of the unacknowledged proposals, oldest first. */
@@ -71,7 +71,7 @@ final class LearnerHandler implements StreamEnd {
     }
 
     void send(QuorumPacket packet) {
-        if (isSnapshotUnderWay) {
+        if (isSnapshotInFlight) {
             behindSnapshot.addLast(packet);
         } else {
             link.send(packet);
@@ -80,17 +80,17 @@ final class LearnerHandler implements StreamEnd {
 
     /** Queues packets until {@link #snapshotWritten}. */
     void snapshotBegins() {
-        isSnapshotUnderWay = true;
+        isSnapshotInFlight = true;
     }
 
     void snapshotWritten() {
-        isSnapshotUnderWay = false;
+        isSnapshotInFlight = false;
         while (!behindSnapshot.isEmpty() && state != State.GONE) {
             link.send(requireNonNull(behindSnapshot.pollFirst()));
         }
     }
 
     boolean isPinged() {
-        return isForwarding && !isSnapshotUnderWay;
+        return isForwarding && !isSnapshotInFlight;
     }
 }

@@ -27,7 +27,7 @@ final class LearnerSynchronization {
 
     private final ApacheLearner learner;
     private final ApacheServer server;
-    private final ApacheSurroundings around;
+    private final ApacheEnvironment around;
     private final ApacheActivation activation;
     private final Inbound inbound;
     private final long epoch;
@@ -87,7 +87,7 @@ final class LearnerSynchronization {
                 Effect.Truncate cut = new Effect.Truncate(0, zxid);
                 around.checks().emitted(cut, around.now().nanos());
                 around.checks().begun(cut);
-                server.disk().truncate(zxid, !around.isOurs(learner.leader()));
+                server.disk().truncate(zxid, !around.isMatriarch(learner.leader()));
                 around.checks().done(cut);
                 server.reload();
                 server.relabel(zxid);

@@ -1,6 +1,6 @@
 package io.matriarch.sim.apache;
 
-import io.matriarch.sim.time.Chance;
+import io.matriarch.sim.time.RandomSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -8,14 +8,14 @@ import java.util.Set;
 /** Chooses an observer master for a ZooKeeper observer. It cycles through all voters, including the leader, in random order. */
 final class ObserverMasters {
     private final ApacheMembership membership;
-    private final Chance chance;
+    private final RandomSource randomSource;
     private List<Integer> masters = List.of();
     private Set<Integer> voters = Set.of();
     private int next;
 
-    ObserverMasters(ApacheMembership membership, Chance chance) {
+    ObserverMasters(ApacheMembership membership, RandomSource random) {
         this.membership = membership;
-        this.chance = chance;
+        this.randomSource = random;
     }
 
     /** Returns the next server to try. Reshuffles if the voters have changed. */
@@ -32,7 +32,7 @@ final class ObserverMasters {
         List<Integer> left = new ArrayList<>(sids);
         List<Integer> shuffled = new ArrayList<>(left.size());
         while (!left.isEmpty()) {
-            shuffled.add(left.remove(chance.below(left.size())));
+            shuffled.add(left.remove(randomSource.below(left.size())));
         }
         return shuffled;
     }

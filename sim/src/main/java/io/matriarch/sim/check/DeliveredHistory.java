@@ -28,7 +28,7 @@ public final class DeliveredHistory {
     private final Proposals proposals;
     private final List<ServerLog> logs;
     private final Electorate quorums;
-    private final SequentialTree tree;
+    private final ReferenceTree tree;
     private final ZxidList delivered = new ZxidList();
     private final Map<Request, Long> byRequest = new HashMap<>();
     private final Set<Long> reusing = new HashSet<>();
@@ -39,7 +39,7 @@ public final class DeliveredHistory {
 
     /** {@code logs} contains the logs of servers 1, 2, … in order. */
     public DeliveredHistory(Proposals proposals, List<ServerLog> logs, Electorate quorums, boolean hasLocalSessions) {
-        this.tree = new SequentialTree(hasLocalSessions);
+        this.tree = new ReferenceTree(hasLocalSessions);
         this.quorums = quorums;
         this.proposals = proposals;
         this.logs = new ArrayList<>(logs);
@@ -50,7 +50,7 @@ public final class DeliveredHistory {
         return delivered.lastOr(0);
     }
 
-    SequentialTree tree() {
+    ReferenceTree tree() {
         return tree;
     }
 

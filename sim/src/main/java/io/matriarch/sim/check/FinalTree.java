@@ -22,7 +22,7 @@ record FinalTree(int sid, DataTree tree) {
     }
 
     /** Compares the tree with the reference model. All servers must be at the same zxid. */
-    void isThatOf(SequentialTree expected) {
+    void isThatOf(ReferenceTree expected) {
         require(
                 tree.sessions().keySet().equals(expected.openSessions()),
                 Invariant.SESSION_ONCE,

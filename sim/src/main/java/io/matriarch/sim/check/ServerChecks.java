@@ -36,11 +36,11 @@ public final class ServerChecks {
     private final ExpiryChecks expiry;
     private final LocalSessionChecks local;
     private final ReadOnlyChecks readOnly;
-    private final Reigns reigns;
+    private final StaleLeaderChecks reigns;
     private final DeliveredHistory history;
     private final DatabaseChecks database;
-    private final ApproachChecks approach;
-    private final AttemptChecks attempt;
+    private final LeaderConnectChecks approach;
+    private final LookingChecks attempt;
 
     private boolean isDiskNew;
     private boolean mayBeDamaged;
@@ -74,7 +74,7 @@ public final class ServerChecks {
             ExpiryChecks expiry,
             LocalSessionChecks local,
             ReadOnlyChecks readOnly,
-            Reigns reigns,
+            StaleLeaderChecks reigns,
             DeliveredHistory history) {
         this.sid = sid;
         this.quorums = quorums;
@@ -88,8 +88,8 @@ public final class ServerChecks {
         this.reigns = reigns;
         this.history = history;
         this.database = new DatabaseChecks(sid, history);
-        this.approach = new ApproachChecks(sid);
-        this.attempt = new AttemptChecks(sid, quorums);
+        this.approach = new LeaderConnectChecks(sid);
+        this.attempt = new LookingChecks(sid, quorums);
     }
 
     // --- lifecycle ---------------------------------------------------------------------------------------------------
@@ -172,7 +172,7 @@ public final class ServerChecks {
     }
 
     /** Records a ZooKeeper server's response to a non-voter. */
-    public void toldStranger(Notification vote) {
+    public void respondedToNonVoter(Notification vote) {
         votes.toldStranger(vote);
     }
 
@@ -241,7 +241,7 @@ public final class ServerChecks {
     // --- events and effects ------------------------------------------------------------------------------------------
 
     /** Called before each step. */
-    public void aboutTo(Event event, long localNanos) {
+    public void beforeStep(Event event, long localNanos) {
         isClientSpeaking = event instanceof Event.ClientFrame;
         approach.aboutTo(event);
         if (event instanceof Event.NotificationReceived heard) {

@@ -46,7 +46,7 @@ public final class ServerLog {
     private Extent ordered = new Extent();
     private Extent written = new Extent();
     private Extent forced = new Extent();
-    private Effect.@Nullable StorageEffect underWay;
+    private Effect.@Nullable StorageEffect inFlight;
     private long storedConfiguration;
     private boolean mayBeDamaged;
 
@@ -94,7 +94,7 @@ public final class ServerLog {
 
     /** Records that storage has started an effect. */
     public void begun(Effect.StorageEffect effect) {
-        underWay = effect;
+        inFlight = effect;
         if (effect instanceof Effect.Append append) {
             written.entries.add(append.entry().zxid().value());
         }
@@ -102,7 +102,7 @@ public final class ServerLog {
 
     /** Records that storage has completed an effect. Any effect except an append makes itself and all earlier effects durable. */
     public void done(Effect.StorageEffect effect) {
-        underWay = null;
+        inFlight = null;
         if (effect instanceof Effect.Append) {
             return;
         }
@@ -152,12 +152,12 @@ public final class ServerLog {
         ordered = new Extent();
         written = new Extent();
         forced = new Extent();
-        underWay = null;
+        inFlight = null;
     }
 
     /** Checks the state that a start or a reload found on disk. */
     public void recovered(Found found) {
-        boolean isInstalling = underWay instanceof Effect.InstallSnapshot install
+        boolean isInstalling = inFlight instanceof Effect.InstallSnapshot install
                 && install.zxid().value() == found.base;
         ZxidList entries = (isInstalling ? proposals.snapshotContent(found.base) : written.entries).copy();
         entries.cutAbove(found.base);
@@ -179,7 +179,7 @@ public final class ServerLog {
             extent.base = found.base;
             extent.entries = entries.copy();
         }
-        underWay = null;
+        inFlight = null;
     }
 
     private void requireNothingLost(long base, boolean isInstalling, ZxidList entries) {
@@ -189,12 +189,12 @@ public final class ServerLog {
                 Invariant.RECOVERY,
                 () -> "server " + sid + " recovers from snapshot " + Zxids.show(base) + ", older than "
                         + Zxids.show(forced.base) + " that it had installed");
-        if (underWay instanceof Effect.InstallSnapshot) {
+        if (inFlight instanceof Effect.InstallSnapshot) {
             // Both the old and the new history are valid here, and the base was checked above.
             return;
         }
         long limit =
-                underWay instanceof Effect.Truncate truncate ? truncate.to().value() : Long.MAX_VALUE;
+                inFlight instanceof Effect.Truncate truncate ? truncate.to().value() : Long.MAX_VALUE;
         for (int i = forced.entries.firstAbove(base); i < forced.entries.size(); i++) {
             long zxid = forced.entries.get(i);
             require(

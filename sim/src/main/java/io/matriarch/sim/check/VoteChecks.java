@@ -48,7 +48,7 @@ public final class VoteChecks {
     private long decidedRound = Long.MAX_VALUE;
 
     private final PromisedVotes promised;
-    private final Suffrage suffrage;
+    private final NonVoterChecks suffrage;
     private @Nullable Notification last;
 
     public VoteChecks(int sid, Electorate quorums, ServerLog log, EpochFiles epochs, Candidacies candidacies) {
@@ -58,7 +58,7 @@ public final class VoteChecks {
         this.epochs = epochs;
         this.candidacies = candidacies;
         this.promised = new PromisedVotes(sid, quorums);
-        this.suffrage = new Suffrage(sid, quorums);
+        this.suffrage = new NonVoterChecks(sid, quorums);
     }
 
     /** Resets the state after the process ended. */

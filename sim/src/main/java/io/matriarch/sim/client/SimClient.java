@@ -8,8 +8,8 @@ import io.matriarch.sim.check.Operation;
 import io.matriarch.sim.net.Stream;
 import io.matriarch.sim.net.StreamEnd;
 import io.matriarch.sim.net.VirtualNetwork;
-import io.matriarch.sim.time.Chance;
 import io.matriarch.sim.time.EventHeap;
+import io.matriarch.sim.time.RandomSource;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.JuteReader;
 import io.matriarch.wire.MalformedException;
@@ -124,10 +124,10 @@ public final class SimClient {
     private final VirtualNetwork network;
     private final Servers servers;
     private final ClientChecks checks;
-    private final Chance chance;
+    private final RandomSource random;
     private final Workload workload;
     private final int timeoutMillis;
-    private final Habits habits;
+    private final ClientBehavior habits;
     private final Map<String, Integer> versions = new HashMap<>();
 
     private long sessionId;
@@ -152,7 +152,7 @@ public final class SimClient {
             VirtualNetwork network,
             Servers servers,
             ClientChecks checks,
-            Chance chance,
+            RandomSource random,
             int timeoutMillis,
             boolean mayAllowReadOnly,
             boolean grantsTtl,
@@ -162,10 +162,10 @@ public final class SimClient {
         this.network = network;
         this.servers = servers;
         this.checks = checks;
-        this.chance = chance;
-        this.workload = new Workload(node, chance.fork("workload"), grantsTtl);
+        this.random = random;
+        this.workload = new Workload(node, random.fork("workload"), grantsTtl);
         this.timeoutMillis = timeoutMillis;
-        this.habits = Habits.draw(chance, mayAllowReadOnly, isAmongOurs);
+        this.habits = ClientBehavior.draw(random, mayAllowReadOnly, isAmongOurs);
     }
 
     public int node() {
@@ -188,7 +188,7 @@ public final class SimClient {
 
     /** Connects and sends requests until {@link #quiesce}. */
     public void start() {
-        reconnectAfter(chance.between(0, 50 * MILLI));
+        reconnectAfter(random.between(0, 50 * MILLI));
         tick();
         think();
     }
@@ -211,7 +211,7 @@ public final class SimClient {
     /** Disconnects and connects to a random server. */
     public void reconnect() {
         disconnect();
-        reconnectAfter(chance.between(0, 20 * MILLI));
+        reconnectAfter(random.between(0, 20 * MILLI));
     }
 
     /** Returns whether the client is connected and has no request in flight. */
@@ -224,7 +224,7 @@ public final class SimClient {
     private void reconnectAfter(long nanos) {
         heap.after(nanos, () -> {
             if (connection == null && !isSilent) {
-                int sid = 1 + chance.below(servers.count());
+                int sid = 1 + random.below(servers.count());
                 serverSid = sid;
                 connection = new Connection();
                 network.dial(id, sid, servers.clientPort(sid), connection);
@@ -247,13 +247,13 @@ public final class SimClient {
         connection = null;
         if (old.isEstablished && !old.isReadOnly) {
             oldWatches = old.watches;
-        } else if (habits.allowsReadOnly() && chance.hits(0.2)) {
+        } else if (habits.allowsReadOnly() && random.hits(0.2)) {
             // Act like an application that creates a new handle, because the old session cannot be resumed without a
             // quorum.
             forgetSession();
         }
         if (!isSilent) {
-            reconnectAfter(chance.between(1, 100) * MILLI);
+            reconnectAfter(random.between(1, 100) * MILLI);
         }
     }
 
@@ -282,11 +282,11 @@ public final class SimClient {
             checks.reusesXids(sessionId);
         }
         if (habits.readsFresh()) {
-            on.send(Reply.XID_AUTH, Habits.FRESH_READS);
+            on.send(Reply.XID_AUTH, ClientBehavior.FRESH_READS);
         }
         ConnectionWatches old = oldWatches;
         oldWatches = null;
-        if (isResumed && old != null && chance.hits(0.8)) {
+        if (isResumed && old != null && random.hits(0.8)) {
             Request.SetWatches again = new Request.SetWatches(
                     lastZxidSeen, old.dataPaths(), old.existPaths(), old.childPaths(), List.of(), List.of(), false);
             on.watches.claim(old, lastZxidSeen);
@@ -323,7 +323,7 @@ public final class SimClient {
 
     private void think() {
         fill();
-        heap.after(chance.exponential(habits.thinkNanos()), this::think);
+        heap.after(random.exponential(habits.thinkNanos()), this::think);
     }
 
     private void fill() {
@@ -333,7 +333,7 @@ public final class SimClient {
             for (Request request : workload.next(key -> versions.getOrDefault(key, 0))) {
                 before = send(on, request, before);
             }
-            if (chance.hits(0.7)) {
+            if (random.hits(0.7)) {
                 return;
             }
         }

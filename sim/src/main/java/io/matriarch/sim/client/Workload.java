@@ -1,6 +1,6 @@
 package io.matriarch.sim.client;
 
-import io.matriarch.sim.time.Chance;
+import io.matriarch.sim.time.RandomSource;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.client.OpCode;
@@ -21,37 +21,37 @@ final class Workload {
     private static final double TTL_SHARE = 0.06;
 
     private final int client;
-    private final Chance chance;
+    private final RandomSource random;
     private final int keys;
     private final double watchShare;
     private final int[] weights;
     private final boolean isReader;
-    private final @Nullable Chance ofTtl;
+    private final @Nullable RandomSource ofTtl;
     private int written;
 
     /**
      * Creates a random workload.
      * @param grantsTtl whether the workload creates TTL znodes
      */
-    Workload(int client, Chance chance, boolean grantsTtl) {
+    Workload(int client, RandomSource random, boolean grantsTtl) {
         this.client = client;
-        this.chance = chance;
-        this.keys = (int) chance.between(1, 6);
-        this.watchShare = chance.below(4) / 4.0;
-        int reads = chance.below(8);
-        int ephemerals = chance.below(4);
+        this.random = random;
+        this.keys = (int) random.between(1, 6);
+        this.watchShare = random.below(4) / 4.0;
+        int reads = random.below(8);
+        int ephemerals = random.below(4);
         // Only read-only clients stay on a partitioned leader for long. With no write waiting for a quorum, a faulty
         // leader would respond to a sync immediately (ZAB-R27). The first client always writes, so that there is at
         // least one writer.
-        Chance reader = chance.fork("reader");
+        RandomSource reader = random.fork("reader");
         isReader = client > SimClient.FIRST && reader.hits(0.3);
         int[] readerWeights = {0, 0, 0, 0, 4, 2, reader.hits(0.5) ? 6 : 0, 1, 0, 0, 0, 0};
         int[] mixedWeights = {
             // create, set, conditional set, delete, get, exists, sync and get, list, candidate, multi, parent, close
-            4, 6, 3, 2, reads, reads / 2, 4, 2, ephemerals, 1 + chance.below(3), 1, chance.below(5) == 0 ? 1 : 0
+            4, 6, 3, 2, reads, reads / 2, 4, 2, ephemerals, 1 + random.below(3), 1, random.below(5) == 0 ? 1 : 0
         };
         this.weights = isReader ? readerWeights : mixedWeights;
-        this.ofTtl = grantsTtl && !isReader ? chance.fork("times to live") : null;
+        this.ofTtl = grantsTtl && !isReader ? random.fork("times to live") : null;
     }
 
     /** Returns the next request, or a group of requests that are sent together. */
@@ -59,16 +59,16 @@ final class Workload {
         if (ofTtl != null && ofTtl.hits(TTL_SHARE)) {
             return List.of(timeToLive(ofTtl));
         }
-        String key = "/k" + chance.below(keys);
-        return switch (chance.weighted(weights)) {
+        String key = "/k" + random.below(keys);
+        return switch (random.weighted(weights)) {
             case 0 -> List.of(create(key, PERSISTENT));
             case 1 -> List.of(new Request.SetData(key, value(), -1));
             case 2 -> List.of(new Request.SetData(key, value(), known.versionOf(key)));
-            case 3 -> List.of(new Request.Delete(key, chance.hits(0.7) ? -1 : known.versionOf(key)));
+            case 3 -> List.of(new Request.Delete(key, random.hits(0.7) ? -1 : known.versionOf(key)));
             case 4 -> List.of(new Request.GetData(key, isWatched()));
             case 5 -> List.of(new Request.Exists(key, isWatched()));
             case 6 -> List.of(new Request.Sync(key), new Request.GetData(key, isWatched()));
-            case 7 -> List.of(new Request.GetChildren(chance.hits(0.8) ? CANDIDATES : "/", isWatched(), false));
+            case 7 -> List.of(new Request.GetChildren(random.hits(0.8) ? CANDIDATES : "/", isWatched(), false));
             case 8 -> List.of(create(CANDIDATE_PREFIX, EPHEMERAL_SEQUENTIAL));
             case 9 -> List.of(multi(key, known));
             case 10 -> List.of(create(CANDIDATES, PERSISTENT));
@@ -86,7 +86,7 @@ final class Workload {
     }
 
     private boolean isWatched() {
-        return chance.hits(watchShare);
+        return random.hits(watchShare);
     }
 
     private Request create(String path, int flags) {
@@ -96,7 +96,7 @@ final class Workload {
     /** Generates a multi. Multis use separate keys, because they are checked by zxid and not by the linearizability search. */
     private Request multi(String key, KnownVersions known) {
         String target = "/m" + key.substring(2);
-        return switch (chance.below(3)) {
+        return switch (random.below(3)) {
             case 0 -> new Request.Multi(List.of(create(target, PERSISTENT), create(target + "/a", PERSISTENT)));
             case 1 ->
                 new Request.Multi(List.of(
@@ -116,7 +116,7 @@ final class Workload {
      * Generates a request on a TTL znode. These expire unless they are changed or get a child. No client reads them, so their expiry
      * surprises no check.
      */
-    private Request timeToLive(Chance drawn) {
+    private Request timeToLive(RandomSource drawn) {
         String path = "/t" + drawn.below(3);
         String child = path + "/x";
         return switch (drawn.weighted(5, 2, 2, 2, 3, 1)) {
@@ -138,6 +138,6 @@ final class Workload {
 
     private Bytes value() {
         String text = "c" + client + "-" + ++written;
-        return chance.hits(0.05) ? Bytes.utf8(text + " ".repeat(BIG_VALUE_BYTES)) : Bytes.utf8(text);
+        return random.hits(0.05) ? Bytes.utf8(text + " ".repeat(BIG_VALUE_BYTES)) : Bytes.utf8(text);
     }
 }

@@ -1,6 +1,6 @@
 package io.matriarch.sim.disk;
 
-import io.matriarch.sim.time.Chance;
+import io.matriarch.sim.time.RandomSource;
 import io.matriarch.wire.Bytes;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ public final class VirtualDisk {
     private record NameChange(
             String remove, @Nullable String add, @Nullable VirtualFile file) {}
 
-    private final Chance chance;
+    private final RandomSource randomSource;
     private final TreeMap<String, VirtualFile> seen = new TreeMap<>();
     private final TreeMap<String, VirtualFile> durable = new TreeMap<>();
     private final TreeMap<String, List<NameChange>> pending = new TreeMap<>();
@@ -29,8 +29,8 @@ public final class VirtualDisk {
     private int operationsUntilError = -1;
     private boolean hasFailed;
 
-    public VirtualDisk(Chance chance) {
-        this.chance = chance;
+    public VirtualDisk(RandomSource random) {
+        this.randomSource = random;
     }
 
     // --- faults ------------------------------------------------------------------------------------------------------
@@ -106,17 +106,17 @@ public final class VirtualDisk {
         pending.clear();
         seen.clear();
         seen.putAll(durable);
-        seen.values().forEach(file -> file.crash(chance));
+        seen.values().forEach(file -> file.crash(randomSource));
     }
 
     /** Chooses the directory changes that survive. A journaling file system keeps a prefix, and others keep any subset. */
     private List<NameChange> surviving(List<NameChange> changes) {
-        if (chance.hits(0.6)) {
-            return changes.subList(0, chance.below(changes.size() + 1));
+        if (randomSource.hits(0.6)) {
+            return changes.subList(0, randomSource.below(changes.size() + 1));
         }
         List<NameChange> kept = new ArrayList<>();
         for (NameChange change : changes) {
-            if (chance.hits(0.5)) {
+            if (randomSource.hits(0.5)) {
                 kept.add(change);
             }
         }
@@ -175,7 +175,7 @@ public final class VirtualDisk {
             operation("write " + path);
         } catch (PowerLoss | IOException e) {
             // The failed write may have been partially applied.
-            file.write(at, from, offset, file.wholeSectors(at, chance.below(length + 1)));
+            file.write(at, from, offset, file.wholeSectors(at, randomSource.below(length + 1)));
             throw e;
         }
         file.write(at, from, offset, length);

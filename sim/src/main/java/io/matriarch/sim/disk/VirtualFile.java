@@ -1,6 +1,6 @@
 package io.matriarch.sim.disk;
 
-import io.matriarch.sim.time.Chance;
+import io.matriarch.sim.time.RandomSource;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
@@ -70,12 +70,12 @@ final class VirtualFile {
     }
 
     /** Simulates a power loss by deciding for each page which data reached the disk. */
-    void crash(Chance chance) {
+    void crash(RandomSource random) {
         if (old.isEmpty() && seenSize == durableSize) {
             return;
         }
-        int size = chance.hits(0.5) ? durableSize : survivingSize(chance);
-        old.forEach((page, bytes) -> crashPage(chance, page * PAGE_BYTES, bytes));
+        int size = random.hits(0.5) ? durableSize : survivingSize(random);
+        old.forEach((page, bytes) -> crashPage(random, page * PAGE_BYTES, bytes));
         old.clear();
         reserve(size);
         Arrays.fill(seen, size, seen.length, (byte) 0);
@@ -84,18 +84,18 @@ final class VirtualFile {
     }
 
     /** Returns the new size, or a random size between the old and the new one. */
-    private int survivingSize(Chance chance) {
-        if (chance.hits(0.5)) {
+    private int survivingSize(RandomSource random) {
+        if (random.hits(0.5)) {
             return seenSize;
         }
-        return (int) chance.between(Math.min(seenSize, durableSize), Math.max(seenSize, durableSize));
+        return (int) random.between(Math.min(seenSize, durableSize), Math.max(seenSize, durableSize));
     }
 
-    private void crashPage(Chance chance, int from, byte[] bytes) {
-        int what = chance.below(3);
+    private void crashPage(RandomSource random, int from, byte[] bytes) {
+        int what = random.below(3);
         for (int sector = 0; sector < PAGE_BYTES; sector += SECTOR_BYTES) {
             // Lost, kept, or torn.
-            boolean isLost = what == 0 || (what == 2 && chance.hits(0.5));
+            boolean isLost = what == 0 || (what == 2 && random.hits(0.5));
             if (isLost) {
                 System.arraycopy(bytes, sector, seen, from + sector, SECTOR_BYTES);
             }

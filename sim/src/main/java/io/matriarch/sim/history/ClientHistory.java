@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
 /** Records the requests, replies and watch events of several clients. Thread-safe; each client uses one or two threads. */
 public final class ClientHistory {
     private final List<Call> calls = new ArrayList<>();
-    private final Map<Integer, List<Arrival>> arrivals = new TreeMap<>();
+    private final Map<Integer, List<ClientEvent>> arrivals = new TreeMap<>();
     private long acknowledged;
 
     /** Records a new connection. The client's earlier pending requests will never get a reply. */
     public synchronized void connected(int client) {
-        arrived(client, new Arrival.Connected());
+        arrived(client, new ClientEvent.Connected());
     }
 
     /**
@@ -35,7 +35,7 @@ public final class ClientHistory {
     public synchronized void sent(Call call) {
         calls.add(call);
         if (call.request() instanceof Request.SetWatches watches) {
-            arrived(call.client(), new Arrival.Claimed(watches));
+            arrived(call.client(), new ClientEvent.Claimed(watches));
         }
     }
 
@@ -43,12 +43,12 @@ public final class ClientHistory {
     public synchronized void replied(Call call, Reply reply, long nanos) {
         call.responded(reply, nanos);
         acknowledged += call.isDone() ? 1 : 0;
-        arrived(call.client(), new Arrival.Answered(call));
+        arrived(call.client(), new ClientEvent.Answered(call));
     }
 
     /** Records a watch event. */
     public synchronized void told(int client, long zxid, WatchEvent event) {
-        arrived(client, new Arrival.Told(zxid, event));
+        arrived(client, new ClientEvent.Told(zxid, event));
     }
 
     /** Returns the number of successful calls so far. */
@@ -61,13 +61,13 @@ public final class ClientHistory {
         return List.copyOf(calls);
     }
 
-    synchronized Map<Integer, List<Arrival>> arrivals() {
-        Map<Integer, List<Arrival>> copy = new TreeMap<>();
+    synchronized Map<Integer, List<ClientEvent>> arrivals() {
+        Map<Integer, List<ClientEvent>> copy = new TreeMap<>();
         arrivals.forEach((client, list) -> copy.put(client, List.copyOf(list)));
         return copy;
     }
 
-    private void arrived(int client, Arrival arrival) {
+    private void arrived(int client, ClientEvent arrival) {
         arrivals.computeIfAbsent(client, key -> new ArrayList<>()).add(arrival);
     }
 }

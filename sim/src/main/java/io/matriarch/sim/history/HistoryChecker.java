@@ -118,21 +118,21 @@ public final class HistoryChecker {
 
     // --- each client -------------------------------------------------------------------------------------------------
 
-    private int check(int client, List<Arrival> arrivals) {
+    private int check(int client, List<ClientEvent> arrivals) {
         Watches watches = new Watches(client, changes, violations::add);
         long seen = 0;
         int lastXid = 0;
         int events = 0;
-        for (Arrival arrival : arrivals) {
-            if (arrival instanceof Arrival.Connected) {
+        for (ClientEvent arrival : arrivals) {
+            if (arrival instanceof ClientEvent.Connected) {
                 watches.connected();
                 lastXid = 0;
-            } else if (arrival instanceof Arrival.Claimed claimed) {
+            } else if (arrival instanceof ClientEvent.Claimed claimed) {
                 watches.claimed(claimed.watches());
-            } else if (arrival instanceof Arrival.Told told) {
+            } else if (arrival instanceof ClientEvent.Told told) {
                 events++;
                 watches.told(told.zxid(), told.event());
-            } else if (arrival instanceof Arrival.Answered answered) {
+            } else if (arrival instanceof ClientEvent.Answered answered) {
                 Call call = answered.call();
                 Reply reply = requireNonNull(call.reply());
                 if (call.xid() <= lastXid || reply.xid() != call.xid()) {

@@ -1,8 +1,8 @@
 package io.matriarch.sim.net;
 
-import io.matriarch.sim.check.LastWords;
-import io.matriarch.sim.time.Chance;
+import io.matriarch.sim.check.NotificationResendChecks;
 import io.matriarch.sim.time.EventHeap;
+import io.matriarch.sim.time.RandomSource;
 import io.matriarch.wire.election.Notification;
 import java.util.HashMap;
 import java.util.Map;
@@ -61,9 +61,9 @@ public final class ElectionMesh {
 
     private final EventHeap heap;
     private final Topology topology;
-    private final Conditions conditions;
-    private final Chance chance;
-    private final LastWords lastWords;
+    private final NetworkConditions conditions;
+    private final RandomSource randomSource;
+    private final NotificationResendChecks lastWords;
     private final boolean repeatsLastWord;
     private final Map<Integer, Port> ports = new HashMap<>();
     private final Map<Key, Pair> pairs = new HashMap<>();
@@ -76,14 +76,14 @@ public final class ElectionMesh {
     public ElectionMesh(
             EventHeap heap,
             Topology topology,
-            Conditions conditions,
-            Chance chance,
-            LastWords lastWords,
+            NetworkConditions conditions,
+            RandomSource random,
+            NotificationResendChecks lastWords,
             boolean repeatsLastWord) {
         this.heap = heap;
         this.topology = topology;
         this.conditions = conditions;
-        this.chance = chance;
+        this.randomSource = random;
         this.lastWords = lastWords;
         this.repeatsLastWord = repeatsLastWord;
         topology.onHeal(this::pickUpEverything);
@@ -147,8 +147,8 @@ public final class ElectionMesh {
 
     /** Breaks the connection of one random pair. */
     public void breakOne() {
-        int low = 1 + chance.below(ports.size());
-        int high = 1 + chance.below(ports.size());
+        int low = 1 + randomSource.below(ports.size());
+        int high = 1 + randomSource.below(ports.size());
         Pair pair = pair(low, high);
         if (pair != null && pair.state == State.UP) {
             down(pair);
@@ -236,7 +236,7 @@ public final class ElectionMesh {
         }
         pair.isPickupDue[side] = true;
         int generation = pair.generation;
-        heap.after(chance.between(0, MOST_PICKUP_NANOS), () -> {
+        heap.after(randomSource.between(0, MOST_PICKUP_NANOS), () -> {
             if (pair.generation == generation) {
                 pair.isPickupDue[side] = false;
                 pickUp(from, to, pair, side);

@@ -1,7 +1,7 @@
 package io.matriarch.sim.net;
 
-import io.matriarch.sim.time.Chance;
 import io.matriarch.sim.time.EventHeap;
+import io.matriarch.sim.time.RandomSource;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -47,18 +47,18 @@ public final class VirtualNetwork {
 
     private final EventHeap heap;
     private final Topology topology;
-    private final Conditions conditions;
-    private final Chance chance;
+    private final NetworkConditions conditions;
+    private final RandomSource randomSource;
     private final Set<Stream> streams = new LinkedHashSet<>();
     /** The probability that a stalled stream breaks when its partition heals. */
     private final double breakOnHeal;
 
-    public VirtualNetwork(EventHeap heap, Topology topology, Conditions conditions, Chance chance) {
+    public VirtualNetwork(EventHeap heap, Topology topology, NetworkConditions conditions, RandomSource random) {
         this.heap = heap;
         this.topology = topology;
         this.conditions = conditions;
-        this.chance = chance;
-        this.breakOnHeal = chance.below(4) / 4.0;
+        this.randomSource = random;
+        this.breakOnHeal = random.below(4) / 4.0;
         topology.onHeal(this::healed);
     }
 
@@ -70,12 +70,12 @@ public final class VirtualNetwork {
         return topology;
     }
 
-    Conditions conditions() {
+    NetworkConditions conditions() {
         return conditions;
     }
 
-    Chance chance() {
-        return chance;
+    RandomSource chance() {
+        return randomSource;
     }
 
     /** Connects from {@code from} to {@code to}. Exactly one method of {@code dialler} is called later. */
@@ -110,7 +110,7 @@ public final class VirtualNetwork {
     public void breakSome(int count) {
         List<Stream> candidates = new ArrayList<>(streams);
         for (int i = 0; i < count && !candidates.isEmpty(); i++) {
-            candidates.remove(chance.below(candidates.size())).reset("connection broken by the network");
+            candidates.remove(randomSource.below(candidates.size())).reset("connection broken by the network");
         }
     }
 

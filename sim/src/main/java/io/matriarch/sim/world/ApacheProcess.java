@@ -3,14 +3,14 @@ package io.matriarch.sim.world;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.tree.DataTree;
+import io.matriarch.sim.apache.ApacheEnvironment;
 import io.matriarch.sim.apache.ApacheRelease;
 import io.matriarch.sim.apache.ApacheServer;
-import io.matriarch.sim.apache.ApacheSurroundings;
 import io.matriarch.sim.check.ServerChecks;
 import io.matriarch.sim.net.Stream;
 import io.matriarch.sim.net.StreamEnd;
 import io.matriarch.sim.net.VirtualNetwork;
-import io.matriarch.sim.time.Chance;
+import io.matriarch.sim.time.RandomSource;
 import io.matriarch.wire.election.Notification;
 import io.matriarch.wire.election.PeerState;
 import io.matriarch.wire.quorum.QuorumPacket;
@@ -21,11 +21,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One process of a modeled ZooKeeper server. Its events are queued while it is paused. */
-final class ApacheProcess implements HostedServer, ApacheSurroundings {
+final class ApacheProcess implements HostedServer, ApacheEnvironment {
     private final SimHost host;
     private final World world;
     private final ApacheServer server;
-    private final Chance chance;
+    private final RandomSource random;
     private final ArrayDeque<Runnable> inbox = new ArrayDeque<>();
     private final Map<Stream, Integer> streams = new LinkedHashMap<>();
 
@@ -37,7 +37,7 @@ final class ApacheProcess implements HostedServer, ApacheSurroundings {
     ApacheProcess(SimHost host, int incarnation, ApacheRelease release) {
         this.host = host;
         this.world = host.world();
-        this.chance = host.chance().fork("apache " + incarnation);
+        this.random = host.chance().fork("apache " + incarnation);
         this.server = new ApacheServer(world.plan().apacheSetup(host.sid(), release), host.apacheDisk(), this);
         after(0, server::start);
     }
@@ -215,12 +215,12 @@ final class ApacheProcess implements HostedServer, ApacheSurroundings {
     }
 
     @Override
-    public Chance chance() {
-        return chance;
+    public RandomSource chance() {
+        return random;
     }
 
     @Override
-    public void tell(int peer, Notification notification) {
+    public void sendNotification(int peer, Notification notification) {
         Notification sent = world.plan().isCoded() ? Notification.decode(notification.encode()) : notification;
         world.mesh().send(host.sid(), peer, sent);
     }
@@ -268,7 +268,7 @@ final class ApacheProcess implements HostedServer, ApacheSurroundings {
     }
 
     @Override
-    public boolean isOurs(int sid) {
+    public boolean isMatriarch(int sid) {
         return world.plan().releaseOf(sid) == null;
     }
 
@@ -279,7 +279,7 @@ final class ApacheProcess implements HostedServer, ApacheSurroundings {
 
     @Override
     public void countReader() {
-        world.tally().count(Tally.READERS, world.plan().kindOf(host.sid()));
+        world.tally().count(CoverageCounters.READERS, world.plan().kindOf(host.sid()));
     }
 
     @Override

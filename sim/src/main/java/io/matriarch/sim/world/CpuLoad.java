@@ -1,6 +1,6 @@
 package io.matriarch.sim.world;
 
-import io.matriarch.sim.time.Chance;
+import io.matriarch.sim.time.RandomSource;
 
 /**
  * Models how long a server's thread waits for a CPU. On an idle machine it runs immediately. Under load it usually waits briefly and
@@ -19,12 +19,12 @@ final class CpuLoad {
     private static final int EVENTS_IN_A_TURN = 100;
 
     private final World world;
-    private final Chance chance;
+    private final RandomSource randomSource;
     private long meanWaitNanos;
 
-    CpuLoad(World world, Chance chance) {
+    CpuLoad(World world, RandomSource random) {
         this.world = world;
-        this.chance = chance;
+        this.randomSource = random;
     }
 
     /** Sets the mean wait; 0 for an idle machine. */
@@ -45,7 +45,7 @@ final class CpuLoad {
             return 0;
         }
         long mean = world.leader() == null ? 2 * meanWaitNanos : meanWaitNanos;
-        double factor = chance.hits(LONG_SHARE) ? LONG_FACTOR : SHORT_FACTOR;
-        return chance.exponential((long) (factor * mean)) + events * mean / EVENTS_IN_A_TURN;
+        double factor = randomSource.hits(LONG_SHARE) ? LONG_FACTOR : SHORT_FACTOR;
+        return randomSource.exponential((long) (factor * mean)) + events * mean / EVENTS_IN_A_TURN;
     }
 }

@@ -1,7 +1,7 @@
 package io.matriarch.sim.world;
 
 import io.matriarch.core.port.Effect;
-import io.matriarch.sim.time.Chance;
+import io.matriarch.sim.time.RandomSource;
 import io.matriarch.wire.disk.SnapshotPiece;
 import io.matriarch.wire.quorum.PacketType;
 import java.util.List;
@@ -42,23 +42,23 @@ final class CrashPoints {
     private static final Point TRUNCATION_SENT = sending(PacketType.TRUNC);
 
     private final SimHost host;
-    private final Chance chance;
+    private final RandomSource random;
     private @Nullable Point armed;
     private boolean isAfter;
     private boolean isPowerLost;
     private int remaining;
 
-    CrashPoints(SimHost host, Chance chance) {
+    CrashPoints(SimHost host, RandomSource random) {
         this.host = host;
-        this.chance = chance;
+        this.random = random;
     }
 
     /** Chooses a random crash point. A process that never reaches it is not affected. */
     void arm() {
-        armed = chance.pick(POINTS);
-        isAfter = chance.hits(0.5);
-        isPowerLost = chance.hits(0.5);
-        remaining = chance.hits(0.7) ? 1 : (int) chance.between(2, 20);
+        armed = random.pick(POINTS);
+        isAfter = random.hits(0.5);
+        isPowerLost = random.hits(0.5);
+        remaining = random.hits(0.7) ? 1 : (int) random.between(2, 20);
     }
 
     /** Crashes the process directly after it has sent a complete snapshot. */

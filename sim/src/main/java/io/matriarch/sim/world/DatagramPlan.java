@@ -1,6 +1,6 @@
 package io.matriarch.sim.world;
 
-import io.matriarch.sim.time.Chance;
+import io.matriarch.sim.time.RandomSource;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -10,8 +10,8 @@ final class DatagramPlan {
     private DatagramPlan() {}
 
     /** Generates a random plan that fits the election algorithm in {@code parts}. */
-    static WorldPlan drawn(Chance chance, Set<Fault> faults, WorldParts parts) {
-        WorldPlan plan = WorldPlan.draw(chance, faults, parts.bias());
+    static WorldPlan drawn(RandomSource random, Set<Fault> faults, WorldParts parts) {
+        WorldPlan plan = WorldPlan.draw(random, faults, parts.bias());
         return parts.algorithm().isOverDatagrams() ? of(plan) : plan;
     }
 

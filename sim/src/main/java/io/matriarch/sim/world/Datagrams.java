@@ -2,7 +2,7 @@ package io.matriarch.sim.world;
 
 import io.matriarch.core.election.ElectionAlgorithm;
 import io.matriarch.core.port.Event;
-import io.matriarch.sim.time.Chance;
+import io.matriarch.sim.time.RandomSource;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
@@ -22,7 +22,7 @@ final class Datagrams {
     private static final int HIGH = 1_000_000;
 
     private final World world;
-    private final Chance chance;
+    private final RandomSource random;
     private final ElectionAlgorithm algorithm;
     private final DatagramChecks checks;
     private double lossShare;
@@ -30,9 +30,9 @@ final class Datagrams {
     private double lateShare;
     private boolean isForging;
 
-    Datagrams(World world, Chance chance) {
+    Datagrams(World world, RandomSource random) {
         this.world = world;
-        this.chance = chance;
+        this.random = random;
         this.algorithm = world.parts().algorithm();
         this.checks = new DatagramChecks(algorithm, world.plan().quorums());
     }
@@ -44,9 +44,9 @@ final class Datagrams {
     void begin() {
         if (algorithm.isOverDatagrams()) {
             isForging = true;
-            lossShare = chance.below(4) / 10.0;
-            copyShare = chance.below(4) / 10.0;
-            lateShare = chance.below(4) / 10.0;
+            lossShare = random.below(4) / 10.0;
+            copyShare = random.below(4) / 10.0;
+            lateShare = random.below(4) / 10.0;
             forge();
         }
     }
@@ -64,10 +64,10 @@ final class Datagrams {
     }
 
     void send(int from, int to, Bytes body) {
-        int copies = chance.hits(lossShare) ? 0 : chance.hits(copyShare) ? 2 : 1;
+        int copies = random.hits(lossShare) ? 0 : random.hits(copyShare) ? 2 : 1;
         for (int copy = 0; copy < copies; copy++) {
-            long lateNanos = chance.hits(lateShare) ? chance.between(1, 3_000) * MILLI : 0;
-            long nanos = chance.between(MILLI / 20, MILLI) + lateNanos;
+            long lateNanos = random.hits(lateShare) ? random.between(1, 3_000) * MILLI : 0;
+            long nanos = random.between(MILLI / 20, MILLI) + lateNanos;
             if (!world.topology().isBlocked(from, to)) {
                 world.heap().after(nanos, () -> deliver(host(to), ADDRESS + from, from, body));
             }
@@ -82,8 +82,8 @@ final class Datagrams {
 
     /** Delivers a datagram if a Matriarch process is running. {@code from} is 0 for a sender that is not a member. */
     private static void deliver(SimHost host, String address, int from, Bytes body) {
-        if (host.process() instanceof SimProcess ours) {
-            ours.deliver(new Event.DatagramReceived(address, from == 0 ? null : new ServerId(from), body));
+        if (host.process() instanceof SimProcess matriarch) {
+            matriarch.deliver(new Event.DatagramReceived(address, from == 0 ? null : new ServerId(from), body));
         }
     }
 
@@ -94,9 +94,9 @@ final class Datagrams {
     // --- forgeries ---------------------------------------------------------------------------------------------------
 
     private void forge() {
-        world.heap().after(chance.between(5, 300) * MILLI, () -> {
+        world.heap().after(random.between(5, 300) * MILLI, () -> {
             if (isForging) {
-                visit(chance.pick(world.hosts()));
+                visit(random.pick(world.hosts()));
                 forge();
             }
         });
@@ -104,22 +104,22 @@ final class Datagrams {
 
     /** Sends a forged datagram. From a member's address, it is only one that is malformed, unsolicited or lacks a valid challenge. */
     private void visit(SimHost host) {
-        int member = chance.pick(world.hosts()).sid();
-        int from = chance.hits(0.5) ? 0 : member;
-        ServerId leader = new ServerId(chance.pick(world.hosts()).sid());
+        int member = random.pick(world.hosts()).sid();
+        int from = random.hits(0.5) ? 0 : member;
+        ServerId leader = new ServerId(random.pick(world.hosts()).sid());
         Bytes body;
-        if (chance.hits(0.3)) {
-            body = Bytes.wrap(new byte[(int) chance.between(0, 60)]);
+        if (random.hits(0.3)) {
+            body = Bytes.wrap(new byte[(int) random.between(0, 60)]);
         } else if (algorithm == ElectionAlgorithm.POLLS) {
-            int xid = (int) chance.between(0, Integer.MAX_VALUE);
+            int xid = (int) random.between(0, Integer.MAX_VALUE);
             body = new PollDatagram.Answer(xid, new ServerId(member), leader, Zxid.of(HIGH, 1)).encode();
         } else {
             from = algorithm == ElectionAlgorithm.CHALLENGED_DATAGRAMS ? from : 0;
-            long round = chance.hits(0.5) ? HIGH : chance.between(1, 10);
-            long tag = chance.between(0, HIGH);
-            PeerState state = chance.pick(List.of(PeerState.FOLLOWING, PeerState.LEADING));
-            body = (chance.hits(0.5)
-                            ? VoteDatagram.vote(tag, leader, Zxid.of(1, 1), round, chance.between(0, HIGH))
+            long round = random.hits(0.5) ? HIGH : random.between(1, 10);
+            long tag = random.between(0, HIGH);
+            PeerState state = random.pick(List.of(PeerState.FOLLOWING, PeerState.LEADING));
+            body = (random.hits(0.5)
+                            ? VoteDatagram.vote(tag, leader, Zxid.of(1, 1), round, random.between(0, HIGH))
                             : VoteDatagram.ack(tag, state, leader, Zxid.of(1, 1), round))
                     .encode();
         }

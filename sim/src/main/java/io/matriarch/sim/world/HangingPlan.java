@@ -5,7 +5,7 @@ import io.matriarch.core.zab.HeartbeatConfig;
 import io.matriarch.core.zab.ObserverConfig;
 import io.matriarch.core.zab.ReplicationConfig;
 import io.matriarch.core.zab.Standing;
-import io.matriarch.sim.time.Chance;
+import io.matriarch.sim.time.RandomSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -25,8 +25,8 @@ final class HangingPlan {
     private HangingPlan() {}
 
     /** Derives a plan without other faults, in which the remaining servers can always elect a leader. */
-    static WorldPlan of(WorldPlan plan, Chance chance) {
-        int minMillis = (int) chance.between(100, 400);
+    static WorldPlan of(WorldPlan plan, RandomSource random) {
+        int minMillis = (int) random.between(100, 400);
         return new WorldPlan(
                 plan.voters(),
                 plan.observers(),
@@ -41,7 +41,7 @@ final class HangingPlan {
                 plan.snapCount(),
                 plan.snapSizeBytes(),
                 plan.storageOptions(),
-                (int) chance.between(10, 14) * TICK_MILLIS,
+                (int) random.between(10, 14) * TICK_MILLIS,
                 plan.sessionGrainMillis(),
                 SessionRules.DEFAULT,
                 plan.isCoded(),
@@ -52,7 +52,7 @@ final class HangingPlan {
                 ReplicationConfig.DEFAULT
                         .withPieceBytes(plan.replication().pieceBytes())
                         .withMaxTxnBytes(plan.replication().maxTxnBytes()),
-                chance.hits(0.5) ? HeartbeatConfig.DEFAULT : new HeartbeatConfig(minMillis, 2 * minMillis),
+                random.hits(0.5) ? HeartbeatConfig.DEFAULT : new HeartbeatConfig(minMillis, 2 * minMillis),
                 Collections.nCopies(plan.voters() + plan.observers(), Standing.DEFAULT),
                 plan.znodes(),
                 plan.isUnlike(),

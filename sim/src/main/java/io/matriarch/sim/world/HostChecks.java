@@ -91,7 +91,7 @@ final class HostChecks {
             return;
         }
         isNotified = event instanceof Event.NotificationReceived;
-        checks.aboutTo(event, localNanos());
+        checks.beforeStep(event, localNanos());
     }
 
     /** Checks that a server with another ensemble's history neither changes nor serves it. The other checks know only one history. */

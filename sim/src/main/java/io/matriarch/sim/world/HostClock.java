@@ -1,7 +1,7 @@
 package io.matriarch.sim.world;
 
 import io.matriarch.core.port.Now;
-import io.matriarch.sim.time.Chance;
+import io.matriarch.sim.time.RandomSource;
 
 /** A server's two clocks: a monotonic clock with a small drift, and a wall clock that can be off by hours. */
 final class HostClock {
@@ -16,10 +16,10 @@ final class HostClock {
     private final long driftPerMillion;
     private long wallOffsetMillis;
 
-    HostClock(Chance chance) {
-        offsetNanos = chance.between(-MILLION * MILLION, MILLION * MILLION);
-        driftPerMillion = chance.between(-MAX_DRIFT_PER_MILLION, MAX_DRIFT_PER_MILLION);
-        wallOffsetMillis = chance.hits(0.5) ? 0 : chance.between(-HOUR_MILLIS, HOUR_MILLIS);
+    HostClock(RandomSource random) {
+        offsetNanos = random.between(-MILLION * MILLION, MILLION * MILLION);
+        driftPerMillion = random.between(-MAX_DRIFT_PER_MILLION, MAX_DRIFT_PER_MILLION);
+        wallOffsetMillis = random.hits(0.5) ? 0 : random.between(-HOUR_MILLIS, HOUR_MILLIS);
     }
 
     Now at(long virtualNanos) {

@@ -219,7 +219,7 @@ final class HostLinks {
             int master = (int) connect.master().value();
             dial(connect.link(), dialler -> host.world()
                     .dialServer(host.sid(), master, SimHost::observerPort, dialler));
-        } else if (effect instanceof Effect.AskMachine ask) {
+        } else if (effect instanceof Effect.ProbeHost ask) {
             askMachine(ask.link());
         } else if (effect instanceof Effect.ListenForObservers) {
             isListeningForObservers = true;
@@ -315,7 +315,7 @@ final class HostLinks {
     private void askMachine(LinkId id) {
         Link link = links.get(id);
         if (link != null && link.port != null) {
-            link.port.accept(new MachineQuestion(process, id));
+            link.port.accept(new ReachabilityProbe(process, id));
         }
     }
 

@@ -2,7 +2,7 @@ package io.matriarch.sim.world;
 
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.sim.disk.DiskFileSystem;
-import io.matriarch.sim.time.Chance;
+import io.matriarch.sim.time.RandomSource;
 import io.matriarch.storage.LogScan;
 import io.matriarch.storage.StoredFile;
 import io.matriarch.wire.Bytes;
@@ -28,10 +28,10 @@ final class LogDamage {
     record Place(String path, Zxid zxid, int offset, int sizeBytes) {}
 
     private final SimHost host;
-    private final Chance random;
+    private final RandomSource random;
 
     /** Starts with the writeback of the file {@code durable}, which the kernel does within seconds of the last write. */
-    LogDamage(SimHost host, Chance random) {
+    LogDamage(SimHost host, RandomSource random) {
         this.host = host;
         this.random = random;
         String marks = HostStorage.EPOCH_DIRECTORY + "/durable";

@@ -4,7 +4,7 @@ import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.quorum.Member;
-import io.matriarch.sim.time.Chance;
+import io.matriarch.sim.time.RandomSource;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
@@ -26,7 +26,7 @@ final class Operator {
     private static final Bytes PASSWORD = Bytes.utf8("super:test");
     private static final long MILLI = 1_000_000;
     private static final long FIRST_LINK = 1L << 40;
-    private static final int PATIENCE_MILLIS = 2_000;
+    private static final int TIMEOUT_MILLIS = 2_000;
     private static final int XID_AUTH = -4;
     private static final int FEWEST_VOTERS = 2;
     /** Poll every 100 microseconds, for half a second, until a reconfiguration is on some disk. */
@@ -35,15 +35,15 @@ final class Operator {
     private static final int WATCHES = 5_000;
 
     private final World world;
-    private final Chance chance;
-    private final Chance stops;
+    private final RandomSource randomSource;
+    private final RandomSource stops;
     private long links = FIRST_LINK;
     private boolean isOver;
 
-    Operator(World world, Chance chance) {
+    Operator(World world, RandomSource random) {
         this.world = world;
-        this.chance = chance;
-        this.stops = chance.fork("stops");
+        this.randomSource = random;
+        this.stops = random.fork("stops");
     }
 
     void begin() {
@@ -60,7 +60,7 @@ final class Operator {
      * Restarts a ZooKeeper leader that a server cannot join. Compat: such a leader continues although a server has accepted a later epoch,
      * so an operator must intervene. A Matriarch leader steps down instead (ZAB-R4).
      */
-    void restartWhoeverCannotBeJoined() {
+    void restartUnjoinableLeader() {
         SimHost leader = world.leader();
         if (leader == null || world.plan().releaseOf(leader.sid()) == null) {
             return;
@@ -79,7 +79,7 @@ final class Operator {
      * two voters that includes itself (ELECTION-3.5, ELECTION-3.8; also in 3.9.5). A real operator may need two restarts: the first deletes
      * {@code zoo.cfg.dynamic.next}, and the second starts without it.
      */
-    void restartWhoeverIsLockedOut() {
+    void restartLockedOutServers() {
         SimHost leader = world.leader();
         if (leader == null) {
             return;
@@ -101,7 +101,7 @@ final class Operator {
      * ZooKeeper learners sometimes acknowledge a proposal first. If too many do, that proposal and all later ones never commit (ZAB-D5),
      * and only clients notice. Matriarch learners acknowledge NEWLEADER first (ZAB-R19).
      */
-    void restartWhoeverCommitsNoMore() {
+    void restartStuckLeader() {
         SimHost leader = world.leader();
         if (leader != null && leader.process() instanceof ApacheProcess process && process.isStuckLeader()) {
             leader.kill("restarted, for it commits nothing any more");
@@ -109,7 +109,7 @@ final class Operator {
     }
 
     private void next() {
-        world.heap().after(chance.between(100, 3000) * MILLI, () -> {
+        world.heap().after(randomSource.between(100, 3000) * MILLI, () -> {
             if (!isOver) {
                 change();
                 next();
@@ -119,7 +119,7 @@ final class Operator {
 
     private void change() {
         SimHost leader = world.leader();
-        HostedServer any = chance.pick(ours()).process();
+        HostedServer any = randomSource.pick(matriarchHosts()).process();
         if (leader == null || !(any instanceof SimProcess process)) {
             return;
         }
@@ -146,7 +146,10 @@ final class Operator {
             return;
         }
         boolean isPending = world.hosts().stream().anyMatch(SimHost::hasPendingConfiguration);
-        world.tally().count(Tally.FAULTS, isPending ? "all stop while members change" : "all stop after a change");
+        world.tally()
+                .count(
+                        CoverageCounters.FAULTS,
+                        isPending ? "all stop while members change" : "all stop after a change");
         for (SimHost host : world.hosts()) {
             if (stops.hits(0.5)) {
                 host.kill("killed while members change");
@@ -167,14 +170,14 @@ final class Operator {
         Request auth = new Request.Auth(0, "digest", PASSWORD);
         process.deliver(new Event.ClientFrame(link, frame(XID_AUTH, auth)));
         process.deliver(new Event.ClientFrame(link, frame(1, change)));
-        process.after(Math.min(PATIENCE_MILLIS, timeoutMillis / 2) * MILLI, () -> {
+        process.after(Math.min(TIMEOUT_MILLIS, timeoutMillis / 2) * MILLI, () -> {
             process.deliver(new Event.ClientFrame(link, frame(2, new Request.CloseSession())));
             process.deliver(new Event.LinkDown(link, "the operator left"));
         });
     }
 
     /** Returns the Matriarch servers, which are the ones that accept writes from clients. */
-    private List<SimHost> ours() {
+    private List<SimHost> matriarchHosts() {
         return world.hosts().stream()
                 .filter(host -> world.plan().releaseOf(host.sid()) == null)
                 .toList();
@@ -191,18 +194,18 @@ final class Operator {
             (now.isParticipant(new ServerId(sid)) ? voters : others).add(sid);
         }
         boolean mayShrink = voters.size() > FEWEST_VOTERS;
-        int voter = chance.hits(0.4) && voters.contains(leader) ? leader : chance.pick(voters);
-        if (mayShrink && (others.isEmpty() || chance.hits(0.5))) {
-            return chance.hits(0.5)
+        int voter = randomSource.hits(0.4) && voters.contains(leader) ? leader : randomSource.pick(voters);
+        if (mayShrink && (others.isEmpty() || randomSource.hits(0.5))) {
+            return randomSource.hits(0.5)
                     ? new Request.Reconfig(null, String.valueOf(voter), null, -1)
                     : new Request.Reconfig(line(voter, false), null, null, -1);
         }
-        int other = chance.pick(others.isEmpty() ? voters : others);
-        if (mayShrink && chance.hits(0.3)) {
+        int other = randomSource.pick(others.isEmpty() ? voters : others);
+        if (mayShrink && randomSource.hits(0.3)) {
             // Replace one voter by another in a single reconfiguration.
             return new Request.Reconfig(line(other, true), String.valueOf(voter), null, now.version());
         }
-        return new Request.Reconfig(line(other, chance.hits(0.8)), null, null, -1);
+        return new Request.Reconfig(line(other, randomSource.hits(0.8)), null, null, -1);
     }
 
     private static String line(int sid, boolean isParticipant) {

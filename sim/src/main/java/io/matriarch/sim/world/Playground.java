@@ -4,7 +4,7 @@ import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.zab.HeartbeatConfig;
-import io.matriarch.sim.time.Chance;
+import io.matriarch.sim.time.RandomSource;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.Notification;
@@ -30,7 +30,7 @@ public final class Playground {
     private static final int MAX_START_MILLIS = 200;
 
     private final World world;
-    private final Witness witness;
+    private final PlaygroundListener witness;
     /** The last status of each killed server, which describes its disk. */
     private final Map<Integer, PeerStatus> left = new HashMap<>();
 
@@ -54,10 +54,10 @@ public final class Playground {
     }
 
     /** An action scheduled at a virtual time. */
-    public record Happening(long atMillis, Kind kind, int sid) {}
+    public record Action(long atMillis, Kind kind, int sid) {}
 
     /** Receives the servers' events with their virtual times. */
-    public interface Witness {
+    public interface PlaygroundListener {
         void started(long nanos, ServerId sid, Zxid lastLogged, long currentEpoch, long acceptedEpoch);
 
         void traced(long nanos, ServerId sid, TraceEvent event);
@@ -68,8 +68,8 @@ public final class Playground {
         void acknowledged(long nanos);
     }
 
-    private Playground(Ensemble ensemble, Witness witness) {
-        WorldPlan plan = CalmPlan.of(ensemble.servers(), 0, new TreeMap<>(), TICK_MILLIS, HeartbeatConfig.DEFAULT);
+    private Playground(Ensemble ensemble, PlaygroundListener witness) {
+        WorldPlan plan = ScriptedPlan.of(ensemble.servers(), 0, new TreeMap<>(), TICK_MILLIS, HeartbeatConfig.DEFAULT);
         this.world = new World(ensemble.seed(), plan, WorldParts.CORRECT, null, false);
         this.witness = witness;
         world.trace().follow(this::stepped);
@@ -82,9 +82,13 @@ public final class Playground {
      * @return the virtual time reached, in milliseconds; less than {@code untilMillis} if the CPU limit was reached
      */
     public static long run(
-            Ensemble ensemble, List<Happening> happenings, long untilMillis, long maxCpuMillis, Witness witness) {
+            Ensemble ensemble,
+            List<Action> happenings,
+            long untilMillis,
+            long maxCpuMillis,
+            PlaygroundListener witness) {
         Playground playground = new Playground(ensemble, witness);
-        Chance starts = new Chance(ensemble.seed()).fork("playground");
+        RandomSource starts = new RandomSource(ensemble.seed()).fork("playground");
         for (int sid = 1; sid <= ensemble.servers(); sid++) {
             int started = sid;
             playground.world.heap().after(starts.between(0, MAX_START_MILLIS * MILLI), () -> playground.start(started));
@@ -92,7 +96,7 @@ public final class Playground {
         for (int i = 0; i < ensemble.clients(); i++) {
             new SteadyWriter(playground.world, i, starts.fork("client " + i), witness::acknowledged).connect();
         }
-        for (Happening happening : happenings) {
+        for (Action happening : happenings) {
             playground.world.heap().after(happening.atMillis() * MILLI, () -> playground.happen(happening));
         }
         ThreadMXBean processor = ManagementFactory.getThreadMXBean();
@@ -122,7 +126,7 @@ public final class Playground {
         }
     }
 
-    private void happen(Happening happening) {
+    private void happen(Action happening) {
         int sid = happening.sid();
         switch (happening.kind()) {
             case START -> start(sid);

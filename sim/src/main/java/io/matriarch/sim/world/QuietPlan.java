@@ -4,7 +4,7 @@ import io.matriarch.core.zab.HeartbeatConfig;
 import io.matriarch.core.zab.ObserverConfig;
 import io.matriarch.core.zab.ReplicationConfig;
 import io.matriarch.core.zab.Standing;
-import io.matriarch.sim.time.Chance;
+import io.matriarch.sim.time.RandomSource;
 import java.util.Collections;
 import java.util.Set;
 import java.util.TreeMap;
@@ -23,9 +23,9 @@ final class QuietPlan {
     private QuietPlan() {}
 
     /** Derives a plan without anything that could end a leadership. */
-    static WorldPlan of(WorldPlan plan, Chance chance) {
+    static WorldPlan of(WorldPlan plan, RandomSource random) {
         int servers = plan.voters() + plan.observers();
-        int minMillis = (int) chance.between(200, 400);
+        int minMillis = (int) random.between(200, 400);
         return new WorldPlan(
                 plan.voters(),
                 plan.observers(),
@@ -51,7 +51,7 @@ final class QuietPlan {
                 ReplicationConfig.DEFAULT
                         .withPieceBytes(plan.replication().pieceBytes())
                         .withMaxTxnBytes(plan.replication().maxTxnBytes()),
-                chance.hits(0.5) ? HeartbeatConfig.DEFAULT : new HeartbeatConfig(minMillis, 2 * minMillis),
+                random.hits(0.5) ? HeartbeatConfig.DEFAULT : new HeartbeatConfig(minMillis, 2 * minMillis),
                 Collections.nCopies(servers, Standing.DEFAULT),
                 plan.znodes(),
                 plan.isUnlike(),

@@ -53,8 +53,8 @@ final class QuorumPorts {
     }
 
     private static void tell(SimHost host, @Nullable String problem) {
-        if (host.process() instanceof SimProcess ours) {
-            ours.deliver(new Event.QuorumPortChecked(problem));
+        if (host.process() instanceof SimProcess matriarch) {
+            matriarch.deliver(new Event.QuorumPortChecked(problem));
         }
     }
 

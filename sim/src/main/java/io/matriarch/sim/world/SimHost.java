@@ -14,7 +14,7 @@ import io.matriarch.sim.net.ElectionMesh;
 import io.matriarch.sim.net.Stream;
 import io.matriarch.sim.net.StreamEnd;
 import io.matriarch.sim.net.VirtualNetwork;
-import io.matriarch.sim.time.Chance;
+import io.matriarch.sim.time.RandomSource;
 import io.matriarch.storage.StorageException;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.ServerId;
@@ -34,7 +34,7 @@ final class SimHost implements ElectionMesh.Port {
 
     private final int sid;
     private final World world;
-    private final Chance chance;
+    private final RandomSource random;
     private final HostClock clock;
     private final CpuLoad cpuLoad;
     private final VirtualDisk disk;
@@ -55,16 +55,16 @@ final class SimHost implements ElectionMesh.Port {
     private long hangEndNanos;
     private long forcingSinceNanos = Long.MAX_VALUE;
 
-    SimHost(int sid, World world, Chance chance) {
+    SimHost(int sid, World world, RandomSource random) {
         this.sid = sid;
         this.world = world;
-        this.chance = chance;
-        this.clock = new HostClock(chance.fork("clock"));
-        this.cpuLoad = new CpuLoad(world, chance.fork("cpu load"));
-        this.disk = new VirtualDisk(chance.fork("disk"));
+        this.random = random;
+        this.clock = new HostClock(random.fork("clock"));
+        this.cpuLoad = new CpuLoad(world, random.fork("cpu load"));
+        this.disk = new VirtualDisk(random.fork("disk"));
         this.checks = new HostChecks(this, world.nextServerChecks());
         this.release = world.plan().releaseOf(sid);
-        this.crashPoints = new CrashPoints(this, chance.fork("crash points"));
+        this.crashPoints = new CrashPoints(this, random.fork("crash points"));
         if (!world.plan().storageOptions().createsDatabase()) {
             allowEmptyDatabase();
         }
@@ -78,8 +78,8 @@ final class SimHost implements ElectionMesh.Port {
         return world;
     }
 
-    Chance chance() {
-        return chance;
+    RandomSource chance() {
+        return random;
     }
 
     HostClock clock() {
@@ -150,7 +150,7 @@ final class SimHost implements ElectionMesh.Port {
         return disk.durableContent("/conf/zoo.cfg.dynamic.next") != null;
     }
 
-    boolean isOurs() {
+    boolean isMatriarch() {
         return release == null;
     }
 
@@ -191,7 +191,7 @@ final class SimHost implements ElectionMesh.Port {
 
     /** Kills the process and schedules a restart. The machine stays up, so all written data survives. */
     void kill(String why) {
-        if (isSpared(() -> kill(why))) {
+        if (postponeIfUnsafe(() -> kill(why))) {
             return;
         }
         HostedServer old = process;
@@ -212,7 +212,7 @@ final class SimHost implements ElectionMesh.Port {
 
     /** Kills the process and restarts it after this time. */
     void killFor(long nanos) {
-        if (isSpared(() -> killFor(nanos))) {
+        if (postponeIfUnsafe(() -> killFor(nanos))) {
             return;
         }
         HostedServer old = process;
@@ -229,23 +229,23 @@ final class SimHost implements ElectionMesh.Port {
 
     /** Cuts the power, so the disk loses data that was not fsynced. */
     void losePower(String when) {
-        if (isSpared(() -> losePower(when))) {
+        if (postponeIfUnsafe(() -> losePower(when))) {
             return;
         }
         world.trace().note(world.heap().nowNanos(), sid, "loses power: " + when);
-        boolean isSilent = chance.hits(0.5);
+        boolean isSilent = random.hits(0.5);
         if (process != null) {
             gone(process, isSilent);
         }
         isMachineDown = isSilent;
         disk.losePower();
-        apacheDisk.losePower(chance);
+        apacheDisk.losePower(random);
         world.restartLater(this);
     }
 
     /** Cuts the power and restarts the machine after this time. */
     void losePowerFor(long nanos) {
-        if (isSpared(() -> losePowerFor(nanos))) {
+        if (postponeIfUnsafe(() -> losePowerFor(nanos))) {
             return;
         }
         isAway = true;
@@ -257,7 +257,7 @@ final class SimHost implements ElectionMesh.Port {
     }
 
     /** Postpones a fault that would trigger a known bug of this ZooKeeper release. Returns whether it was postponed. */
-    private boolean isSpared(Runnable blow) {
+    private boolean postponeIfUnsafe(Runnable blow) {
         boolean isSpared = process != null && process.mayNotCrash();
         if (isSpared) {
             world.heap().after(MILLI, blow);
@@ -338,7 +338,7 @@ final class SimHost implements ElectionMesh.Port {
     long forceNanos() {
         long usual = (long) (forceFactor
                 * (world.plan().forceNanos() / 2
-                        + chance.exponential(world.plan().forceNanos())));
+                        + random.exponential(world.plan().forceNanos())));
         return usual + Math.max(0, hangEndNanos - world.heap().nowNanos()) + cpuLoad.waitNanos(0);
     }
 
@@ -354,7 +354,7 @@ final class SimHost implements ElectionMesh.Port {
 
     /** Returns the time to write one piece of a file. */
     long fileNanos() {
-        return chance.between(MILLI / 50, MILLI);
+        return random.between(MILLI / 50, MILLI);
     }
 
     // --- ports -------------------------------------------------------------------------------------------------------
@@ -379,7 +379,9 @@ final class SimHost implements ElectionMesh.Port {
         return new ProcessPort(HostedServer::isListeningForObservers, (server, stream) -> {
             String observer = world.plan().kindOf(stream.node(0));
             world.tally()
-                    .count(Tally.OBSERVING, observer + " at " + world.plan().kindOf(sid));
+                    .count(
+                            CoverageCounters.OBSERVING,
+                            observer + " at " + world.plan().kindOf(sid));
             return server.acceptObserver(stream);
         });
     }
@@ -429,26 +431,26 @@ final class SimHost implements ElectionMesh.Port {
 
     /** Delivers a raw election frame if a Matriarch process is running. */
     void frame(int from, Bytes body) {
-        if (process instanceof SimProcess ours) {
-            ours.frame(from, body);
+        if (process instanceof SimProcess matriarch) {
+            matriarch.frame(from, body);
         }
     }
 
     /** A repair message arrives. */
     void repairReceived(int from, Bytes body) {
-        if (!isOurs()) {
+        if (!isMatriarch()) {
             throw new InvariantViolation(
                     Invariant.PEER_UNHARMED, "server " + from + " sends a repair message to ZooKeeper server " + sid);
         }
-        if (process instanceof SimProcess ours) {
-            ours.deliver(new Event.RepairReceived(new ServerId(from), RepairMessage.decode(body)));
+        if (process instanceof SimProcess matriarch) {
+            matriarch.deliver(new Event.RepairReceived(new ServerId(from), RepairMessage.decode(body)));
         }
     }
 
     /** Delivers a raw election frame only if a Matriarch process is serving and can process it immediately. */
     void frameIfServing(int from, Bytes body) {
-        if (process instanceof SimProcess ours && ours.isServing() && ours.isIdle()) {
-            ours.frame(from, body);
+        if (process instanceof SimProcess matriarch && matriarch.isServing() && matriarch.isIdle()) {
+            matriarch.frame(from, body);
         }
     }
 

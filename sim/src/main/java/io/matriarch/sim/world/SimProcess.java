@@ -290,13 +290,13 @@ final class SimProcess implements HostedServer {
         } else if (effect instanceof Effect.ToStorage) {
             storage.submit(effect);
         } else if (effect instanceof Effect.TransferAnswered answered) {
-            world.tally().count(Tally.TRANSFERS, answered.isDone() ? "done" : "refused");
+            world.tally().count(CoverageCounters.TRANSFERS, answered.isDone() ? "done" : "refused");
         } else if (!(effect instanceof Effect.Trace)) {
             if (effect instanceof Effect.SendPacket send) {
                 world.count(host.sid(), send.packet());
             } else if (effect instanceof Effect.SendConnectResponse send
                     && send.response().readOnly()) {
-                world.tally().count(Tally.READERS, world.plan().kindOf(host.sid()));
+                world.tally().count(CoverageCounters.READERS, world.plan().kindOf(host.sid()));
             }
             links.perform(effect);
         }

@@ -4,7 +4,7 @@ import io.matriarch.sim.client.SimClient;
 import io.matriarch.sim.net.Stream;
 import io.matriarch.sim.net.StreamEnd;
 import io.matriarch.sim.net.VirtualNetwork;
-import io.matriarch.sim.time.Chance;
+import io.matriarch.sim.time.RandomSource;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.client.ClientRequest;
 import io.matriarch.wire.client.ConnectRequest;
@@ -27,7 +27,7 @@ final class SteadyWriter implements VirtualNetwork.Dialler {
 
     private final World world;
     private final int node;
-    private final Chance chance;
+    private final RandomSource random;
     private final LongConsumer acknowledged;
     private long sessionId;
     private Bytes password = Bytes.wrap(new byte[ConnectResponse.PASSWORD_BYTES]);
@@ -38,17 +38,17 @@ final class SteadyWriter implements VirtualNetwork.Dialler {
      * Creates a writer.
      * @param acknowledged receives the virtual time of each successful write, in nanoseconds
      */
-    SteadyWriter(World world, int number, Chance chance, LongConsumer acknowledged) {
+    SteadyWriter(World world, int number, RandomSource random, LongConsumer acknowledged) {
         this.world = world;
         this.node = SimClient.FIRST + number;
-        this.chance = chance;
+        this.random = random;
         this.acknowledged = acknowledged;
     }
 
     /** Connects to a random server and starts writing. */
     void connect() {
-        world.heap().after(chance.between(1, 20) * MILLI, () -> {
-            int sid = 1 + chance.below(world.hosts().size());
+        world.heap().after(random.between(1, 20) * MILLI, () -> {
+            int sid = 1 + random.below(world.hosts().size());
             world.network().dial(node, sid, world.hosts().get(sid - 1).clientPort(), this);
         });
     }

@@ -2,7 +2,7 @@ package io.matriarch.sim.world;
 
 import io.matriarch.core.election.ElectionAlgorithm;
 import io.matriarch.core.zab.HeartbeatConfig;
-import io.matriarch.sim.time.Chance;
+import io.matriarch.sim.time.RandomSource;
 import io.matriarch.wire.Bytes;
 import java.util.List;
 import java.util.SortedMap;
@@ -18,10 +18,10 @@ final class StorageFaults {
     private static final int FOREIGN_TICK_MILLIS = 200;
 
     private final World world;
-    private final Chance random;
+    private final RandomSource random;
     private @Nullable SimHost victim;
 
-    StorageFaults(World world, Chance random) {
+    StorageFaults(World world, RandomSource random) {
         this.world = world;
         this.random = random;
     }
@@ -39,7 +39,7 @@ final class StorageFaults {
         victim = host;
         host.disk().disarm();
         host.killFor(random.between(5, 2_000) * MILLI);
-        world.tally().count(Tally.FAULTS, fault + " injected");
+        world.tally().count(CoverageCounters.FAULTS, fault + " injected");
         if (fault == Fault.FOREIGN_HISTORY) {
             host.mountForeign(foreignImage());
             world.heap().after(random.between(2_000, 6_000) * MILLI, host::unmountForeign);
@@ -104,7 +104,7 @@ final class StorageFaults {
 
     /** The disk of a server from another ensemble, whose epoch may be lower or higher. */
     private SortedMap<String, Bytes> foreignImage() {
-        WorldPlan plan = CalmPlan.of(3, 0, new TreeMap<>(), FOREIGN_TICK_MILLIS, HeartbeatConfig.DEFAULT);
+        WorldPlan plan = ScriptedPlan.of(3, 0, new TreeMap<>(), FOREIGN_TICK_MILLIS, HeartbeatConfig.DEFAULT);
         World other = new World(random.nextLong(), plan, WorldParts.CORRECT, null, false);
         new SteadyWriter(other, 0, random.fork("writer"), nanos -> {}).connect();
         for (int restarts = random.below(6); restarts >= 0; restarts--) {

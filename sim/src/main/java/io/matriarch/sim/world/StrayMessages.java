@@ -1,6 +1,6 @@
 package io.matriarch.sim.world;
 
-import io.matriarch.sim.time.Chance;
+import io.matriarch.sim.time.RandomSource;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
@@ -19,25 +19,25 @@ final class StrayMessages {
     private static final int HIGH = 1_000_000;
 
     private final World world;
-    private final Chance chance;
+    private final RandomSource random;
 
-    StrayMessages(World world, Chance chance) {
+    StrayMessages(World world, RandomSource random) {
         this.world = world;
-        this.chance = chance;
+        this.random = random;
     }
 
     /** Sends a few frames in sequence. */
     void visit(SimHost host) {
         long at = 0;
-        for (int left = (int) chance.between(1, 6); left > 0; left--) {
-            at += chance.between(0, 20) * MILLI;
-            boolean isOfMember = chance.hits(0.3);
-            int from = isOfMember ? chance.pick(world.hosts()).sid() : STRANGER;
-            Bytes frame = isOfMember || chance.hits(0.3)
+        for (int left = (int) random.between(1, 6); left > 0; left--) {
+            at += random.between(0, 20) * MILLI;
+            boolean isOfMember = random.hits(0.3);
+            int from = isOfMember ? random.pick(world.hosts()).sid() : STRANGER;
+            Bytes frame = isOfMember || random.hits(0.3)
                     ? unreadable()
                     : word(!world.plan().isReconfigurable()).encode();
             world.heap().after(at, () -> host.frame(from, frame));
-            if (chance.hits(0.5)) {
+            if (random.hits(0.5)) {
                 world.heap()
                         .after(
                                 at,
@@ -48,9 +48,9 @@ final class StrayMessages {
 
     /** Returns a frame that is too short, has an invalid state, or has a truncated configuration. */
     private Bytes unreadable() {
-        byte[] bytes = new byte[(int) chance.between(0, 60)];
+        byte[] bytes = new byte[(int) random.between(0, 60)];
         for (int i = 0; i < bytes.length; i++) {
-            bytes[i] = (byte) chance.below(256);
+            bytes[i] = (byte) random.below(256);
         }
         boolean isLong = bytes.length >= 4;
         if (isLong) {
@@ -62,9 +62,9 @@ final class StrayMessages {
     /** Returns a non-member's vote for itself or a member, often in a high round, with the highest history and a configuration. */
     private Notification word(boolean isConfigurationRead) {
         PeerState state =
-                chance.pick(List.of(PeerState.LOOKING, PeerState.LOOKING, PeerState.FOLLOWING, PeerState.LEADING));
-        int leader = chance.hits(0.5) ? STRANGER : chance.pick(world.hosts()).sid();
-        long round = chance.hits(0.5) ? HIGH : chance.between(1, 10);
+                random.pick(List.of(PeerState.LOOKING, PeerState.LOOKING, PeerState.FOLLOWING, PeerState.LEADING));
+        int leader = random.hits(0.5) ? STRANGER : random.pick(world.hosts()).sid();
+        long round = random.hits(0.5) ? HIGH : random.between(1, 10);
         return new Notification(
                 state,
                 new ServerId(leader),

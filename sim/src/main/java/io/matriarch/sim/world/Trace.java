@@ -12,7 +12,7 @@ final class Trace {
 
     private final @Nullable Consumer<String> sink;
     private final boolean isHashing;
-    private @Nullable Follower follower;
+    private @Nullable StepListener follower;
     private long hash = 0xCBF29CE484222325L;
 
     Trace(@Nullable Consumer<String> sink, boolean isHashing) {
@@ -21,11 +21,11 @@ final class Trace {
     }
 
     /** Receives the effects of each step. */
-    interface Follower {
+    interface StepListener {
         void stepped(long nanos, int sid, List<Effect> effects);
     }
 
-    void follow(Follower listener) {
+    void follow(StepListener listener) {
         follower = listener;
     }
 

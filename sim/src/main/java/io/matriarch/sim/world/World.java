@@ -3,16 +3,16 @@ package io.matriarch.sim.world;
 import io.matriarch.sim.check.EpochFiles;
 import io.matriarch.sim.check.Invariant;
 import io.matriarch.sim.check.InvariantViolation;
-import io.matriarch.sim.check.LastWords;
-import io.matriarch.sim.check.Observed;
+import io.matriarch.sim.check.NotificationResendChecks;
+import io.matriarch.sim.check.RunChecks;
 import io.matriarch.sim.check.ServerChecks;
 import io.matriarch.sim.client.SimClient;
-import io.matriarch.sim.net.Conditions;
 import io.matriarch.sim.net.ElectionMesh;
+import io.matriarch.sim.net.NetworkConditions;
 import io.matriarch.sim.net.Topology;
 import io.matriarch.sim.net.VirtualNetwork;
-import io.matriarch.sim.time.Chance;
 import io.matriarch.sim.time.EventHeap;
+import io.matriarch.sim.time.RandomSource;
 import io.matriarch.wire.quorum.QuorumPacket;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,26 +35,26 @@ public final class World {
 
     private final WorldParts parts;
     private final WorldPlan plan;
-    private final Chance chance;
+    private final RandomSource random;
     private final Trace trace;
-    private final Tally tally = new Tally();
+    private final CoverageCounters tally = new CoverageCounters();
     private final EventHeap heap = new EventHeap();
     private final Topology topology = new Topology();
-    private final Conditions conditions;
+    private final NetworkConditions conditions;
     private final VirtualNetwork network;
     private final ElectionMesh mesh;
-    private final Observed observed;
+    private final RunChecks observed;
     private final PerfectOracle oracle;
     private final QuorumPorts quorumPorts = new QuorumPorts();
     private final List<SimHost> hosts = new ArrayList<>();
     private final List<SimClient> clients = new ArrayList<>();
-    private final Misfortune misfortune;
-    private final Stalls stalls;
-    private final Hangs hangs;
+    private final RandomFaultInjector faultInjector;
+    private final StallInjector stalls;
+    private final DiskHangInjector hangs;
     private final Operator operator;
     private final Datagrams datagrams;
 
-    private final PacketTally packets;
+    private final PacketCounters packets;
     private int nextServerChecks = 1;
     private boolean isHealed;
 
@@ -66,24 +66,24 @@ public final class World {
      * @param isHashing whether to compute {@link WorldResult#traceHash}
      */
     public World(long seed, Set<Fault> faults, WorldParts parts, @Nullable Consumer<String> sink, boolean isHashing) {
-        this(seed, DatagramPlan.drawn(new Chance(seed).fork("plan"), faults, parts), parts, sink, isHashing);
+        this(seed, DatagramPlan.drawn(new RandomSource(seed).fork("plan"), faults, parts), parts, sink, isHashing);
     }
 
     /** Creates a run with a given plan. {@code seed} determines everything else. */
     World(long seed, WorldPlan plan, WorldParts parts, @Nullable Consumer<String> sink, boolean isHashing) {
-        this.chance = new Chance(seed);
+        this.random = new RandomSource(seed);
         this.parts = parts;
         this.plan = plan;
-        this.packets = new PacketTally(plan, tally);
+        this.packets = new PacketCounters(plan, tally);
         this.trace = new Trace(sink, isHashing);
-        this.conditions = new Conditions(chance.fork("conditions"));
-        this.network = new VirtualNetwork(heap, topology, conditions, chance.fork("network"));
+        this.conditions = new NetworkConditions(random.fork("conditions"));
+        this.network = new VirtualNetwork(heap, topology, conditions, random.fork("network"));
         this.mesh = new ElectionMesh(
                 heap,
                 topology,
                 conditions,
-                chance.fork("mesh"),
-                new LastWords(),
+                random.fork("mesh"),
+                new NotificationResendChecks(),
                 parts.electionPort() != WorldParts.ElectionPort.FORGETS_LAST_WORD);
         List<EpochFiles> epochFiles = new ArrayList<>();
         for (int sid = 1; sid <= plan.servers(); sid++) {
@@ -91,26 +91,26 @@ public final class World {
             epochFiles.add(new EpochFiles(sid, name -> hosts.get(index).durableEpoch(name)));
         }
         this.oracle = new PerfectOracle(this);
-        this.observed = new Observed(
+        this.observed = new RunChecks(
                 epochFiles,
                 plan.hasOracle() ? plan.quorums().withOracle(oracle::names) : plan.quorums(),
                 plan.sessionRules(),
                 plan.txnBounds(),
                 plan.heartbeat().isEnabled());
         for (int sid = 1; sid <= plan.servers(); sid++) {
-            SimHost host = new SimHost(sid, this, chance.fork("server " + sid));
+            SimHost host = new SimHost(sid, this, random.fork("server " + sid));
             hosts.add(host);
-            tally.count(Tally.SERVERS, plan.kindOf(sid));
+            tally.count(CoverageCounters.SERVERS, plan.kindOf(sid));
             mesh.register(sid, host);
         }
         for (int i = 0; i < plan.clients(); i++) {
             clients.add(newClient(SimClient.FIRST + i));
         }
-        this.misfortune = new Misfortune(this, chance.fork("misfortune"));
-        this.stalls = new Stalls(this, chance.fork("stalls"));
-        this.hangs = new Hangs(this, chance.fork("hangs"));
-        this.operator = new Operator(this, chance.fork("operator"));
-        this.datagrams = new Datagrams(this, chance.fork("datagrams"));
+        this.faultInjector = new RandomFaultInjector(this, random.fork("misfortune"));
+        this.stalls = new StallInjector(this, random.fork("stalls"));
+        this.hangs = new DiskHangInjector(this, random.fork("hangs"));
+        this.operator = new Operator(this, random.fork("operator"));
+        this.datagrams = new Datagrams(this, random.fork("datagrams"));
     }
 
     /** Runs with faults for {@code faultyMillis} of virtual time, and then without faults until the ensemble converges. */
@@ -135,7 +135,7 @@ public final class World {
 
     private void live(long faultyNanos) {
         trace.note(0, "world", plan.toString());
-        Chance starts = chance.fork("starts");
+        RandomSource starts = random.fork("starts");
         boolean hasLatecomer = starts.hits(0.4);
         for (SimHost host : hosts) {
             // A server that starts late may find that the others' logs begin after the end of its own.
@@ -143,7 +143,7 @@ public final class World {
             heap.after(starts.between(0, (isLate ? 9_000 : 500) * MILLI), host::start);
         }
         clients.forEach(SimClient::start);
-        misfortune.begin();
+        faultInjector.begin();
         datagrams.begin();
         switch (plan.course()) {
             case USUAL -> {}
@@ -174,7 +174,7 @@ public final class World {
     private void requireLabels() {
         for (SimHost host : hosts) {
             boolean isLabelled = host.server().configuration().version() > 0;
-            if (plan.isReconfigurable() && host.isOurs() && !isLabelled) {
+            if (plan.isReconfigurable() && host.isMatriarch() && !isLabelled) {
                 throw new InvariantViolation(
                         Invariant.CONFIGURATION_LABELLED,
                         "server " + host.sid() + " still has the initial configuration, without a version");
@@ -185,7 +185,7 @@ public final class World {
     private void heal() {
         trace.note(heap.nowNanos(), "world", "everything is healed");
         isHealed = true;
-        misfortune.end();
+        faultInjector.end();
         datagrams.end();
         stalls.end();
         hangs.end();
@@ -199,7 +199,7 @@ public final class World {
             host.slowDisk(1);
             host.endHang();
             host.cpuLoad().set(0);
-            heap.after(chance.between(0, 300 * MILLI), host::start);
+            heap.after(random.between(0, 300 * MILLI), host::start);
         }
     }
 
@@ -213,9 +213,9 @@ public final class World {
                                 + what
                                 + "; " + describe());
             }
-            operator.restartWhoeverCannotBeJoined();
-            operator.restartWhoeverIsLockedOut();
-            operator.restartWhoeverCommitsNoMore();
+            operator.restartUnjoinableLeader();
+            operator.restartLockedOutServers();
+            operator.restartStuckLeader();
             heap.runUntil(heap.nowNanos() + POLL_NANOS);
         }
     }
@@ -288,7 +288,7 @@ public final class World {
                 network,
                 servers,
                 observed.clients(),
-                chance.fork("client " + node),
+                random.fork("client " + node),
                 plan.sessionTimeoutMillis(),
                 plan.sessionRules().hasReadOnly(),
                 plan.znodes().grantsTtl(),
@@ -305,7 +305,7 @@ public final class World {
         return topology;
     }
 
-    Conditions conditions() {
+    NetworkConditions conditions() {
         return conditions;
     }
 
@@ -325,7 +325,7 @@ public final class World {
         return trace;
     }
 
-    Tally tally() {
+    CoverageCounters tally() {
         return tally;
     }
 
@@ -337,7 +337,7 @@ public final class World {
         return parts;
     }
 
-    Observed observed() {
+    RunChecks observed() {
         return observed;
     }
 
@@ -384,7 +384,7 @@ public final class World {
 
     /** Schedules the restart of a server after a random downtime, or after a short one once the faults have ended. */
     void restartLater(SimHost host) {
-        long delay = isHealed ? 100 * MILLI : misfortune.downNanos();
+        long delay = isHealed ? 100 * MILLI : faultInjector.downNanos();
         heap.after(delay, host::start);
     }
 

@@ -19,7 +19,7 @@ import io.matriarch.sim.apache.ApacheRelease;
 import io.matriarch.sim.apache.ApacheServer;
 import io.matriarch.sim.check.Quorums;
 import io.matriarch.sim.check.TxnBounds;
-import io.matriarch.sim.time.Chance;
+import io.matriarch.sim.time.RandomSource;
 import io.matriarch.storage.SnapshotCompression;
 import io.matriarch.storage.StorageOptions;
 import io.matriarch.wire.ServerId;
@@ -105,61 +105,61 @@ record WorldPlan(
 
     private static final int[] SIZES = {1, 3, 5};
 
-    static WorldPlan draw(Chance chance, Set<Fault> allowed, WorldParts.Bias bias) {
-        int tickMillis = (int) chance.between(4, 20) * 10;
-        int drawn = SIZES[chance.weighted(bias == WorldParts.Bias.NONE ? 1 : 0, 6, 3)];
+    static WorldPlan draw(RandomSource random, Set<Fault> allowed, WorldParts.Bias bias) {
+        int tickMillis = (int) random.between(4, 20) * 10;
+        int drawn = SIZES[random.weighted(bias == WorldParts.Bias.NONE ? 1 : 0, 6, 3)];
         boolean hasOracle = bias == WorldParts.Bias.NONE
                 && drawn == 3
-                && chance.fork("oracle").hits(0.15);
+                && random.fork("oracle").hits(0.15);
         int voters = hasOracle ? 2 : drawn;
-        int observers = voters > 1 ? drawObservers(chance.fork("observers"), bias) : 0;
+        int observers = voters > 1 ? drawObservers(random.fork("observers"), bias) : 0;
         SortedMap<Integer, ApacheRelease> apache =
-                hasOracle ? new TreeMap<>() : drawApache(chance.fork("apache"), voters, observers, bias);
+                hasOracle ? new TreeMap<>() : drawApache(random.fork("apache"), voters, observers, bias);
         if (!apache.isEmpty()) {
             tickMillis = 2 * tickMillis + MIXED_TICK_MILLIS; // ZooKeeper's delays are constants of 100 to 1000 ms
         }
         List<Long> weights = hasOracle || bias == WorldParts.Bias.MIXED_RECONFIGURED
                 ? List.of()
-                : drawWeights(chance.fork("weights"), voters, bias);
+                : drawWeights(random.fork("weights"), voters, bias);
         boolean isReconfigurable =
-                voters > 2 && weights.isEmpty() && drawReconfigurable(chance, !apache.isEmpty(), bias);
+                voters > 2 && weights.isEmpty() && drawReconfigurable(random, !apache.isEmpty(), bias);
         ReplicationConfig replication = drawReplication(
-                        chance.fork("replication"), !apache.isEmpty(), mayEndEpochs(apache.keySet(), weights))
-                .withMaxTxnBytes(drawMaxTxnBytes(chance.fork("limit"), isReconfigurable));
+                        random.fork("replication"), !apache.isEmpty(), mayEndEpochs(apache.keySet(), weights))
+                .withMaxTxnBytes(drawMaxTxnBytes(random.fork("limit"), isReconfigurable));
         WorldPlan plan = new WorldPlan(
                 voters,
                 observers,
                 hasOracle,
                 weights,
                 isReconfigurable,
-                drawObserving(chance.fork("observing"), isReconfigurable, replication, bias),
-                (int) chance.between(1, 5),
+                drawObserving(random.fork("observing"), isReconfigurable, replication, bias),
+                (int) random.between(1, 5),
                 tickMillis,
-                Math.max((int) chance.between(5, 10), leastInitLimit(apache, tickMillis)),
-                (int) chance.between(3, 6),
-                chance.hits(0.5) ? 100_000 : (int) chance.between(10, 300),
-                chance.fork("size").hits(0.3) ? chance.fork("bytes").between(2, 64) * 1024 : 0,
-                drawFiles(chance.pick(List.of(0L, 4096L, 16384L)), chance.fork("files")),
-                (int) chance.between(4, 20) * tickMillis,
-                chance.fork("grain").hits(0.5) ? FINE_GRAIN_MILLIS : tickMillis,
-                voters > 1 ? drawSessionRules(chance.fork("sessions"), !apache.isEmpty(), bias) : SessionRules.DEFAULT,
-                chance.hits(0.3),
-                chance.pick(List.of(MILLI / 10, MILLI, 3 * MILLI, 10 * MILLI)),
-                chance.between(100, 2500) * MILLI,
+                Math.max((int) random.between(5, 10), leastInitLimit(apache, tickMillis)),
+                (int) random.between(3, 6),
+                random.hits(0.5) ? 100_000 : (int) random.between(10, 300),
+                random.fork("size").hits(0.3) ? random.fork("bytes").between(2, 64) * 1024 : 0,
+                drawFiles(random.pick(List.of(0L, 4096L, 16384L)), random.fork("files")),
+                (int) random.between(4, 20) * tickMillis,
+                random.fork("grain").hits(0.5) ? FINE_GRAIN_MILLIS : tickMillis,
+                voters > 1 ? drawSessionRules(random.fork("sessions"), !apache.isEmpty(), bias) : SessionRules.DEFAULT,
+                random.hits(0.3),
+                random.pick(List.of(MILLI / 10, MILLI, 3 * MILLI, 10 * MILLI)),
+                random.between(100, 2500) * MILLI,
                 apache,
-                drawFaults(chance, allowed, bias),
+                drawFaults(random, allowed, bias),
                 replication,
-                hasOracle ? HeartbeatConfig.OFF : drawHeartbeat(chance.fork("heartbeat")),
-                drawStandings(chance.fork("standings"), voters + observers),
-                drawZnodes(chance.fork("times to live"), !apache.isEmpty()),
-                bias == WorldParts.Bias.UNLIKE || chance.fork("unlike").hits(0.06),
+                hasOracle ? HeartbeatConfig.OFF : drawHeartbeat(random.fork("heartbeat")),
+                drawStandings(random.fork("standings"), voters + observers),
+                drawZnodes(random.fork("times to live"), !apache.isEmpty()),
+                bias == WorldParts.Bias.UNLIKE || random.fork("unlike").hits(0.06),
                 Course.USUAL);
-        Chance quiet = chance.fork("quiet");
+        RandomSource quiet = random.fork("quiet");
         boolean isQuiet = bias == WorldParts.Bias.QUIET || (bias == WorldParts.Bias.NONE && quiet.hits(0.04));
         if (isQuiet && voters > 1) {
             return QuietPlan.of(plan, quiet);
         }
-        Chance hanging = chance.fork("hanging");
+        RandomSource hanging = random.fork("hanging");
         boolean mayHang = bias == WorldParts.Bias.NONE && !allowed.isEmpty();
         boolean isHanging = bias == WorldParts.Bias.HANGING || (mayHang && hanging.hits(0.04));
         return isHanging && voters > 2 ? HangingPlan.of(plan, hanging) : plan;
@@ -169,13 +169,13 @@ record WorldPlan(
      * Enables reconfiguration in 40% of the ensembles with majority quorums. Mixed ensembles use a separate random stream, and only with
      * some biases.
      */
-    private static boolean drawReconfigurable(Chance chance, boolean isMixed, WorldParts.Bias bias) {
+    private static boolean drawReconfigurable(RandomSource random, boolean isMixed, WorldParts.Bias bias) {
         return switch (bias) {
             case RECONFIGURED -> !isMixed;
             case MIXED_RECONFIGURED -> true;
             case NONE, MIXED_OBSERVED, MIXED_SESSIONS ->
-                chance.fork(isMixed ? "reconfigurable too" : "reconfigurable").hits(0.4);
-            default -> !isMixed && chance.fork("reconfigurable").hits(0.4);
+                random.fork(isMixed ? "reconfigurable too" : "reconfigurable").hits(0.4);
+            default -> !isMixed && random.fork("reconfigurable").hits(0.4);
         };
     }
 
@@ -198,21 +198,21 @@ record WorldPlan(
     }
 
     /** Enables TTL znodes in a quarter of the Matriarch-only runs. The ZooKeeper model does not support them. */
-    private static ZnodeConfig drawZnodes(Chance chance, boolean isMixed) {
-        if (isMixed || !chance.hits(0.25)) {
+    private static ZnodeConfig drawZnodes(RandomSource random, boolean isMixed) {
+        if (isMixed || !random.hits(0.25)) {
             return ZnodeConfig.DEFAULT;
         }
-        int perMinute = chance.pick(List.of(600, 10_000, 100_000));
+        int perMinute = random.pick(List.of(600, 10_000, 100_000));
         return ZnodeConfig.DEFAULT
                 .withTtl(true)
-                .withRemoval(new ZnodeConfig.Removal(chance.between(50, 500), perMinute, 0));
+                .withRemoval(new ZnodeConfig.Removal(random.between(50, 500), perMinute, 0));
     }
 
     /** Assigns leader priorities in about a third of the runs. */
-    private static List<Standing> drawStandings(Chance chance, int servers) {
-        boolean isDrawn = chance.hits(0.3);
+    private static List<Standing> drawStandings(RandomSource random, int servers) {
+        boolean isDrawn = random.hits(0.3);
         return IntStream.range(0, servers)
-                .mapToObj(i -> isDrawn ? new Standing(chance.below(3), chance.hits(0.7)) : Standing.DEFAULT)
+                .mapToObj(i -> isDrawn ? new Standing(random.below(3), random.hits(0.7)) : Standing.DEFAULT)
                 .toList();
     }
 
@@ -231,12 +231,12 @@ record WorldPlan(
      * Chooses the default heartbeats, none, or timeouts so low that pauses and slow disks exceed them. With an oracle, a server always
      * disables heartbeats: the oracle decides which server may lead, and a leader that both servers elected does not learn that decision.
      */
-    private static HeartbeatConfig drawHeartbeat(Chance chance) {
-        if (chance.hits(0.4)) {
-            return chance.hits(0.5) ? HeartbeatConfig.DEFAULT : HeartbeatConfig.OFF;
+    private static HeartbeatConfig drawHeartbeat(RandomSource random) {
+        if (random.hits(0.4)) {
+            return random.hits(0.5) ? HeartbeatConfig.DEFAULT : HeartbeatConfig.OFF;
         }
-        int minMillis = (int) chance.between(20, 200);
-        return new HeartbeatConfig(minMillis, minMillis + (int) chance.between(0, 400));
+        int minMillis = (int) random.between(20, 200);
+        return new HeartbeatConfig(minMillis, minMillis + (int) random.between(0, 400));
     }
 
     /**
@@ -244,23 +244,23 @@ record WorldPlan(
      * disabled or limited by size. Epochs can be short. They end with a rollover on the existing connections, or with an election if too
      * few followers support rollover. Snapshots have one piece or many.
      */
-    private static ReplicationConfig drawReplication(Chance chance, boolean isMixed, boolean mayEndEpochs) {
+    private static ReplicationConfig drawReplication(RandomSource random, boolean isMixed, boolean mayEndEpochs) {
         // In a fifth of the ensembles, a learner that missed more than a few transactions gets a snapshot.
-        boolean isForgetful = chance.hits(0.2);
+        boolean isForgetful = random.hits(0.2);
         int most = isForgetful ? 3 : 40;
-        int windowEntries = !isForgetful && chance.hits(0.3)
+        int windowEntries = !isForgetful && random.hits(0.3)
                 ? ReplicationConfig.DEFAULT.windowEntries()
-                : (int) chance.between(1, most);
+                : (int) random.between(1, most);
         // ZooKeeper learners are disconnected at the end of an epoch, so an epoch must outlast their election.
         long leastIds = isMixed ? 200 : 10;
-        long drawnEnd = chance.hits(0.5) ? ReplicationConfig.DEFAULT.rollOverAt() : chance.between(leastIds, 400);
+        long drawnEnd = random.hits(0.5) ? ReplicationConfig.DEFAULT.rollOverAt() : random.between(leastIds, 400);
         long rollOverAt = mayEndEpochs ? drawnEnd : ReplicationConfig.DEFAULT.rollOverAt();
-        double sizeFactor = isForgetful ? -1.0 : chance.pick(List.of(0.0, 0.0, 0.33, -1.0));
+        double sizeFactor = isForgetful ? -1.0 : random.pick(List.of(0.0, 0.0, 0.33, -1.0));
         long usualEnd = ReplicationConfig.DEFAULT.lastCounter();
-        boolean isEndNear = rollOverAt != ReplicationConfig.DEFAULT.rollOverAt() && chance.hits(0.5);
-        long lastCounter = isEndNear ? rollOverAt + chance.between(20, 200) : usualEnd;
+        boolean isEndNear = rollOverAt != ReplicationConfig.DEFAULT.rollOverAt() && random.hits(0.5);
+        long lastCounter = isEndNear ? rollOverAt + random.between(20, 200) : usualEnd;
         int maxTxnBytes = ReplicationConfig.DEFAULT.maxTxnBytes();
-        int drawnBytes = chance.hits(0.5) ? ReplicationConfig.DEFAULT.pieceBytes() : (int) chance.between(1, 800);
+        int drawnBytes = random.hits(0.5) ? ReplicationConfig.DEFAULT.pieceBytes() : (int) random.between(1, 800);
         // A learner that is receiving a snapshot is disconnected at or soon after the end of an epoch, so the epoch
         // must outlast the transfer.
         boolean hasShortEpochs = rollOverAt != ReplicationConfig.DEFAULT.rollOverAt();
@@ -272,37 +272,37 @@ record WorldPlan(
      * Chooses the transaction size limit. It is sometimes so low that large values and multis are rejected, and closeSession omits its
      * ephemeral paths. A configuration always fits.
      */
-    private static int drawMaxTxnBytes(Chance chance, boolean isReconfigurable) {
+    private static int drawMaxTxnBytes(RandomSource random, boolean isReconfigurable) {
         int least = isReconfigurable ? 1_000 : 128;
-        return chance.hits(0.3) ? (int) chance.between(least, least + 400) : ReplicationConfig.DEFAULT.maxTxnBytes();
+        return random.hits(0.3) ? (int) random.between(least, least + 400) : ReplicationConfig.DEFAULT.maxTxnBytes();
     }
 
-    private static int drawObservers(Chance chance, WorldParts.Bias bias) {
+    private static int drawObservers(RandomSource random, WorldParts.Bias bias) {
         boolean isObserved = bias == WorldParts.Bias.OBSERVED || bias == WorldParts.Bias.MIXED_OBSERVED;
-        return isObserved ? chance.weighted(0, 3, 1) : chance.weighted(6, 3, 1);
+        return isObserved ? random.weighted(0, 3, 1) : random.weighted(6, 3, 1);
     }
 
     /**
      * Makes a third of the ensembles mixed, with one or several ZooKeeper releases. At least one voter is Matriarch, to serve the clients.
      */
     private static SortedMap<Integer, ApacheRelease> drawApache(
-            Chance chance, int voters, int observers, WorldParts.Bias bias) {
+            RandomSource random, int voters, int observers, WorldParts.Bias bias) {
         SortedMap<Integer, ApacheRelease> apache = new TreeMap<>();
         boolean isMixed = MIXED_BIASES.contains(bias);
-        if (voters == 1 || bias == WorldParts.Bias.SESSIONS || !chance.hits(isMixed ? 1 : 0.33)) {
+        if (voters == 1 || bias == WorldParts.Bias.SESSIONS || !random.hits(isMixed ? 1 : 0.33)) {
             return apache;
         }
         List<Integer> sids = new ArrayList<>();
         for (int sid = 1; sid <= voters + observers; sid++) {
             sids.add(sid);
         }
-        sids.remove(chance.below(voters));
-        ApacheRelease release = chance.pick(List.of(ApacheRelease.values()));
-        boolean isOfOne = chance.hits(0.5);
-        double share = isMixed ? 0.9 : chance.pick(List.of(0.3, 0.6, 1.0));
+        sids.remove(random.below(voters));
+        ApacheRelease release = random.pick(List.of(ApacheRelease.values()));
+        boolean isOfOne = random.hits(0.5);
+        double share = isMixed ? 0.9 : random.pick(List.of(0.3, 0.6, 1.0));
         for (int sid : sids) {
-            if (chance.hits(share)) {
-                apache.put(sid, isOfOne ? release : chance.pick(List.of(ApacheRelease.values())));
+            if (random.hits(share)) {
+                apache.put(sid, isOfOne ? release : random.pick(List.of(ApacheRelease.values())));
             }
         }
         return apache;
@@ -367,18 +367,18 @@ record WorldPlan(
     }
 
     /** Enables local sessions in 40% of the Matriarch-only ensembles, and in 10% of the mixed ones, using a separate random stream. */
-    private static SessionRules drawSessionRules(Chance chance, boolean isMixed, WorldParts.Bias bias) {
+    private static SessionRules drawSessionRules(RandomSource random, boolean isMixed, WorldParts.Bias bias) {
         if (bias == WorldParts.Bias.SESSIONS || bias == WorldParts.Bias.MIXED_SESSIONS) {
             return new SessionRules(true, true, true);
         }
-        boolean hasLocal = chance.hits(0.4) && (!isMixed || chance.fork("mixed").hits(0.25));
-        return new SessionRules(hasLocal, chance.hits(0.75), chance.hits(0.4));
+        boolean hasLocal = random.hits(0.4) && (!isMixed || random.fork("mixed").hits(0.25));
+        return new SessionRules(hasLocal, random.hits(0.75), random.hits(0.4));
     }
 
     /** Returns the transaction size limits. ZooKeeper leaders have none (ZAB-D16). */
     TxnBounds txnBounds() {
-        int ours = replication.maxTxnBytes();
-        return new TxnBounds(ours, apache.isEmpty() ? ours : Integer.MAX_VALUE);
+        int limitBytes = replication.maxTxnBytes();
+        return new TxnBounds(limitBytes, apache.isEmpty() ? limitBytes : Integer.MAX_VALUE);
     }
 
     /**
@@ -396,23 +396,23 @@ record WorldPlan(
     }
 
     /** Uses hierarchical quorums in a quarter of the ensembles. Server 1 has a nonzero weight, so that a quorum exists. */
-    private static List<Long> drawWeights(Chance chance, int voters, WorldParts.Bias bias) {
+    private static List<Long> drawWeights(RandomSource random, int voters, WorldParts.Bias bias) {
         List<Long> weights = new ArrayList<>();
-        if (voters > 1 && chance.hits(bias == WorldParts.Bias.WEIGHTED ? 1 : 0.25)) {
+        if (voters > 1 && random.hits(bias == WorldParts.Bias.WEIGHTED ? 1 : 0.25)) {
             for (int sid = 1; sid <= voters; sid++) {
-                weights.add(sid == 1 ? 1 : chance.between(0, 2));
+                weights.add(sid == 1 ? 1 : random.between(0, 2));
             }
         }
         return weights;
     }
 
     /** Chooses the storage options. Log files are often small, and each of the two compression formats is used in a third of the runs. */
-    private static StorageOptions drawFiles(long preAllocBytes, Chance chance) {
+    private static StorageOptions drawFiles(long preAllocBytes, RandomSource random) {
         return StorageOptions.in(HostStorage.DATA_DIRECTORY)
                 .withPreAllocBytes(preAllocBytes)
-                .withCreatesDatabase(chance.hits(0.5))
-                .withMaxLogFileBytes(chance.hits(0.3) ? chance.between(1, 64) * 1024 : 0)
-                .withCompression(chance.pick(List.of(SnapshotCompression.values())));
+                .withCreatesDatabase(random.hits(0.5))
+                .withMaxLogFileBytes(random.hits(0.3) ? random.between(1, 64) * 1024 : 0)
+                .withCompression(random.pick(List.of(SnapshotCompression.values())));
     }
 
     /**
@@ -421,17 +421,17 @@ record WorldPlan(
      * memory.
      */
     private static ObserverConfig drawObserving(
-            Chance chance, boolean isReconfigurable, ReplicationConfig replication, WorldParts.Bias bias) {
+            RandomSource random, boolean isReconfigurable, ReplicationConfig replication, WorldParts.Bias bias) {
         ObserverConfig usual = ObserverConfig.DEFAULT;
         boolean areSnapshotsSlow = replication.pieceBytes() < ReplicationConfig.DEFAULT.pieceBytes();
         return new ObserverConfig(
-                chance.hits(bias == WorldParts.Bias.MIXED_OBSERVED ? 1 : 0.5),
-                chance.hits(0.3) && !areSnapshotsSlow ? 10_000 : usual.heldBackBytes(),
-                chance.hits(0.3) ? 1 : usual.maxSnapSyncs(),
-                chance.hits(0.3) ? 1 : usual.maxDiffSyncs(),
-                chance.hits(0.3) ? 50 : 0,
-                chance.hits(0.3) ? 200 : 0,
-                isReconfigurable || !chance.hits(0.4));
+                random.hits(bias == WorldParts.Bias.MIXED_OBSERVED ? 1 : 0.5),
+                random.hits(0.3) && !areSnapshotsSlow ? 10_000 : usual.heldBackBytes(),
+                random.hits(0.3) ? 1 : usual.maxSnapSyncs(),
+                random.hits(0.3) ? 1 : usual.maxDiffSyncs(),
+                random.hits(0.3) ? 50 : 0,
+                random.hits(0.3) ? 200 : 0,
+                isReconfigurable || !random.hits(0.4));
     }
 
     /** The group of a server: 1, 2 or 3, which is also the id of its first member. */
@@ -485,14 +485,14 @@ record WorldPlan(
         };
     }
 
-    private static Set<Fault> drawFaults(Chance chance, Set<Fault> allowed, WorldParts.Bias bias) {
+    private static Set<Fault> drawFaults(RandomSource random, Set<Fault> allowed, WorldParts.Bias bias) {
         boolean isDirected = bias != WorldParts.Bias.NONE && allowed.size() <= DIRECTED_FAULTS;
-        double share = isDirected ? 1 : chance.pick(List.of(0.15, 0.4, 0.7));
+        double share = isDirected ? 1 : random.pick(List.of(0.15, 0.4, 0.7));
         Set<Fault> drawn = EnumSet.noneOf(Fault.class);
         for (Fault fault : Fault.values()) {
             String rare = streamOfRare(fault);
             boolean isDrawn =
-                    rare == null ? chance.hits(share) : chance.fork(rare).hits(isDirected ? 1 : 0.1);
+                    rare == null ? random.hits(share) : random.fork(rare).hits(isDirected ? 1 : 0.1);
             if (isDrawn && allowed.contains(fault)) {
                 drawn.add(fault);
             }

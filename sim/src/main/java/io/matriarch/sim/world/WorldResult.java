@@ -21,5 +21,5 @@ public record WorldResult(
         long events,
         long requests,
         long acknowledgedWrites,
-        Tally reached,
+        CoverageCounters reached,
         String plan) {}

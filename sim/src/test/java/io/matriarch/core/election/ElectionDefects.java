@@ -100,7 +100,7 @@ public final class ElectionDefects {
     public static final class EpochIgnored {
         @Advice.OnMethodExit
         static void end(
-                @Advice.This Candidates candidates,
+                @Advice.This CandidateFilter candidates,
                 @Advice.FieldValue("verifier") QuorumVerifier verifier,
                 @Advice.Argument(0) Vote vote,
                 @Advice.Argument(1) Vote other,

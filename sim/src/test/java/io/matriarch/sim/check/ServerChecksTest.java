@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class ServerChecksTest {
     private static final Zxid FIRST = Zxid.of(1, 1);
 
-    private final Observed observed = new Observed(
+    private final RunChecks observed = new RunChecks(
             List.of(new EpochFiles(1, name -> Bytes.utf8("1"))),
             Quorums.majorityOf(1),
             SessionRules.DEFAULT,

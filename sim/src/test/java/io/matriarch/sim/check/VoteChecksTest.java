@@ -18,7 +18,7 @@ class VoteChecksTest {
     private static final Notification FOR_SERVER_3 =
             new Notification(PeerState.LOOKING, new ServerId(3), Zxid.of(2, 7), 5, 2, Notification.VERSION, "");
 
-    private final Observed observed = new Observed(
+    private final RunChecks observed = new RunChecks(
             Stream.of(1, 2, 3)
                     .map(sid -> new EpochFiles(sid, name -> Bytes.utf8("2")))
                     .toList(),
@@ -47,7 +47,7 @@ class VoteChecksTest {
     /** ELECTION-2.3, last row: in another round than that of the decision (seed 838 of MIXED_OBSERVED). */
     @Test
     void whatAnApacheServerTellsAStrangerMayBeRepeated() {
-        observed.server(2).toldStranger(FOR_SERVER_3);
+        observed.server(2).respondedToNonVoter(FOR_SERVER_3);
         assertThatCode(this::isRepeatedByServer1).doesNotThrowAnyException();
     }
 

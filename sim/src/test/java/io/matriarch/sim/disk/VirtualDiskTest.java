@@ -3,7 +3,7 @@ package io.matriarch.sim.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.matriarch.sim.time.Chance;
+import io.matriarch.sim.time.RandomSource;
 import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.FileSystem.ReadableFile;
 import io.matriarch.storage.FileSystem.WritableFile;
@@ -23,7 +23,7 @@ class VirtualDiskTest {
     @Test
     void whatWasForcedSurvives() throws IOException {
         for (int seed = 0; seed < CRASHES; seed++) {
-            VirtualDisk disk = new VirtualDisk(new Chance(seed));
+            VirtualDisk disk = new VirtualDisk(new RandomSource(seed));
             FileSystem files = new DiskFileSystem(disk);
             WritableFile file = forced(files, "forced");
             file.write(6, bytes(" not"));
@@ -36,7 +36,7 @@ class VirtualDiskTest {
     void whatWasNotForcedMaySurviveOrNot() throws IOException {
         Set<String> seen = new TreeSet<>();
         for (int seed = 0; seed < CRASHES; seed++) {
-            VirtualDisk disk = new VirtualDisk(new Chance(seed));
+            VirtualDisk disk = new VirtualDisk(new RandomSource(seed));
             FileSystem files = new DiskFileSystem(disk);
             WritableFile file = forced(files, "old");
             file.write(0, bytes("new"));
@@ -51,7 +51,7 @@ class VirtualDiskTest {
     void aWriteInsideASectorIsNotCutInTwo() throws IOException {
         Set<String> seen = new TreeSet<>();
         for (int seed = 0; seed < CRASHES; seed++) {
-            VirtualDisk disk = new VirtualDisk(new Chance(seed));
+            VirtualDisk disk = new VirtualDisk(new RandomSource(seed));
             FileSystem files = new DiskFileSystem(disk);
             WritableFile file = forced(files, "17");
             disk.armPowerLoss(1);
@@ -67,7 +67,7 @@ class VirtualDiskTest {
         int size = 2 * VirtualFile.PAGE_BYTES;
         boolean isTorn = false;
         for (int seed = 0; seed < CRASHES; seed++) {
-            VirtualDisk disk = new VirtualDisk(new Chance(seed));
+            VirtualDisk disk = new VirtualDisk(new RandomSource(seed));
             FileSystem files = new DiskFileSystem(disk);
             WritableFile file = forced(files, "a".repeat(size));
             file.write(0, bytes("b".repeat(size)));
@@ -87,7 +87,7 @@ class VirtualDiskTest {
     void aFileIsLostWithItsUnforcedName() throws IOException {
         Set<Boolean> exists = new TreeSet<>();
         for (int seed = 0; seed < CRASHES; seed++) {
-            VirtualDisk disk = new VirtualDisk(new Chance(seed));
+            VirtualDisk disk = new VirtualDisk(new RandomSource(seed));
             FileSystem files = new DiskFileSystem(disk);
             WritableFile file = files.openForWriting(PATH);
             file.write(0, bytes("x"));
@@ -102,7 +102,7 @@ class VirtualDiskTest {
     void aRenameHappensEntirelyOrNotAtAll() throws IOException {
         Set<String> seen = new TreeSet<>();
         for (int seed = 0; seed < CRASHES; seed++) {
-            VirtualDisk disk = new VirtualDisk(new Chance(seed));
+            VirtualDisk disk = new VirtualDisk(new RandomSource(seed));
             FileSystem files = new DiskFileSystem(disk);
             create(files, PATH, "old");
             create(files, PATH + ".tmp", "new");
@@ -116,14 +116,14 @@ class VirtualDiskTest {
 
     @Test
     void theEndOfAProcessLosesNothing() throws IOException {
-        VirtualDisk disk = new VirtualDisk(new Chance(1));
+        VirtualDisk disk = new VirtualDisk(new RandomSource(1));
         create(new DiskFileSystem(disk), PATH, "written");
         assertThat(content(new DiskFileSystem(disk), PATH)).isEqualTo("written");
     }
 
     @Test
     void durableContentIsWhatTheWorstCrashLeaves() throws IOException {
-        VirtualDisk disk = new VirtualDisk(new Chance(1));
+        VirtualDisk disk = new VirtualDisk(new RandomSource(1));
         FileSystem files = new DiskFileSystem(disk);
         WritableFile file = files.openForWriting(PATH);
         file.write(0, bytes("one"));
@@ -137,7 +137,7 @@ class VirtualDiskTest {
 
     @Test
     void anArmedErrorFailsThatOperationOnly() throws IOException {
-        VirtualDisk disk = new VirtualDisk(new Chance(1));
+        VirtualDisk disk = new VirtualDisk(new RandomSource(1));
         FileSystem files = new DiskFileSystem(disk);
         WritableFile file = files.openForWriting(PATH);
         disk.armError(2);
@@ -149,7 +149,7 @@ class VirtualDiskTest {
 
     @Test
     void anArmedPowerLossIsNoFailureOfTheDisk() throws IOException {
-        VirtualDisk disk = new VirtualDisk(new Chance(1));
+        VirtualDisk disk = new VirtualDisk(new RandomSource(1));
         WritableFile file = new DiskFileSystem(disk).openForWriting(PATH);
         disk.armPowerLoss(1);
         assertThatThrownBy(() -> file.write(0, bytes("x"))).isInstanceOf(PowerLoss.class);

@@ -2,8 +2,8 @@ package io.matriarch.sim.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.sim.time.Chance;
 import io.matriarch.sim.time.EventHeap;
+import io.matriarch.sim.time.RandomSource;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,7 +38,7 @@ class VirtualNetworkTest {
 
     @BeforeEach
     void dial() {
-        network = new VirtualNetwork(heap, topology, new Conditions(new Chance(1)), new Chance(2));
+        network = new VirtualNetwork(heap, topology, new NetworkConditions(new RandomSource(1)), new RandomSource(2));
         redial();
     }
 

@@ -39,9 +39,10 @@ class EventHeapTest {
 
     @Test
     void forksDependOnSeedAndNameAlone() {
-        Chance used = new Chance(1);
+        RandomSource used = new RandomSource(1);
         used.nextLong();
-        assertThat(used.fork("a").nextLong()).isEqualTo(new Chance(1).fork("a").nextLong());
+        assertThat(used.fork("a").nextLong())
+                .isEqualTo(new RandomSource(1).fork("a").nextLong());
         assertThat(used.fork("a").nextLong()).isNotEqualTo(used.fork("b").nextLong());
     }
 }

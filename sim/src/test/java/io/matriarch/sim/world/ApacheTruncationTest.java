@@ -27,11 +27,11 @@ class ApacheTruncationTest {
     private static final int PROPOSING_MILLIS = 20;
     private static final long OUTAGE_NANOS = 100_000_000;
 
-    private DirectedWorld world;
+    private ScriptedWorld world;
 
     /** Learners that miss more than two transactions are given a snapshot. */
     private void begin() {
-        WorldPlan plan = CalmPlan.of(
+        WorldPlan plan = ScriptedPlan.of(
                 3,
                 0,
                 new TreeMap<>(Map.of(APACHE, ApacheRelease.R3_9_5)),
@@ -39,7 +39,7 @@ class ApacheTruncationTest {
                 HeartbeatConfig.OFF,
                 ObserverConfig.DEFAULT,
                 ReplicationConfig.DEFAULT.withWindow(2, -1));
-        world = new DirectedWorld(plan, WorldParts.CORRECT);
+        world = new ScriptedWorld(plan, WorldParts.CORRECT);
     }
 
     /** The Apache server has one transaction more than the others, which nobody committed, and comes back. */

@@ -7,7 +7,7 @@ import io.matriarch.core.election.ElectionDefects;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.sim.Defect;
 import io.matriarch.sim.apache.ApacheRelease;
-import io.matriarch.sim.time.Chance;
+import io.matriarch.sim.time.RandomSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -32,29 +32,31 @@ class CutOffReconfigurationTest {
     @ParameterizedTest
     @CsvSource({"pp., ppp", "pp..., ooppp", "pp..., ..ppp", "ppo, ppp", "ppo., ..pp", "ppo, .pp"})
     void whatAllMembersHaveIsCompleted(String before, String after) {
-        DrawnChange change = new DrawnChange(before, after);
+        MembershipPattern change = new MembershipPattern(before, after);
         Configuration last = restart(1, change, WorldParts.CORRECT, new TreeMap<>(), change::isMemberBefore);
-        assertThat(last.isSameBut(MembersOnDisk.configuration(0, after))).isTrue();
+        assertThat(last.equalsIgnoringVersion(MembersOnDisk.configuration(0, after)))
+                .isTrue();
     }
 
     @ParameterizedTest
     @CsvSource({"pp..., ooppp, 1, 4", "pp..., ooppp, 2, 5", "ppo., ..pp, 3, 3"})
     void withApachesAmongThem(String before, String after, int one, int other) {
-        DrawnChange change = new DrawnChange(before, after);
+        MembershipPattern change = new MembershipPattern(before, after);
         TreeMap<Integer, ApacheRelease> apache = new TreeMap<>();
         apache.put(one, ApacheRelease.R3_9_5);
         apache.put(other, ApacheRelease.R3_9_5);
         Configuration last = restart(1, change, WorldParts.CORRECT, apache, change::isMemberBefore);
-        assertThat(last.isSameBut(MembersOnDisk.configuration(0, after))).isTrue();
+        assertThat(last.equalsIgnoringVersion(MembersOnDisk.configuration(0, after)))
+                .isTrue();
     }
 
     @Test
     void inAnyRolesWhoeverHasIt() {
         List<String> failed = new ArrayList<>();
         for (int seed = FIRST; seed < FIRST + CHANGES; seed++) {
-            Chance chance = new Chance(seed).fork("cut off");
-            DrawnChange change = DrawnChange.of(chance);
-            int holders = chance.below(1 << change.servers());
+            RandomSource random = new RandomSource(seed).fork("cut off");
+            MembershipPattern change = MembershipPattern.of(random);
+            int holders = random.below(1 << change.servers());
             try {
                 restart(seed, change, WorldParts.CORRECT, new TreeMap<>(), sid -> (holders >> (sid - 1) & 1) == 1);
             } catch (AssertionError | RuntimeException e) {
@@ -70,7 +72,7 @@ class CutOffReconfigurationTest {
     void withoutTheVotesOfThoseThatKnowOfNoneNobodyLeads() {
         Defect defect =
                 Defect.changes("election.FastElectionAttempt.heardLooking", ElectionDefects.OnlyVotersVote.class);
-        DrawnChange change = new DrawnChange("pp...", "ooppp");
+        MembershipPattern change = new MembershipPattern("pp...", "ooppp");
         assertThatThrownBy(() -> defect.during(
                         () -> restart(1, change, WorldParts.CORRECT, new TreeMap<>(), change::isMemberBefore)))
                 .isInstanceOf(AssertionError.class)
@@ -80,13 +82,13 @@ class CutOffReconfigurationTest {
     /** Starts all servers from these files, waits until all serve with one configuration, and answers that. */
     private static Configuration restart(
             int seed,
-            DrawnChange change,
+            MembershipPattern change,
             WorldParts parts,
             SortedMap<Integer, ApacheRelease> apache,
             IntPredicate hasIt) {
         int others = change.servers() - change.votersBefore();
-        WorldPlan plan = CalmPlan.reconfigurable(change.votersBefore(), others, apache, TICK_MILLIS);
-        DirectedWorld world = new DirectedWorld(seed, plan, parts);
+        WorldPlan plan = ScriptedPlan.reconfigurable(change.votersBefore(), others, apache, TICK_MILLIS);
+        ScriptedWorld world = new ScriptedWorld(seed, plan, parts);
         Configuration agreed = MembersOnDisk.configuration(MembersOnDisk.AGREED, change.before());
         Configuration proposed = MembersOnDisk.configuration(MembersOnDisk.PROPOSED, change.after());
         for (int sid = 1; sid <= change.servers(); sid++) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.election.ElectionAlgorithm;
 import io.matriarch.core.zab.HeartbeatConfig;
-import io.matriarch.sim.time.Chance;
+import io.matriarch.sim.time.RandomSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -58,15 +58,15 @@ class DatagramLeaderLossTest {
 
     private static void loseLeaders(
             int seed, ElectionAlgorithm algorithm, int servers, double disturbed, List<Long> millis) {
-        Chance chance = new Chance(seed).fork("losses");
-        WorldPlan plan = CalmPlan.of(servers, 0, new TreeMap<>(), TICK_MILLIS, HeartbeatConfig.DEFAULT);
+        RandomSource random = new RandomSource(seed).fork("losses");
+        WorldPlan plan = ScriptedPlan.of(servers, 0, new TreeMap<>(), TICK_MILLIS, HeartbeatConfig.DEFAULT);
         World world = new World(seed, plan, WorldParts.CORRECT.withDatagrams(algorithm), null, false);
         world.datagrams().disturb(disturbed, disturbed, disturbed);
         world.hosts().forEach(SimHost::start);
         for (int i = 0; i < LOSSES_IN_A_WORLD && millis.size() < LOSSES; i++) {
             until(world, () -> world.hosts().stream()
                     .allMatch(host -> host.isUp() && host.server().isServing()));
-            run(world, chance.between(500, 3_000));
+            run(world, random.between(500, 3_000));
             SimHost dead = world.leader();
             assertThat(dead).isNotNull();
             dead.stop();

@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 class EnsembleIdTest {
     private static final String ID_FILE = HostStorage.EPOCH_DIRECTORY + "/ensembleId";
 
-    private static DirectedWorld withData(long seed) {
-        DirectedWorld world = new DirectedWorld(
-                seed, CalmPlan.of(3, 0, new TreeMap<>(), 2000, HeartbeatConfig.DEFAULT), WorldParts.CORRECT);
+    private static ScriptedWorld withData(long seed) {
+        ScriptedWorld world = new ScriptedWorld(
+                seed, ScriptedPlan.of(3, 0, new TreeMap<>(), 2000, HeartbeatConfig.DEFAULT), WorldParts.CORRECT);
         start(world, 1, 2, 3);
         ScriptedWriter writer = world.writer(1, 3);
         world.until(() -> writer.acknowledged() == 3);
@@ -24,23 +24,23 @@ class EnsembleIdTest {
         return world;
     }
 
-    private static void start(DirectedWorld world, int... sids) {
+    private static void start(ScriptedWorld world, int... sids) {
         IntStream.of(sids).forEach(sid -> world.host(sid).start());
         world.until(() -> IntStream.of(sids).allMatch(world::isServing));
         world.runFor(50);
     }
 
-    private static void stopAll(DirectedWorld world) {
+    private static void stopAll(ScriptedWorld world) {
         IntStream.of(1, 2, 3).forEach(sid -> world.host(sid).stop());
     }
 
-    private static EnsembleId id(DirectedWorld world, int sid) {
+    private static EnsembleId id(ScriptedWorld world, int sid) {
         return world.host(sid).peer().status().integrity().ensemble();
     }
 
     @Test
     void aNewEnsembleHasOneIdThatSurvivesARestart() {
-        DirectedWorld world = withData(1);
+        ScriptedWorld world = withData(1);
         EnsembleId first = id(world, 1);
         stopAll(world);
         start(world, 1, 2, 3);
@@ -51,7 +51,7 @@ class EnsembleIdTest {
 
     @Test
     void existingDataReceivesAnIdOnceEveryVoterIsPresent() {
-        DirectedWorld world = withData(1);
+        ScriptedWorld world = withData(1);
         stopAll(world);
         IntStream.of(1, 2, 3).forEach(sid -> world.host(sid).disk().overwrite(ID_FILE, null));
 
@@ -65,7 +65,7 @@ class EnsembleIdTest {
 
     @Test
     void serversWithoutAnIdAdoptTheOneThatAPeerHas() {
-        DirectedWorld world = withData(1);
+        ScriptedWorld world = withData(1);
         EnsembleId first = id(world, 1);
         stopAll(world);
         IntStream.of(2, 3).forEach(sid -> world.host(sid).disk().overwrite(ID_FILE, null));
@@ -78,8 +78,8 @@ class EnsembleIdTest {
 
     @Test
     void aServerOfAnotherEnsembleStaysOutAndBothSidesKnowWhy() {
-        DirectedWorld other = withData(2);
-        DirectedWorld world = withData(1);
+        ScriptedWorld other = withData(2);
+        ScriptedWorld world = withData(1);
         world.host(1).stop();
         world.host(1).mountForeign(other.host(1).disk().durableImage());
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.zab.HeartbeatConfig;
 import io.matriarch.sim.apache.ApacheRelease;
-import io.matriarch.sim.time.Chance;
+import io.matriarch.sim.time.RandomSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -85,16 +85,16 @@ class LeaderLossTest {
     }
 
     private static void loseLeaders(int seed, int servers, int ours, Losses losses) {
-        Chance chance = new Chance(seed).fork("losses");
+        RandomSource random = new RandomSource(seed).fork("losses");
         List<Integer> sids =
                 new ArrayList<>(IntStream.rangeClosed(1, servers).boxed().toList());
         TreeMap<Integer, ApacheRelease> apache = new TreeMap<>();
         while (sids.size() > ours) {
-            apache.put(sids.remove((int) chance.between(0, sids.size() - 1)), ApacheRelease.R3_9_5);
+            apache.put(sids.remove((int) random.between(0, sids.size() - 1)), ApacheRelease.R3_9_5);
         }
         World world = new World(
                 seed,
-                CalmPlan.of(servers, 0, apache, TICK_MILLIS, HeartbeatConfig.DEFAULT),
+                ScriptedPlan.of(servers, 0, apache, TICK_MILLIS, HeartbeatConfig.DEFAULT),
                 WorldParts.CORRECT,
                 null,
                 false);
@@ -102,7 +102,7 @@ class LeaderLossTest {
         for (int i = 0; i < LOSSES_IN_A_WORLD && losses.all.size() < LOSSES; i++) {
             until(world, 10, () -> world.hosts().stream()
                     .allMatch(host -> host.isUp() && host.server().isServing()));
-            run(world, 1_000 * chance.between(500, 3_000));
+            run(world, 1_000 * random.between(500, 3_000));
             SimHost dead = world.leader();
             dead.stop();
             long from = world.heap().nowNanos();

@@ -50,7 +50,7 @@ final class MembersOnDisk {
     }
 
     static void write(SimHost host, Configuration agreed, @Nullable Configuration proposed) {
-        if (!host.isOurs()) {
+        if (!host.isMatriarch()) {
             host.apacheDisk().storeConfigurations(agreed, proposed == null ? agreed : proposed);
             return;
         }

@@ -34,15 +34,15 @@ class ObserverMasterHoleTest {
     private static final int HANG_MILLIS = 800;
     private static final int PROPOSING_MILLIS = 5;
 
-    private DirectedWorld world;
+    private ScriptedWorld world;
     private ScriptedWriter writer;
 
     private void begin() {
         Map<Integer, ApacheRelease> apache =
                 Map.of(1, ApacheRelease.R3_9_5, 2, ApacheRelease.R3_9_5, 3, ApacheRelease.R3_9_5);
         ObserverConfig served = new ObserverConfig(true, 1 << 20, 10, 100, 0, 0, true);
-        WorldPlan plan = CalmPlan.of(3, 2, new TreeMap<>(apache), TICK_MILLIS, HeartbeatConfig.OFF, served);
-        world = new DirectedWorld(plan, WorldParts.CORRECT);
+        WorldPlan plan = ScriptedPlan.of(3, 2, new TreeMap<>(apache), TICK_MILLIS, HeartbeatConfig.OFF, served);
+        world = new ScriptedWorld(plan, WorldParts.CORRECT);
     }
 
     /** The observer is up to date but for one transaction, which its master has in its log and never tells of. */

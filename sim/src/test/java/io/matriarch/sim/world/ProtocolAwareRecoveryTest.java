@@ -3,7 +3,7 @@ package io.matriarch.sim.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.zab.HeartbeatConfig;
-import io.matriarch.sim.time.Chance;
+import io.matriarch.sim.time.RandomSource;
 import io.matriarch.wire.Zxid;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +39,7 @@ class ProtocolAwareRecoveryTest {
 
     @Test
     void aDamagedServerAndALaggingOneWaitForTheOnlyIntactCopy() {
-        DirectedWorld world = started(1);
+        ScriptedWorld world = started(1);
         write(world, 3);
         world.host(1).stop();
         world.until(() -> world.isServing(2) && world.isServing(3));
@@ -48,7 +48,7 @@ class ProtocolAwareRecoveryTest {
         world.runFor(50);
         long digest = world.digest(3);
         stopAll(world);
-        LogDamage damage = new LogDamage(world.host(2), new Chance(1));
+        LogDamage damage = new LogDamage(world.host(2), new RandomSource(1));
         damage.corrupt(damage.records().get(damage.records().size() - 1), LogDamage.Kind.FLIPPED_BIT);
 
         world.host(1).start();
@@ -62,7 +62,7 @@ class ProtocolAwareRecoveryTest {
     }
 
     private static boolean recovers(int combination, boolean changesEpoch) {
-        DirectedWorld world = started(combination);
+        ScriptedWorld world = started(combination);
         write(world, changesEpoch ? 2 : RECORDS);
         if (changesEpoch) {
             stopAll(world);
@@ -102,8 +102,8 @@ class ProtocolAwareRecoveryTest {
     }
 
     /** Corrupts the copies whose bits are set, and returns the records that have no intact copy left. */
-    private static Set<Zxid> corrupt(DirectedWorld world, int combination) {
-        Chance random = new Chance(combination);
+    private static Set<Zxid> corrupt(ScriptedWorld world, int combination) {
+        RandomSource random = new RandomSource(combination);
         Map<Zxid, Integer> corrupted = new TreeMap<>();
         for (int sid = 1; sid <= SERVERS; sid++) {
             LogDamage damage = new LogDamage(world.host(sid), random);
@@ -120,27 +120,27 @@ class ProtocolAwareRecoveryTest {
         return corrupted.keySet();
     }
 
-    private static DirectedWorld started(long seed) {
-        WorldPlan plan = CalmPlan.of(SERVERS, 0, new TreeMap<>(), 2000, HeartbeatConfig.DEFAULT);
-        DirectedWorld world = new DirectedWorld(seed, plan, WorldParts.CORRECT);
+    private static ScriptedWorld started(long seed) {
+        WorldPlan plan = ScriptedPlan.of(SERVERS, 0, new TreeMap<>(), 2000, HeartbeatConfig.DEFAULT);
+        ScriptedWorld world = new ScriptedWorld(seed, plan, WorldParts.CORRECT);
         startAll(world);
         world.until(() -> world.isAtRest(SERVERS));
         return world;
     }
 
-    private static void write(DirectedWorld world, int znodes) {
+    private static void write(ScriptedWorld world, int znodes) {
         ScriptedWriter writer = world.writer(1, znodes);
         world.until(() -> writer.acknowledged() == znodes);
         world.runFor(50);
     }
 
-    private static void startAll(DirectedWorld world) {
+    private static void startAll(ScriptedWorld world) {
         for (int sid = 1; sid <= SERVERS; sid++) {
             world.host(sid).start();
         }
     }
 
-    private static void stopAll(DirectedWorld world) {
+    private static void stopAll(ScriptedWorld world) {
         for (int sid = 1; sid <= SERVERS; sid++) {
             world.host(sid).stop();
         }

@@ -28,10 +28,10 @@ class QuorumPortTest {
     private static final int TICK_MILLIS = 2_000;
     private static final int BOUND_MILLIS = 10_000;
 
-    private static DirectedWorld world(int servers, String apache, WorldParts parts) {
+    private static ScriptedWorld world(int servers, String apache, WorldParts parts) {
         TreeMap<Integer, ApacheRelease> releases = new TreeMap<>();
         sids(apache).forEach(sid -> releases.put(sid, ApacheRelease.R3_9_5));
-        return new DirectedWorld(CalmPlan.of(servers, 0, releases, TICK_MILLIS, HeartbeatConfig.DEFAULT), parts);
+        return new ScriptedWorld(ScriptedPlan.of(servers, 0, releases, TICK_MILLIS, HeartbeatConfig.DEFAULT), parts);
     }
 
     private static List<Integer> sids(String digits) {
@@ -42,15 +42,15 @@ class QuorumPortTest {
                 .toList();
     }
 
-    private static QuorumPorts ports(DirectedWorld world) {
+    private static QuorumPorts ports(ScriptedWorld world) {
         return world.host(1).world().quorumPorts();
     }
 
-    private static void block(DirectedWorld world, int server, Trouble trouble, List<Integer> from) {
+    private static void block(ScriptedWorld world, int server, Trouble trouble, List<Integer> from) {
         from.forEach(sid -> ports(world).trouble(sid, server, trouble));
     }
 
-    private static void start(DirectedWorld world, List<Integer> order) {
+    private static void start(ScriptedWorld world, List<Integer> order) {
         for (int sid : order) {
             world.host(sid).start();
             world.runFor(300);
@@ -65,23 +65,23 @@ class QuorumPortTest {
     }
 
     /** Starts server {@code first} before all others. */
-    private static void startWith(int first, DirectedWorld world, int servers) {
+    private static void startWith(int first, ScriptedWorld world, int servers) {
         start(
                 world,
                 Stream.concat(Stream.of(first), allBut(first, servers).stream()).toList());
     }
 
-    private static boolean isLed(DirectedWorld world) {
+    private static boolean isLed(ScriptedWorld world) {
         return world.host(1).world().leader() != null;
     }
 
-    private static int leader(DirectedWorld world) {
+    private static int leader(ScriptedWorld world) {
         world.until(() -> isLed(world));
         return world.host(1).world().leader().sid();
     }
 
     /** How long nobody leads from now on, in milliseconds. */
-    private static long untilLed(DirectedWorld world) {
+    private static long untilLed(ScriptedWorld world) {
         long from = world.host(1).world().heap().nowNanos();
         leader(world);
         return (world.host(1).world().heap().nowNanos() - from) / 1_000_000;
@@ -92,7 +92,7 @@ class QuorumPortTest {
     @ParameterizedTest
     @CsvSource({"3, REFUSES", "3, MUTE", "3, DROPS", "5, REFUSES", "5, MUTE", "5, DROPS"})
     void whomNobodyCanFollowIsPassedOver(int servers, Trouble trouble) {
-        DirectedWorld world = world(servers, "", WorldParts.CORRECT);
+        ScriptedWorld world = world(servers, "", WorldParts.CORRECT);
         block(world, servers, trouble, allBut(servers, servers));
         startWith(servers, world, servers);
         assertThat(untilLed(world)).isLessThan(BOUND_MILLIS / 2);
@@ -106,7 +106,7 @@ class QuorumPortTest {
         Defect persistent = Defect.skips("election.Reachability.passOver");
         assertThatExceptionOfType(InvariantViolation.class)
                 .isThrownBy(() -> persistent.during(() -> {
-                    DirectedWorld world = world(3, "", WorldParts.CORRECT);
+                    ScriptedWorld world = world(3, "", WorldParts.CORRECT);
                     block(world, 3, Trouble.MUTE, List.of(1, 2));
                     startWith(3, world, 3);
                     world.runFor(BOUND_MILLIS);
@@ -117,7 +117,7 @@ class QuorumPortTest {
     @ParameterizedTest
     @EnumSource(Trouble.class)
     void theNextLeaderIsPassedOverWhenTheFirstDies(Trouble trouble) {
-        DirectedWorld world = world(5, "", WorldParts.CORRECT);
+        ScriptedWorld world = world(5, "", WorldParts.CORRECT);
         start(world, List.of(1, 2, 3, 4, 5));
         world.until(() -> IntStream.rangeClosed(1, 5).allMatch(world::isServing));
         int first = leader(world);
@@ -132,7 +132,7 @@ class QuorumPortTest {
     @ParameterizedTest
     @EnumSource(Trouble.class)
     void whomAQuorumCanFollowLeadsWithoutTheOthers(Trouble trouble) {
-        DirectedWorld world = world(5, "", WorldParts.CORRECT);
+        ScriptedWorld world = world(5, "", WorldParts.CORRECT);
         block(world, 5, trouble, List.of(1, 2));
         startWith(5, world, 5);
         assertThat(leader(world)).isEqualTo(5);
@@ -154,7 +154,7 @@ class QuorumPortTest {
                 List<Integer> from = allBut(servers, servers).stream()
                         .filter(sid -> (cutOff & 1 << (sid - 1)) != 0)
                         .toList();
-                DirectedWorld world = world(servers, "", WorldParts.CORRECT);
+                ScriptedWorld world = world(servers, "", WorldParts.CORRECT);
                 if (isNextElection) {
                     start(world, allBut(servers, servers));
                     int first = leader(world);
@@ -175,7 +175,7 @@ class QuorumPortTest {
     @ParameterizedTest
     @EnumSource(Trouble.class)
     void aServerThatNobodyCanFollowVotesForAnother(Trouble trouble) {
-        DirectedWorld world = world(5, "", WorldParts.CORRECT);
+        ScriptedWorld world = world(5, "", WorldParts.CORRECT);
         block(world, 5, trouble, List.of(3, 4));
         start(world, List.of(5, 3, 4));
         assertThat(untilLed(world)).isLessThan(BOUND_MILLIS / 2);
@@ -186,7 +186,7 @@ class QuorumPortTest {
     @ParameterizedTest
     @CsvSource({"312", "31", "32", "23"})
     void aServerWhosePortIsTakenDoesNotStand(String order) {
-        DirectedWorld world = world(3, "", WorldParts.CORRECT);
+        ScriptedWorld world = world(3, "", WorldParts.CORRECT);
         ports(world).take(world.host(3).world(), world.host(3), Trouble.MUTE);
         start(world, sids(order));
         assertThat(untilLed(world)).isLessThan(100);
@@ -198,7 +198,7 @@ class QuorumPortTest {
     @ParameterizedTest
     @EnumSource(Trouble.class)
     void nobodyLeadsWithoutWhatWasAcknowledged(Trouble trouble) {
-        DirectedWorld world = world(3, "", WorldParts.CORRECT);
+        ScriptedWorld world = world(3, "", WorldParts.CORRECT);
         start(world, List.of(1, 2, 3));
         world.until(() -> IntStream.rangeClosed(1, 3).allMatch(world::isServing));
         int behind = leader(world) == 1 ? 2 : 1;
@@ -251,7 +251,7 @@ class QuorumPortTest {
         "23, DROPS, 11000"
     })
     void apachesServersGetALeaderToo(String apache, Trouble trouble, int boundMillis) {
-        DirectedWorld world = world(3, apache, WorldParts.CORRECT);
+        ScriptedWorld world = world(3, apache, WorldParts.CORRECT);
         block(world, 3, trouble, List.of(1, 2));
         startWith(3, world, 3);
         assertThat(untilLed(world)).isLessThan(boundMillis);
@@ -261,7 +261,7 @@ class QuorumPortTest {
     @Test
     void apachesServersAreNotAskedToVoteForWhoeverCannotListen() {
         for (String apache : List.of("1", "2", "12")) {
-            DirectedWorld world = world(3, apache, WorldParts.CORRECT);
+            ScriptedWorld world = world(3, apache, WorldParts.CORRECT);
             ports(world).take(world.host(3).world(), world.host(3), Trouble.MUTE);
             List<Integer> order = new ArrayList<>(List.of(3, 1, 2));
             start(world, order);

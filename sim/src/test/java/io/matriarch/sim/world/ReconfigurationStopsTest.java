@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.sim.Defect;
 import io.matriarch.sim.check.InvariantViolation;
-import io.matriarch.sim.time.Chance;
+import io.matriarch.sim.time.RandomSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -32,11 +32,11 @@ class ReconfigurationStopsTest {
     void atAnyMomentInAnyRoles() {
         List<String> failed = new ArrayList<>();
         for (int seed = FIRST; seed < FIRST + CHANGES; seed++) {
-            Chance chance = new Chance(seed).fork("stops");
-            DrawnChange change = DrawnChange.of(chance);
-            long micros = chance.between(0, LONGEST_MICROS);
+            RandomSource random = new RandomSource(seed).fork("stops");
+            MembershipPattern change = MembershipPattern.of(random);
+            long micros = random.between(0, LONGEST_MICROS);
             try {
-                stopAll(seed, chance, change, micros, WorldParts.CORRECT);
+                stopAll(seed, random, change, micros, WorldParts.CORRECT);
             } catch (AssertionError | RuntimeException e) {
                 failed.add(seed + ": " + change + " stopped after " + micros + " us: " + e.getMessage());
             }
@@ -44,15 +44,16 @@ class ReconfigurationStopsTest {
         assertThat(failed).isEmpty();
     }
 
-    private static void stopAll(int seed, Chance chance, DrawnChange change, long micros, WorldParts parts) {
-        DirectedWorld world = begin(seed, change, parts);
+    private static void stopAll(
+            int seed, RandomSource random, MembershipPattern change, long micros, WorldParts parts) {
+        ScriptedWorld world = begin(seed, change, parts);
         world.reconfigure(
-                (int) chance.between(1, change.votersBefore()), MembersOnDisk.configuration(0, change.after()));
+                (int) random.between(1, change.votersBefore()), MembersOnDisk.configuration(0, change.after()));
         ScriptedWriter writer = world.writer(1, 100);
         world.runMicros(micros);
         int acknowledged = writer.acknowledged();
         for (int sid = 1; sid <= change.servers(); sid++) {
-            if (chance.hits(0.5)) {
+            if (random.hits(0.5)) {
                 world.host(sid).losePowerFor(AWAY_NANOS);
             } else {
                 world.host(sid).killFor(AWAY_NANOS);
@@ -78,7 +79,7 @@ class ReconfigurationStopsTest {
     }
 
     private static int acknowledgedBeforeAllStop(WorldParts parts) {
-        DirectedWorld world = begin(1, new DrawnChange("pp..", ".ppp"), parts);
+        ScriptedWorld world = begin(1, new MembershipPattern("pp..", ".ppp"), parts);
         assertThat(world.isLeading(2)).isTrue();
         world.host(3).hangDisk(SECOND / 50);
         world.host(4).hangDisk(SECOND / 50);
@@ -105,7 +106,7 @@ class ReconfigurationStopsTest {
     /** Server 4 has not logged the change, 3 has logged a write behind it, and both are needed. */
     @Test
     void whatOnlyAServerHasThatIsToJoinIsCut() {
-        DirectedWorld world = begin(1, new DrawnChange("pp..", "..pp"), WorldParts.CORRECT);
+        ScriptedWorld world = begin(1, new MembershipPattern("pp..", "..pp"), WorldParts.CORRECT);
         world.host(4).hangDisk(SECOND);
         world.reconfigure(1, MembersOnDisk.configuration(0, "..pp"));
         world.runFor(10);
@@ -121,15 +122,15 @@ class ReconfigurationStopsTest {
         assertThat(world.host(3).peer().status().lastLogged())
                 .isGreaterThan(world.host(1).peer().status().lastLogged());
         world.until(() -> world.isAtRest(4));
-        assertThat(world.configuration(1).isSameBut(MembersOnDisk.configuration(0, "..pp")))
+        assertThat(world.configuration(1).equalsIgnoringVersion(MembersOnDisk.configuration(0, "..pp")))
                 .isTrue();
     }
 
     /** The members serve, and whoever is to join follows them. */
-    private static DirectedWorld begin(int seed, DrawnChange change, WorldParts parts) {
+    private static ScriptedWorld begin(int seed, MembershipPattern change, WorldParts parts) {
         int voters = change.votersBefore();
-        WorldPlan plan = CalmPlan.reconfigurable(voters, change.servers() - voters, new TreeMap<>(), TICK_MILLIS);
-        DirectedWorld world = new DirectedWorld(seed, plan, parts);
+        WorldPlan plan = ScriptedPlan.reconfigurable(voters, change.servers() - voters, new TreeMap<>(), TICK_MILLIS);
+        ScriptedWorld world = new ScriptedWorld(seed, plan, parts);
         Configuration first = MembersOnDisk.configuration(0, change.before());
         for (int sid = 1; sid <= change.servers(); sid++) {
             Configuration known = change.isMemberBefore(sid) ? first : MembersOnDisk.ofJoiner(first, sid);

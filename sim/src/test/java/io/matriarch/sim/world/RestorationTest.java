@@ -7,7 +7,7 @@ import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.FrozenTree;
 import io.matriarch.core.zab.HeartbeatConfig;
 import io.matriarch.sim.apache.ApacheRelease;
-import io.matriarch.sim.time.Chance;
+import io.matriarch.sim.time.RandomSource;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.SnapshotPiece;
 import java.util.ArrayList;
@@ -30,41 +30,41 @@ class RestorationTest {
     private static final int SEEDS = Integer.getInteger("matriarch.restorations", 12);
     private static final int MAX_PIECE_BYTES = 100;
 
-    private static DirectedWorld started(int seed) {
+    private static ScriptedWorld started(int seed) {
         return started(seed, Map.of());
     }
 
-    private static DirectedWorld started(int seed, Map<Integer, ApacheRelease> apache) {
+    private static ScriptedWorld started(int seed, Map<Integer, ApacheRelease> apache) {
         return started(seed, apache, TICK_MILLIS);
     }
 
-    private static DirectedWorld started(int seed, Map<Integer, ApacheRelease> apache, int tickMillis) {
-        DirectedWorld world = new DirectedWorld(
+    private static ScriptedWorld started(int seed, Map<Integer, ApacheRelease> apache, int tickMillis) {
+        ScriptedWorld world = new ScriptedWorld(
                 seed,
-                CalmPlan.of(VOTERS, SERVERS - VOTERS, new TreeMap<>(apache), tickMillis, HeartbeatConfig.DEFAULT),
+                ScriptedPlan.of(VOTERS, SERVERS - VOTERS, new TreeMap<>(apache), tickMillis, HeartbeatConfig.DEFAULT),
                 WorldParts.CORRECT);
         IntStream.rangeClosed(1, SERVERS).forEach(sid -> world.host(sid).start());
         world.until(() -> world.isAtRest(SERVERS));
         return world;
     }
 
-    private static int leader(DirectedWorld world) {
+    private static int leader(ScriptedWorld world) {
         return IntStream.rangeClosed(1, VOTERS)
                 .filter(world::isLeading)
                 .findFirst()
                 .orElseThrow();
     }
 
-    private static void bring(DirectedWorld world, int sid, DataTree tree) {
-        ((SimProcess) world.host(sid).server()).deliver(new Event.DatabaseBrought(tree));
+    private static void bring(ScriptedWorld world, int sid, DataTree tree) {
+        ((SimProcess) world.host(sid).server()).deliver(new Event.RestoreRequested(tree));
     }
 
     /** What server {@code sid} has now, as a backup of it would. */
-    private static DataTree copyOf(DirectedWorld world, int sid) {
+    private static DataTree copyOf(ScriptedWorld world, int sid) {
         return copyOf(world, sid, world.applied(sid));
     }
 
-    private static DataTree copyOf(DirectedWorld world, int sid, Zxid label) {
+    private static DataTree copyOf(ScriptedWorld world, int sid, Zxid label) {
         DataTree.Loader loader = new DataTree.Loader();
         try (FrozenTree view = world.host(sid).server().tree().freeze()) {
             for (SnapshotPiece piece = view.next(MAX_PIECE_BYTES); piece != null; piece = view.next(MAX_PIECE_BYTES)) {
@@ -74,17 +74,17 @@ class RestorationTest {
         }
     }
 
-    private static void writeAll(DirectedWorld world, int sid) {
+    private static void writeAll(ScriptedWorld world, int sid) {
         ScriptedWriter writer = world.writer(sid, WRITES);
         world.until(writer::isOver);
         assertThat(writer.acknowledged()).isEqualTo(WRITES);
     }
 
-    private static boolean has(DirectedWorld world, int sid, int client) {
+    private static boolean has(ScriptedWorld world, int sid, int client) {
         return world.host(sid).server().tree().find("/c" + client + "-" + WRITES) != null;
     }
 
-    private static boolean isOneTree(DirectedWorld world) {
+    private static boolean isOneTree(ScriptedWorld world) {
         return world.isAtRest(SERVERS)
                 && IntStream.rangeClosed(2, SERVERS)
                         .allMatch(sid -> world.digest(sid) == world.digest(1)
@@ -111,7 +111,7 @@ class RestorationTest {
     @CsvSource({"300, true", "1000, true", "1000, false"})
     void slowFsyncsDoNotCostTheLeaderItsQuorum(int factor, boolean isEveryDiskSlow) {
         for (int seed = 1; seed <= SEEDS; seed++) {
-            DirectedWorld world = started(seed, Map.of(), DEFAULT_TICK_MILLIS);
+            ScriptedWorld world = started(seed, Map.of(), DEFAULT_TICK_MILLIS);
             int leader = leader(world);
             writeAll(world, 1);
             DataTree backup = copyOf(world, leader);
@@ -132,7 +132,7 @@ class RestorationTest {
 
     @Test
     void aLeaderWhoseDiskHangsDuringTheRestoreIsReplaced() {
-        DirectedWorld world = started(1);
+        ScriptedWorld world = started(1);
         int leader = leader(world);
         int follower = leader % VOTERS + 1;
         writeAll(world, follower);
@@ -150,7 +150,7 @@ class RestorationTest {
     }
 
     /** @param epoch that the backup has seen */
-    private static void restoreWhileClientsWrite(DirectedWorld world, long epoch) {
+    private static void restoreWhileClientsWrite(ScriptedWorld world, long epoch) {
         int leader = leader(world);
         writeAll(world, 2);
         DataTree backup = copyOf(world, leader, Zxid.of(Math.max(epoch, 1), 1000));
@@ -178,15 +178,15 @@ class RestorationTest {
     void whateverFailsMeanwhileAllServersHaveOneDatabase() {
         List<Boolean> restored = new ArrayList<>();
         for (int seed = 1; seed <= SEEDS; seed++) {
-            DirectedWorld world = started(seed);
-            Chance chance = new Chance(seed).fork("restoration");
+            ScriptedWorld world = started(seed);
+            RandomSource random = new RandomSource(seed).fork("restoration");
             int leader = leader(world);
             writeAll(world, 1);
             DataTree backup = copyOf(world, leader);
             writeAll(world, 2);
             bring(world, leader, backup);
-            world.runMicros(chance.between(0, 40_000));
-            if (chance.hits(0.5)) {
+            world.runMicros(random.between(0, 40_000));
+            if (random.hits(0.5)) {
                 world.host(leader).losePower("while a database is restored");
             } else {
                 for (int sid = 1; sid <= SERVERS; sid++) {
@@ -196,7 +196,7 @@ class RestorationTest {
                     }
                 }
             }
-            world.runFor(chance.between(1, 5_000));
+            world.runFor(random.between(1, 5_000));
             world.heal();
             world.until(() -> isOneTree(world));
             writeAll(world, SERVERS);

@@ -78,7 +78,7 @@ final class ScenarioRun {
                 apache.put(Integer.parseInt(sid), ApacheRelease.valueOf(words.get(at + 1)));
             }
         }
-        WorldPlan plan = CalmPlan.of(voters, observers, apache, TICK_MILLIS, HeartbeatConfig.OFF);
+        WorldPlan plan = ScriptedPlan.of(voters, observers, apache, TICK_MILLIS, HeartbeatConfig.OFF);
         world = new World(SEED, plan, WorldParts.CORRECT, this::read, false);
     }
 

@@ -106,7 +106,7 @@ class SlowProcessorsTest {
 
     /** Three servers that serve. */
     static World started(int seed) {
-        WorldPlan plan = CalmPlan.of(3, 0, new TreeMap<>(), TICK_MILLIS, HeartbeatConfig.DEFAULT);
+        WorldPlan plan = ScriptedPlan.of(3, 0, new TreeMap<>(), TICK_MILLIS, HeartbeatConfig.DEFAULT);
         World world = new World(seed, plan, WorldParts.CORRECT, null, false);
         world.hosts().forEach(SimHost::start);
         run(world, 10_000);

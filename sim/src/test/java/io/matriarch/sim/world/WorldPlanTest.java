@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.zab.ReplicationConfig;
 import io.matriarch.sim.apache.ApacheRelease;
-import io.matriarch.sim.time.Chance;
+import io.matriarch.sim.time.RandomSource;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 class WorldPlanTest {
     private static List<WorldPlan> drawn() {
         return LongStream.rangeClosed(1, 300)
-                .mapToObj(seed -> WorldPlan.draw(new Chance(seed), EnumSet.allOf(Fault.class), WorldParts.Bias.NONE))
+                .mapToObj(seed ->
+                        WorldPlan.draw(new RandomSource(seed), EnumSet.allOf(Fault.class), WorldParts.Bias.NONE))
                 .toList();
     }
 
@@ -57,7 +58,8 @@ class WorldPlanTest {
     @Test
     void whereTwoApacheServersHaveNoWeightEpochsDoNotEnd() {
         List<WorldPlan> mute = LongStream.rangeClosed(1, 3000)
-                .mapToObj(seed -> WorldPlan.draw(new Chance(seed), EnumSet.allOf(Fault.class), WorldParts.Bias.NONE))
+                .mapToObj(seed ->
+                        WorldPlan.draw(new RandomSource(seed), EnumSet.allOf(Fault.class), WorldParts.Bias.NONE))
                 .filter(plan -> plan.apache().keySet().stream()
                                 .filter(sid -> sid <= plan.weights().size()
                                         && plan.weights().get(sid - 1) == 0)

@@ -8,7 +8,7 @@ import java.util.List;
 
 /** An in-process ensemble that replaces {@code org.apache.curator.test.TestingCluster}. Not thread-safe. */
 public final class TestingCluster implements Closeable {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final TestEnsemble ensemble;
     private final List<InstanceSpec> instances;
@@ -40,7 +40,7 @@ public final class TestingCluster implements Closeable {
      */
     public void start() {
         ensemble.servers().forEach(TestServer::start);
-        ensemble.awaitServing(PATIENCE);
+        ensemble.awaitServing(TIMEOUT);
     }
 
     /** Stops all servers gracefully. Their data is kept until {@link #close}. */
@@ -63,7 +63,7 @@ public final class TestingCluster implements Closeable {
     public boolean restartServer(InstanceSpec instance) {
         boolean isRunning = instance.server().isRunning();
         instance.server().start();
-        ensemble.awaitServing(PATIENCE);
+        ensemble.awaitServing(TIMEOUT);
         return !isRunning;
     }
 

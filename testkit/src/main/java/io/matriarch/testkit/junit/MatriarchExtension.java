@@ -32,21 +32,21 @@ public final class MatriarchExtension
     /** The key under which the store of a class or test holds its ensemble. */
     private static final String ENSEMBLE = "ensemble";
 
-    private final @Nullable EnsembleBuilder described;
+    private final @Nullable EnsembleBuilder ensembleBuilder;
     private @Nullable TestEnsemble current;
 
     /** Used by JUnit for the {@link Matriarch} annotation. */
     MatriarchExtension() {
-        described = null;
+        ensembleBuilder = null;
     }
 
-    private MatriarchExtension(EnsembleBuilder described) {
-        this.described = described;
+    private MatriarchExtension(EnsembleBuilder ensembleBuilder) {
+        this.ensembleBuilder = ensembleBuilder;
     }
 
     /** Returns an extension that starts ensembles from the given builder. */
-    public static MatriarchExtension of(EnsembleBuilder described) {
-        return new MatriarchExtension(described);
+    public static MatriarchExtension of(EnsembleBuilder ensembleBuilder) {
+        return new MatriarchExtension(ensembleBuilder);
     }
 
     /**
@@ -66,19 +66,20 @@ public final class MatriarchExtension
 
     @Override
     public void beforeAll(ExtensionContext context) {
-        Matriarch wish = wishOf(context);
-        if (described != null || (wish != null && !wish.isFresh())) {
-            begin(context, wish);
+        Matriarch request = findAnnotation(context);
+        if (ensembleBuilder != null || (request != null && !request.isFresh())) {
+            begin(context, request);
         }
     }
 
     @Override
     public void beforeEach(ExtensionContext context) {
-        Matriarch ofClass = context.getParent().map(MatriarchExtension::wishOf).orElse(null);
-        Matriarch ofMethod = wishOf(context);
-        if (described == null && ofMethod != null) {
+        Matriarch ofClass =
+                context.getParent().map(MatriarchExtension::findAnnotation).orElse(null);
+        Matriarch ofMethod = findAnnotation(context);
+        if (ensembleBuilder == null && ofMethod != null) {
             begin(context, ofMethod);
-        } else if (described == null ? ofClass != null && ofClass.isFresh() : current == null) {
+        } else if (ensembleBuilder == null ? ofClass != null && ofClass.isFresh() : current == null) {
             begin(context, ofClass);
         }
         find(context).ifPresent(ensemble -> ensemble.note("test " + context.getDisplayName()));
@@ -90,7 +91,7 @@ public final class MatriarchExtension
         if (used == null) {
             return;
         }
-        context.getExecutionException().ifPresent(failure -> tell(context, used));
+        context.getExecutionException().ifPresent(failure -> printTranscript(context, used));
         TestEnsemble own = remove(context);
         if (own != null) {
             own.close();
@@ -107,10 +108,11 @@ public final class MatriarchExtension
         }
     }
 
-    private void begin(ExtensionContext context, @Nullable Matriarch wish) {
-        EnsembleBuilder builder = described;
-        if (builder == null && wish != null) {
-            builder = TestEnsemble.builder().servers(wish.servers()).settings(s -> s.tickMillis(wish.tickMillis()));
+    private void begin(ExtensionContext context, @Nullable Matriarch request) {
+        EnsembleBuilder builder = ensembleBuilder;
+        if (builder == null && request != null) {
+            builder =
+                    TestEnsemble.builder().servers(request.servers()).settings(s -> s.tickMillis(request.tickMillis()));
         }
         if (builder != null) {
             TestEnsemble started = builder.start();
@@ -134,17 +136,17 @@ public final class MatriarchExtension
 
     /** Returns the store key. Each extension field has its own ensemble, while all annotations share one key. */
     private Object key() {
-        return described == null ? ENSEMBLE : this;
+        return ensembleBuilder == null ? ENSEMBLE : this;
     }
 
-    private static void tell(ExtensionContext context, TestEnsemble ensemble) {
+    private static void printTranscript(ExtensionContext context, TestEnsemble ensemble) {
         System.err.println("--- servers during " + context.getDisplayName() + ", which failed ---");
         System.err.print(ensemble.transcript());
         System.err.println("---");
     }
 
     /** Returns the annotation on this class or method, or the one inherited from a superclass; null if there is none. */
-    private static @Nullable Matriarch wishOf(ExtensionContext context) {
+    private static @Nullable Matriarch findAnnotation(ExtensionContext context) {
         return context.getElement().map(MatriarchExtension::annotationOf).orElse(null);
     }
 

@@ -32,9 +32,9 @@ public final class Link {
     private final String name;
     private final EventLoop loop;
     /** This and the following fields are accessed only on the event loop. */
-    private final Set<Passage> passages = new LinkedHashSet<>();
+    private final Set<RelayedConnection> passages = new LinkedHashSet<>();
 
-    private final Set<Flow> flows = new LinkedHashSet<>();
+    private final Set<DeliveryQueue> flows = new LinkedHashSet<>();
     /** Connections to a target that are waiting for their client to connect to the relay. */
     private final Set<Channel> prepared = new LinkedHashSet<>();
 
@@ -50,9 +50,9 @@ public final class Link {
     public void cut() {
         onLoop(() -> {
             health = Health.CUT;
-            List.copyOf(flows).forEach(Flow::discard);
-            List.copyOf(passages).forEach(Passage::reset);
-            List.copyOf(prepared).forEach(Passage::reset);
+            List.copyOf(flows).forEach(DeliveryQueue::discard);
+            List.copyOf(passages).forEach(RelayedConnection::reset);
+            List.copyOf(prepared).forEach(RelayedConnection::reset);
         });
     }
 
@@ -62,15 +62,15 @@ public final class Link {
     }
 
     /**
-     * Delays all further traffic by {@code each} in each direction. Zero removes the delay.
+     * Delays all further traffic by {@code delay} in each direction. Zero removes the delay.
      *
-     * @throws IllegalArgumentException if {@code each} is negative
+     * @throws IllegalArgumentException if {@code delay} is negative
      */
-    public void delay(Duration each) {
-        if (each.isNegative()) {
-            throw new IllegalArgumentException("the delay must not be negative: " + each);
+    public void delay(Duration delay) {
+        if (delay.isNegative()) {
+            throw new IllegalArgumentException("the delay must not be negative: " + delay);
         }
-        onLoop(() -> delayNanos = each.toNanos());
+        onLoop(() -> delayNanos = delay.toNanos());
     }
 
     /** Clears all faults, including the delay, and delivers the traffic that was held back. */
@@ -78,7 +78,7 @@ public final class Link {
         onLoop(() -> {
             health = Health.WHOLE;
             delayNanos = 0;
-            List.copyOf(flows).forEach(Flow::pump);
+            List.copyOf(flows).forEach(DeliveryQueue::pump);
         });
     }
 
@@ -114,19 +114,19 @@ public final class Link {
         return System.nanoTime() + delayNanos;
     }
 
-    void add(Flow flow) {
+    void add(DeliveryQueue flow) {
         flows.add(flow);
     }
 
-    void remove(Flow flow) {
+    void remove(DeliveryQueue flow) {
         flows.remove(flow);
     }
 
-    void add(Passage passage) {
+    void add(RelayedConnection passage) {
         passages.add(passage);
     }
 
-    void remove(Passage passage) {
+    void remove(RelayedConnection passage) {
         passages.remove(passage);
     }
 

@@ -92,7 +92,7 @@ public final class Relay {
                 answer.completeExceptionally(new ConnectException("Connection refused by a cut link"));
                 return;
             }
-            Flow asking = new Flow(link);
+            DeliveryQueue asking = new DeliveryQueue(link);
             answer.whenComplete((address, failure) -> network.loop().execute(asking::end));
             network.loop()
                     .schedule(
@@ -116,7 +116,7 @@ public final class Relay {
                 .schedule(
                         () -> {
                             if (prepared.remove(channel)) {
-                                Passage.reset(channel);
+                                RelayedConnection.reset(channel);
                             }
                         },
                         PREPARED_MILLIS,
@@ -152,10 +152,10 @@ public final class Relay {
     private void accepted(Channel channel) {
         network.track(channel);
         if (link.isCut()) {
-            Passage.reset(channel);
+            RelayedConnection.reset(channel);
             return;
         }
-        Passage passage = Passage.of(link, channel);
+        RelayedConnection passage = RelayedConnection.of(link, channel);
         @Nullable Channel ready = prepared.poll();
         if (ready != null) {
             link.removePrepared(ready);

@@ -16,23 +16,23 @@ import org.jspecify.annotations.Nullable;
  * minimum timeout in milliseconds  int, only if it is less than the timeout
  * </pre>
  *
- * @param patienceMillis how long the learner waits for the next heartbeat before it starts an election; at least 1
- * @param leastMillis how long it waits even if the leader's host is unreachable (ZAB-R29); from 1 to {@code patienceMillis}
+ * @param silenceLimitMillis how long the learner waits for the next heartbeat before it starts an election; at least 1
+ * @param minTimeoutMillis how long it waits even if the leader's host is unreachable (ZAB-R29); from 1 to {@code silenceLimitMillis}
  */
-public record Heartbeat(int patienceMillis, int leastMillis) {
+public record Heartbeat(int silenceLimitMillis, int minTimeoutMillis) {
     private static final int LENGTH = 8;
 
     /** Rejects inconsistent timeouts. */
     public Heartbeat {
-        if (leastMillis < 1 || leastMillis > patienceMillis) {
-            throw new MalformedException(
-                    "invalid heartbeat timeouts: minimum " + leastMillis + " ms, maximum " + patienceMillis + " ms");
+        if (minTimeoutMillis < 1 || minTimeoutMillis > silenceLimitMillis) {
+            throw new MalformedException("invalid heartbeat timeouts: minimum " + minTimeoutMillis + " ms, maximum "
+                    + silenceLimitMillis + " ms");
         }
     }
 
     /** Creates a heartbeat whose minimum timeout equals its timeout. */
-    public Heartbeat(int patienceMillis) {
-        this(patienceMillis, patienceMillis);
+    public Heartbeat(int silenceLimitMillis) {
+        this(silenceLimitMillis, silenceLimitMillis);
     }
 
     /**
@@ -45,16 +45,16 @@ public record Heartbeat(int patienceMillis, int leastMillis) {
             throw new MalformedException("a heartbeat without data");
         }
         JuteReader in = new JuteReader(data);
-        int patienceMillis = in.readInt();
-        return new Heartbeat(patienceMillis, data.length() < LENGTH ? patienceMillis : in.readInt());
+        int timeoutMillis = in.readInt();
+        return new Heartbeat(timeoutMillis, data.length() < LENGTH ? timeoutMillis : in.readInt());
     }
 
     /** The packet's data. */
     public Bytes encode() {
         JuteWriter out = new JuteWriter(LENGTH);
-        out.writeInt(patienceMillis);
-        if (leastMillis < patienceMillis) {
-            out.writeInt(leastMillis);
+        out.writeInt(silenceLimitMillis);
+        if (minTimeoutMillis < silenceLimitMillis) {
+            out.writeInt(minTimeoutMillis);
         }
         return out.toBytes();
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.wire.Bytes;
-import io.matriarch.wire.CodecLaws;
+import io.matriarch.wire.CodecProperties;
 import io.matriarch.wire.Golden;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.Samples;
@@ -77,22 +77,22 @@ class HandshakeTest {
                     any.nullableBytes(),
                     hasReadOnly,
                     hasReadOnly && any.aBoolean());
-            Bytes bytes = CodecLaws.inTheMiddle(request.encode());
+            Bytes bytes = CodecProperties.inTheMiddle(request.encode());
             assertThat(ConnectRequest.decode(bytes)).isEqualTo(request);
             // Without the last byte it is the older form.
             Bytes shortest = hasReadOnly ? bytes.slice(0, bytes.length() - 1) : bytes;
-            CodecLaws.refusesEveryCut(shortest, ConnectRequest::decode);
-            CodecLaws.survivesNoise(any.random(), bytes, ConnectRequest::decode);
+            CodecProperties.refusesEveryCut(shortest, ConnectRequest::decode);
+            CodecProperties.survivesNoise(any.random(), bytes, ConnectRequest::decode);
         }
-        CodecLaws.survivesRandomBytes(any.random(), ConnectRequest::decode);
-        CodecLaws.survivesRandomBytes(any.random(), ConnectResponse::decode);
+        CodecProperties.survivesRandomBytes(any.random(), ConnectRequest::decode);
+        CodecProperties.survivesRandomBytes(any.random(), ConnectResponse::decode);
     }
 
     @Test
     void theSessionPasswordIsTheOneThatApacheComputes() {
         Bytes password = Golden.hex("6c 1f 7f cd 89 9a 80 21 2a ae e5 ba 7a 2c 9f 7e");
         assertThat(SessionPassword.of(SESSION)).isEqualTo(password);
-        assertThat(SessionPassword.matches(SESSION, CodecLaws.inTheMiddle(password)))
+        assertThat(SessionPassword.matches(SESSION, CodecProperties.inTheMiddle(password)))
                 .isTrue();
         assertThat(SessionPassword.matches(SESSION + 1, password)).isFalse();
         assertThat(SessionPassword.matches(SESSION, password.slice(0, 15))).isFalse();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
-import io.matriarch.wire.CodecLaws;
+import io.matriarch.wire.CodecProperties;
 import io.matriarch.wire.Golden;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.JuteWriter;
@@ -88,13 +88,13 @@ class RequestTest {
         for (int opcode : SampleRequests.OPCODES) {
             for (int i = 0; i < 40; i++) {
                 Request request = SampleRequests.of(opcode, any);
-                Bytes bytes = CodecLaws.inTheMiddle(request.encode());
+                Bytes bytes = CodecProperties.inTheMiddle(request.encode());
                 assertThat(request.opcode()).isEqualTo(opcode);
                 assertThat(Request.decode(opcode, bytes)).isEqualTo(request);
-                CodecLaws.refusesEveryCut(bytes, b -> Request.decode(opcode, b));
-                CodecLaws.survivesNoise(any.random(), bytes, b -> Request.decode(opcode, b));
+                CodecProperties.refusesEveryCut(bytes, b -> Request.decode(opcode, b));
+                CodecProperties.survivesNoise(any.random(), bytes, b -> Request.decode(opcode, b));
             }
-            CodecLaws.survivesRandomBytes(any.random(), b -> Request.decode(opcode, b));
+            CodecProperties.survivesRandomBytes(any.random(), b -> Request.decode(opcode, b));
         }
     }
 
@@ -171,7 +171,7 @@ class RequestTest {
         ClientRequest request = ClientRequest.decode(frame);
         assertThat(request).isEqualTo(new ClientRequest(5, 4, new Request.GetData("/a", true).encode()));
         assertThat(request.encode()).isEqualTo(frame);
-        CodecLaws.refusesEveryCut(frame.slice(0, 8), ClientRequest::decode);
+        CodecProperties.refusesEveryCut(frame.slice(0, 8), ClientRequest::decode);
     }
 
     private static boolean decodes(int opcode, Bytes body) {

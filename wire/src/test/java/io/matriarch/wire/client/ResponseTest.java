@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
-import io.matriarch.wire.CodecLaws;
+import io.matriarch.wire.CodecProperties;
 import io.matriarch.wire.Golden;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.JuteReader;
@@ -136,12 +136,12 @@ class ResponseTest {
         for (int opcode : OPCODES) {
             for (int i = 0; i < 40; i++) {
                 Response response = sample(opcode, any);
-                Bytes bytes = CodecLaws.inTheMiddle(encode(response));
+                Bytes bytes = CodecProperties.inTheMiddle(encode(response));
                 assertThat(decode(opcode, bytes)).isEqualTo(response);
-                CodecLaws.refusesEveryCut(bytes, b -> decode(opcode, b));
-                CodecLaws.survivesNoise(any.random(), bytes, b -> decode(opcode, b));
+                CodecProperties.refusesEveryCut(bytes, b -> decode(opcode, b));
+                CodecProperties.survivesNoise(any.random(), bytes, b -> decode(opcode, b));
             }
-            CodecLaws.survivesRandomBytes(any.random(), b -> decode(opcode, b));
+            CodecProperties.survivesRandomBytes(any.random(), b -> decode(opcode, b));
         }
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.wire.Bytes;
-import io.matriarch.wire.CodecLaws;
+import io.matriarch.wire.CodecProperties;
 import io.matriarch.wire.Golden;
 import io.matriarch.wire.JuteWriter;
 import io.matriarch.wire.MalformedException;
@@ -56,7 +56,7 @@ class LogFormatTest {
         LogFormat.checkHeader(Bytes.wrap(header));
         header[0] = 0;
         assertThatThrownBy(() -> LogFormat.checkHeader(Bytes.wrap(header))).isInstanceOf(MalformedException.class);
-        CodecLaws.refusesEveryCut(FILE.slice(0, 16), b -> {
+        CodecProperties.refusesEveryCut(FILE.slice(0, 16), b -> {
             LogFormat.checkHeader(b);
             return b;
         });

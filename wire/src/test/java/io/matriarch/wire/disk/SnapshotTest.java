@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
-import io.matriarch.wire.CodecLaws;
+import io.matriarch.wire.CodecProperties;
 import io.matriarch.wire.Golden;
 import io.matriarch.wire.JuteWriter;
 import io.matriarch.wire.MalformedException;
@@ -130,9 +130,9 @@ class SnapshotTest {
     void noiseIsUnderstoodOrRefused() {
         Samples any = new Samples(13);
         for (int i = 0; i < 100; i++) {
-            CodecLaws.survivesNoise(any.random(), WIRE, b -> decode(Source.WIRE, b, b.length()));
+            CodecProperties.survivesNoise(any.random(), WIRE, b -> decode(Source.WIRE, b, b.length()));
         }
-        CodecLaws.survivesRandomBytes(any.random(), b -> decode(Source.FILE, b, Math.max(1, b.length())));
+        CodecProperties.survivesRandomBytes(any.random(), b -> decode(Source.FILE, b, Math.max(1, b.length())));
     }
 
     @Test

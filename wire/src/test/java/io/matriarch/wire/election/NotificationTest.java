@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.wire.Bytes;
-import io.matriarch.wire.CodecLaws;
+import io.matriarch.wire.CodecProperties;
 import io.matriarch.wire.Golden;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.Samples;
@@ -37,12 +37,12 @@ class NotificationTest {
                     any.aLong(),
                     Notification.VERSION,
                     any.text());
-            Bytes bytes = CodecLaws.inTheMiddle(notification.encode());
+            Bytes bytes = CodecProperties.inTheMiddle(notification.encode());
             assertThat(Notification.decode(bytes)).isEqualTo(notification);
-            CodecLaws.survivesEveryCut(bytes, Notification::decode);
-            CodecLaws.survivesNoise(any.random(), bytes, Notification::decode);
+            CodecProperties.survivesEveryCut(bytes, Notification::decode);
+            CodecProperties.survivesNoise(any.random(), bytes, Notification::decode);
         }
-        CodecLaws.survivesRandomBytes(any.random(), Notification::decode);
+        CodecProperties.survivesRandomBytes(any.random(), Notification::decode);
     }
 
     @Test

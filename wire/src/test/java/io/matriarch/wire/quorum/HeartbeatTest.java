@@ -12,7 +12,7 @@ class HeartbeatTest {
     void itIsFourBytesAndComesBackAsItWas() {
         assertThat(new Heartbeat(400).encode()).isEqualTo(Bytes.wrap(new byte[] {0, 0, 1, (byte) 0x90}));
         for (int millis : new int[] {1, 400, Integer.MAX_VALUE}) {
-            assertThat(Heartbeat.decode(new Heartbeat(millis).encode()).patienceMillis())
+            assertThat(Heartbeat.decode(new Heartbeat(millis).encode()).silenceLimitMillis())
                     .isEqualTo(millis);
         }
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.wire.Bytes;
-import io.matriarch.wire.CodecLaws;
+import io.matriarch.wire.CodecProperties;
 import io.matriarch.wire.Golden;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.Samples;
@@ -48,8 +48,8 @@ class PacketDataTest {
         assertThat(LearnerInfo.decode(whole.slice(0, 8))).isEqualTo(new LearnerInfo(new ServerId(9), 0, 0, 0));
         assertThat(LearnerInfo.decode(whole.slice(0, 12))).isEqualTo(new LearnerInfo(new ServerId(9), 0x10000, 0, 0));
         assertThatThrownBy(() -> LearnerInfo.decode(null)).isInstanceOf(MalformedException.class);
-        CodecLaws.refusesEveryCut(whole.slice(0, 8), LearnerInfo::decode);
-        CodecLaws.survivesEveryCut(new LearnerInfo(new ServerId(9), 0x10000, 5, 1).encode(), LearnerInfo::decode);
+        CodecProperties.refusesEveryCut(whole.slice(0, 8), LearnerInfo::decode);
+        CodecProperties.survivesEveryCut(new LearnerInfo(new ServerId(9), 0x10000, 5, 1).encode(), LearnerInfo::decode);
     }
 
     @Test
@@ -57,7 +57,7 @@ class PacketDataTest {
         ForwardedRequest request = new ForwardedRequest(0x0100000000000001L, 2, 3, Bytes.utf8("hi"));
         assertThat(request.encode()).isEqualTo(Golden.hex("0100000000000001 00000002 00000003 6869"));
         assertThat(ForwardedRequest.decode(request.encode())).isEqualTo(request);
-        CodecLaws.refusesEveryCut(request.encode().slice(0, 16), ForwardedRequest::decode);
+        CodecProperties.refusesEveryCut(request.encode().slice(0, 16), ForwardedRequest::decode);
         assertThatThrownBy(() -> ForwardedRequest.decode(null)).isInstanceOf(MalformedException.class);
     }
 
@@ -66,16 +66,16 @@ class PacketDataTest {
         for (int i = 0; i < 200; i++) {
             Revalidation ask = new Revalidation(any.aLong(), any.anInt());
             assertThat(Revalidation.decode(ask.encode())).isEqualTo(ask);
-            CodecLaws.refusesEveryCut(ask.encode(), Revalidation::decode);
-            RevalidationAnswer answer = new RevalidationAnswer(any.aLong(), any.aBoolean());
-            assertThat(RevalidationAnswer.decode(answer.encode())).isEqualTo(answer);
-            CodecLaws.refusesEveryCut(answer.encode(), RevalidationAnswer::decode);
+            CodecProperties.refusesEveryCut(ask.encode(), Revalidation::decode);
+            RevalidationResponse answer = new RevalidationResponse(any.aLong(), any.aBoolean());
+            assertThat(RevalidationResponse.decode(answer.encode())).isEqualTo(answer);
+            CodecProperties.refusesEveryCut(answer.encode(), RevalidationResponse::decode);
             AckEpoch epoch = new AckEpoch(any.anInt());
             assertThat(AckEpoch.decode(epoch.encode())).isEqualTo(epoch);
-            CodecLaws.refusesEveryCut(epoch.encode(), AckEpoch::decode);
+            CodecProperties.refusesEveryCut(epoch.encode(), AckEpoch::decode);
         }
         assertThatThrownBy(() -> Revalidation.decode(null)).isInstanceOf(MalformedException.class);
-        assertThatThrownBy(() -> RevalidationAnswer.decode(null)).isInstanceOf(MalformedException.class);
+        assertThatThrownBy(() -> RevalidationResponse.decode(null)).isInstanceOf(MalformedException.class);
         assertThatThrownBy(() -> AckEpoch.decode(null)).isInstanceOf(MalformedException.class);
         assertThatThrownBy(() -> LeaderInfo.decode(null)).isInstanceOf(MalformedException.class);
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.wire.Bytes;
-import io.matriarch.wire.CodecLaws;
+import io.matriarch.wire.CodecProperties;
 import io.matriarch.wire.Golden;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.JuteReader;
@@ -75,17 +75,17 @@ class QuorumPacketTest {
         Samples any = new Samples(7);
         for (int i = 0; i < 200; i++) {
             QuorumPacket packet = sample(any);
-            Bytes whole = CodecLaws.inTheMiddle(packet.encode());
+            Bytes whole = CodecProperties.inTheMiddle(packet.encode());
             for (int length = 0; length < whole.length(); length++) {
                 JuteReader in = new JuteReader(whole.slice(0, length));
                 assertThat(QuorumPacket.tryDecode(in)).isNull();
                 assertThat(in.position()).isZero();
             }
-            CodecLaws.refusesEveryCut(whole, QuorumPacket::decode);
-            CodecLaws.survivesNoise(any.random(), whole, b -> QuorumPacket.tryDecode(new JuteReader(b)));
-            CodecLaws.survivesNoise(any.random(), whole, QuorumPacket::decode);
+            CodecProperties.refusesEveryCut(whole, QuorumPacket::decode);
+            CodecProperties.survivesNoise(any.random(), whole, b -> QuorumPacket.tryDecode(new JuteReader(b)));
+            CodecProperties.survivesNoise(any.random(), whole, QuorumPacket::decode);
         }
-        CodecLaws.survivesRandomBytes(any.random(), b -> QuorumPacket.tryDecode(new JuteReader(b)));
+        CodecProperties.survivesRandomBytes(any.random(), b -> QuorumPacket.tryDecode(new JuteReader(b)));
     }
 
     @Test

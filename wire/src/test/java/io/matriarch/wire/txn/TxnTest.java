@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
-import io.matriarch.wire.CodecLaws;
+import io.matriarch.wire.CodecProperties;
 import io.matriarch.wire.Golden;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.JuteWriter;
@@ -185,14 +185,14 @@ class TxnTest {
                 TxnDigest digest = bare || any.aBoolean() ? null : new TxnDigest(2, any.aLong());
                 TxnHeader header = new TxnHeader(any.aLong(), any.anInt(), any.zxid(), any.aLong(), type);
                 Txn txn = new Txn(header, body, digest);
-                Bytes bytes = CodecLaws.inTheMiddle(txn.encode());
+                Bytes bytes = CodecProperties.inTheMiddle(txn.encode());
                 assertThat(Txn.decode(bytes)).isEqualTo(txn);
-                CodecLaws.refusesEveryCut(bytes.slice(0, TxnHeader.SIZE_BYTES), Txn::decode);
-                CodecLaws.survivesEveryCut(bytes, Txn::decode);
-                CodecLaws.survivesNoise(any.random(), bytes, Txn::decode);
+                CodecProperties.refusesEveryCut(bytes.slice(0, TxnHeader.SIZE_BYTES), Txn::decode);
+                CodecProperties.survivesEveryCut(bytes, Txn::decode);
+                CodecProperties.survivesNoise(any.random(), bytes, Txn::decode);
             }
         }
-        CodecLaws.survivesRandomBytes(any.random(), Txn::decode);
+        CodecProperties.survivesRandomBytes(any.random(), Txn::decode);
     }
 
     private static TxnBody body(int type, Samples any) {

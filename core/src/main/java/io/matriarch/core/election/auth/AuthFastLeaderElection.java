@@ -3,7 +3,7 @@ package io.matriarch.core.election.auth;
 import io.matriarch.core.election.DatagramElection;
 import io.matriarch.core.election.Decision;
 import io.matriarch.core.election.ElectionAttempt;
-import io.matriarch.core.election.Settled;
+import io.matriarch.core.election.LeaderReport;
 import io.matriarch.core.election.Vote;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.EffectSink;
@@ -46,7 +46,7 @@ public final class AuthFastLeaderElection extends DatagramElection {
 
     @Override
     protected ElectionAttempt begin(Now now, Vote ownVote, String trigger) {
-        VoteExchange attempt = new VoteExchange(this, ownVote);
+        AuthElectionAttempt attempt = new AuthElectionAttempt(this, ownVote);
         attempt.begin(now, trigger);
         return attempt;
     }
@@ -64,7 +64,7 @@ public final class AuthFastLeaderElection extends DatagramElection {
     }
 
     @Override
-    public void answer(Event.DatagramReceived datagram, Settled settled) {
+    public void answer(Event.DatagramReceived datagram, LeaderReport settled) {
         VoteDatagram heard = read(datagram);
         if (heard != null) {
             answer(datagram.from(), heard, settled.state(), settled.decision().vote());

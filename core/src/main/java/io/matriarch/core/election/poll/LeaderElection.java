@@ -2,7 +2,7 @@ package io.matriarch.core.election.poll;
 
 import io.matriarch.core.election.DatagramElection;
 import io.matriarch.core.election.ElectionAttempt;
-import io.matriarch.core.election.Settled;
+import io.matriarch.core.election.LeaderReport;
 import io.matriarch.core.election.Vote;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.EffectSink;
@@ -31,14 +31,14 @@ public final class LeaderElection extends DatagramElection {
 
     @Override
     protected ElectionAttempt begin(Now now, Vote ownVote, String trigger) {
-        Polling attempt = new Polling(this, ownVote);
+        PollingAttempt attempt = new PollingAttempt(this, ownVote);
         attempt.begin(now, trigger);
         return attempt;
     }
 
     /** Compat: a leader reports the last zxid of its history, and a follower always reports 0. */
     @Override
-    public void answer(Event.DatagramReceived datagram, Settled settled) {
+    public void answer(Event.DatagramReceived datagram, LeaderReport settled) {
         if (read(datagram) instanceof PollDatagram.Question question) {
             answer(datagram, question, settled.decision().leader(), settled.lastProposed());
         }

@@ -114,7 +114,7 @@ public final class EpochRollOver {
 
     /**
      * Whether a rollover should start now. A quorum of up-to-date voters must support it, and no reconfiguration may be pending. A
-     * reconfiguration can need a further proposal to commit ({@link Commitment}), and nothing is proposed during a rollover.
+     * reconfiguration can need a further proposal to commit ({@link CommitTracker}), and nothing is proposed during a rollover.
      *
      * <p>A rollover disconnects learners that are synchronizing, and a large snapshot would have to be sent again. It therefore waits for
      * them while enough zxids remain.

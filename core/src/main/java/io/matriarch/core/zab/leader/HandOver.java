@@ -61,7 +61,7 @@ public final class HandOver {
     private final Successors successors;
     private final Proposer proposer;
     private final RoleExit exit;
-    private final Wish wish;
+    private final TransferRequest wish;
     private final @Nullable NextLeader announced;
     private final Set<ServerId> prepared = new TreeSet<>();
 
@@ -85,9 +85,9 @@ public final class HandOver {
      * @param server the target; null for the most suitable server
      * @param isLeaving whether this server is stopping, and so will not follow the new leader
      */
-    record Wish(@Nullable ServerId server, boolean isLeaving, TransferRequester requester) {}
+    record TransferRequest(@Nullable ServerId server, boolean isLeaving, TransferRequester requester) {}
 
-    HandOver(ZabContext zab, Successors successors, Proposer proposer, RoleExit exit, Wish wish) {
+    HandOver(ZabContext zab, Successors successors, Proposer proposer, RoleExit exit, TransferRequest request) {
         this.limits = zab.limits();
         this.clock = zab.clock();
         this.self = zab.self();
@@ -98,16 +98,16 @@ public final class HandOver {
         this.successors = successors;
         this.proposer = proposer;
         this.exit = exit;
-        this.wish = wish;
+        this.wish = request;
         ServerId next = successors
-                .ableToLead(wish.server())
+                .ableToLead(request.server())
                 .filter(successors::prepares)
                 .max(Successors.BEST)
                 .map(learner -> learner.link.sid)
                 .orElse(null);
         this.announced = next == null ? null : NextLeader.from(zab, next);
         if (next != null) {
-            successors.tell(next, LeadTransfer.prepare(next), successors::prepares);
+            successors.sendToAll(next, LeadTransfer.prepare(next), successors::prepares);
         }
         this.deadlineNanos = afterAtMost(PREPARE_MILLIS);
     }
@@ -167,7 +167,7 @@ public final class HandOver {
             proposer.hold();
         }
         if (phase == Phase.DRAINING && isAllCommitted()) {
-            tell();
+            sendGo();
         }
         if (phase == Phase.DRAINING && clock.now().isAtOrAfter(deadlineNanos)) {
             giveUp("the outstanding proposals were not committed and logged by the target server within "
@@ -180,7 +180,7 @@ public final class HandOver {
     }
 
     /** Sends "go" for an eligible server that has logged everything, preferably the announced one. Does nothing if there is none. */
-    private void tell() {
+    private void sendGo() {
         Zxid last = history.lastLogged();
         ServerId next = successors
                 .ableToLead(wish.server())
@@ -198,14 +198,14 @@ public final class HandOver {
         deadlineNanos = afterAtMost(LEAVE_MILLIS);
         wish.requester().answered(true, "server " + next + " takes over from server " + self);
         out.trace(new TraceEvent.LeadHandedOver(next, last));
-        successors.tell(next, LeadTransfer.go(next), Successors::follows);
+        successors.sendToAll(next, LeadTransfer.go(next), Successors::follows);
         clientService.handOver(clock.now(), "server " + next + " is the new leader");
     }
 
     private void leave(ServerId next) {
         phase = Phase.OVER;
         if (!wish.isLeaving()) {
-            epochs.keepFor(next);
+            epochs.reserveFor(next);
         }
         exit.handOver(next, "hands over to server " + next);
     }
@@ -224,7 +224,7 @@ public final class HandOver {
     }
 
     /** Whether "go" has been sent. This server then no longer acts as the leader. */
-    boolean isTold() {
+    boolean isGoSent() {
         return successor != null;
     }
 

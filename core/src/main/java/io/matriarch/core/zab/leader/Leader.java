@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <li>Broadcast: {@link LeaderBroadcast} proposes transactions.
  * </ol>
  */
-public final class Leader implements ZabRole, LearnerLinks.Server {
+public final class Leader implements ZabRole, LearnerLinks.Handler {
     private enum Phase {
         PROMISES,
         HISTORIES,
@@ -148,10 +148,10 @@ public final class Leader implements ZabRole, LearnerLinks.Server {
     public void start() {
         zab.out().trace(new TraceEvent.PhaseEntered(phaseName(), epoch()));
         support.add(zab.self());
-        goOnIfQuorum();
+        advanceIfQuorum();
     }
 
-    private void goOnIfQuorum() {
+    private void advanceIfQuorum() {
         if (phase == Phase.BROADCAST || !support.isQuorum()) {
             return;
         }
@@ -172,7 +172,7 @@ public final class Leader implements ZabRole, LearnerLinks.Server {
     private void joinWhenStored() {
         zab.gate().whenStored(() -> {
             support.add(zab.self());
-            goOnIfQuorum();
+            advanceIfQuorum();
         });
     }
 
@@ -227,7 +227,7 @@ public final class Leader implements ZabRole, LearnerLinks.Server {
     @Override
     public void greeted(LearnerLink link, QuorumPacket packet) {
         discovery.greeted(link, packet);
-        goOnIfQuorum();
+        advanceIfQuorum();
     }
 
     @Override
@@ -238,7 +238,7 @@ public final class Leader implements ZabRole, LearnerLinks.Server {
             votedElsewhere(link.sid);
             links.drop(link, link.who() + " has a newer history, " + learner.logEnd() + " of epoch " + reportedEpoch);
         } else {
-            goOnIfQuorum();
+            advanceIfQuorum();
         }
     }
 
@@ -250,7 +250,7 @@ public final class Leader implements ZabRole, LearnerLinks.Server {
     @Override
     public void acknowledgedNewLeader(LearnerLink link) {
         support.addIfVoter(link);
-        goOnIfQuorum();
+        advanceIfQuorum();
     }
 
     @Override
@@ -329,7 +329,7 @@ public final class Leader implements ZabRole, LearnerLinks.Server {
     /** Reevaluates the quorums because the quorum rule may have changed. */
     public void reconsider() {
         if (broadcast == null) {
-            goOnIfQuorum();
+            advanceIfQuorum();
         } else {
             broadcast.reconsider();
         }
@@ -365,7 +365,7 @@ public final class Leader implements ZabRole, LearnerLinks.Server {
             requester.answered(
                     false, "server " + zab.self() + " is not the leader, or is rolling over to the next epoch");
         } else {
-            broadcast.succession().transfer(new HandOver.Wish(server, isLeaving, requester));
+            broadcast.succession().transfer(new HandOver.TransferRequest(server, isLeaving, requester));
         }
     }
 

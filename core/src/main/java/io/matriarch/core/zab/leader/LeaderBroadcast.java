@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The broadcast phase of an established leader (ZAB-10.1). Creates the leader's components and routes events to them. {@link
- * LeaderRequests} receives requests, {@link Proposer} turns them into transactions, and {@link Commitment} commits the transactions.
+ * LeaderRequests} receives requests, {@link Proposer} turns them into transactions, and {@link CommitTracker} commits the transactions.
  */
-public final class LeaderBroadcast implements LearnerLinks.Server, Commitment.Listener {
+public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracker.Listener {
     private final ZabContext zab;
     private final LearnerLinks links;
     private final LeaderDiscovery discovery;
@@ -37,13 +37,13 @@ public final class LeaderBroadcast implements LearnerLinks.Server, Commitment.Li
     private final LeaderLease lease;
     private final LeaderHeartbeats heartbeats;
     private final PingRounds pingRounds;
-    private final ConfirmedAnswers confirmed;
+    private final LeaderConfirmationQueue confirmed;
     private final SessionTracker sessions;
     private final LeaderSessions leaderSessions;
-    private final Commitment commitment;
+    private final CommitTracker commitment;
     private final Proposer proposer;
     private final LeaderRequests requests;
-    private final ZnodeRemoval removals;
+    private final ZnodeReaper removals;
     private final Succession succession;
 
     private @Nullable EpochRollOver rollOver;
@@ -62,15 +62,16 @@ public final class LeaderBroadcast implements LearnerLinks.Server, Commitment.Li
         this.exit = exit;
         this.lease = new LeaderLease(
                 zab.membership(), zab.limits(), zab.lateness(), zab.clock(), zab.clientService(), links, exit);
-        DiskWatch disk = new DiskWatch(zab.limits(), zab.lateness(), zab.history(), zab.membership(), links, exit);
+        DiskStallDetector disk =
+                new DiskStallDetector(zab.limits(), zab.lateness(), zab.history(), zab.membership(), links, exit);
         this.heartbeats =
                 new LeaderHeartbeats(zab.limits(), zab.lateness(), zab.clock(), zab.gate(), links, disk, lease);
         this.pingRounds = new PingRounds(links, heartbeats);
-        this.confirmed = new ConfirmedAnswers(zab.history(), pingRounds);
+        this.confirmed = new LeaderConfirmationQueue(zab.history(), pingRounds);
         this.sessions = new SessionTracker(zab.now(), zab.limits().sessionGrainMillis());
         boolean hasLocal = zab.clientService().sessionRules().hasLocal();
         this.leaderSessions = new LeaderSessions(zab.self(), sessions, hasLocal, zab.clock());
-        this.commitment = new Commitment(zab.membership(), zab.history(), zab.gate(), zab.out(), links, this);
+        this.commitment = new CommitTracker(zab.membership(), zab.history(), zab.gate(), zab.out(), links, this);
         this.proposer = new Proposer(
                 preparation(),
                 zab.history(),
@@ -81,7 +82,7 @@ public final class LeaderBroadcast implements LearnerLinks.Server, Commitment.Li
                 exit,
                 Zxid.of(discovery.epoch(), 0));
         this.requests = new LeaderRequests(zab.self(), zab.clientService(), zab.clock(), sessions, proposer, confirmed);
-        this.removals = new ZnodeRemoval(zab.clock(), zab.history(), zab.clientService(), proposer::proposeUnchecked);
+        this.removals = new ZnodeReaper(zab.clock(), zab.history(), zab.clientService(), proposer::proposeUnchecked);
         this.succession = new Succession(zab, links, proposer, commitment, exit);
         this.nextQuorumCheckNanos = zab.now().plusMillis(zab.limits().tickMillis());
     }
@@ -188,7 +189,7 @@ public final class LeaderBroadcast implements LearnerLinks.Server, Commitment.Li
     @Override
     public void received(ActiveLearner learner, QuorumPacket packet) {
         boolean isOfRollOver = rollOver != null && rollOver.received(learner, packet);
-        if (isOfRollOver || succession.isTold()) {
+        if (isOfRollOver || succession.isGoSent()) {
             return;
         }
         switch (packet.type()) {
@@ -316,14 +317,14 @@ public final class LeaderBroadcast implements LearnerLinks.Server, Commitment.Li
 
     /** Compat: if sessions expire at tick granularity, as in ZooKeeper, activity counts from now rather than from when it occurred. */
     private void touchOwn() {
-        for (SessionActivity heard : zab.clientService().heardOf()) {
+        for (SessionActivity heard : zab.clientService().drainActivity()) {
             Now at = zab.limits().hasExactSessions() ? heard.at() : zab.now();
             sessions.touch(at, heard.sessionId(), heard.timeoutMillis());
         }
     }
 
     void timePassed(Now now) {
-        if (succession.isTold()) {
+        if (succession.isGoSent()) {
             return;
         }
         if (commitment.successor() != null) {

@@ -28,7 +28,7 @@ public final class LeaderHeartbeats {
     private final StepClock clock;
     private final DurabilityGate gate;
     private final LearnerLinks links;
-    private final DiskWatch disk;
+    private final DiskStallDetector disk;
     private final LeaderLease lease;
 
     private long number;
@@ -43,7 +43,7 @@ public final class LeaderHeartbeats {
             StepClock clock,
             DurabilityGate gate,
             LearnerLinks links,
-            DiskWatch disk,
+            DiskStallDetector disk,
             LeaderLease lease) {
         this.limits = limits;
         this.lateness = lateness;
@@ -73,7 +73,7 @@ public final class LeaderHeartbeats {
             gate.whenResponsive(this::send);
         }
         disk.timePassed(now);
-        lease.giveUpIfUnheard(now, isAwaitingDisk);
+        lease.stepDownIfExpired(now, isAwaitingDisk);
     }
 
     private boolean bypassesDisk(Now now) {
@@ -126,12 +126,12 @@ public final class LeaderHeartbeats {
      * interrupt their clients.
      */
     private void send(ActiveLearner learner, boolean mayElectAnother) {
-        int patienceMillis = mayElectAnother
-                ? Math.min(limits.syncMillis(), learner.heartbeats.patienceMillis() + lateness.allowanceMillis())
+        int timeoutMillis = mayElectAnother
+                ? Math.min(limits.syncMillis(), learner.heartbeats.timeoutMillis() + lateness.allowanceMillis())
                 : limits.syncMillis();
-        int leastMillis = mayElectAnother ? learner.heartbeats.leastPatienceMillis(patienceMillis) : patienceMillis;
+        int leastMillis = mayElectAnother ? learner.heartbeats.minTimeoutMillis(timeoutMillis) : timeoutMillis;
         learner.heartbeats.sent(number, clock.now().nanos(), leastMillis);
-        Heartbeat heartbeat = new Heartbeat(patienceMillis, leastMillis);
+        Heartbeat heartbeat = new Heartbeat(timeoutMillis, leastMillis);
         learner.link.send(PacketType.PING, Heartbeat.zxidOf(number), heartbeat.encode());
     }
 

@@ -109,9 +109,9 @@ final class LeaderLease {
 
     /**
      * Steps down if the lease has been expired for a while, measured from when this process noticed the expiration. While the leader waits
-     * for its own disk it sends no heartbeats, so only closed connections count as evidence ({@link DiskWatch}).
+     * for its own disk it sends no heartbeats, so only closed connections count as evidence ({@link DiskStallDetector}).
      */
-    void giveUpIfUnheard(Now now, boolean isAwaitingDisk) {
+    void stepDownIfExpired(Now now, boolean isAwaitingDisk) {
         if (!now.isAtOrAfter(endNanos)) {
             isExpired = false;
             return;
@@ -125,7 +125,7 @@ final class LeaderLease {
         HeartbeatConfig heartbeat = limits.heartbeat();
         long allowanceMillis = lateness.allowanceMillis();
         // Followers stay beyond the end of the lease as long as the leader's machine responds to their probes.
-        long mostMillis = Math.max(heartbeat.maxMillis() + allowanceMillis, usualPatienceMillis()) + allowanceMillis;
+        long mostMillis = Math.max(heartbeat.maxMillis() + allowanceMillis, typicalTimeoutMillis()) + allowanceMillis;
         boolean isQuorumThere = links.isQuorumConnected();
         if (!isQuorumThere && millis >= heartbeat.minMillis()) {
             exit.because("fewer than a quorum of servers are connected");
@@ -137,10 +137,10 @@ final class LeaderLease {
     }
 
     /** The longest timeout that any learner's typical latency calls for. A learner may be slow even if the leader is not. */
-    private int usualPatienceMillis() {
+    private int typicalTimeoutMillis() {
         int most = 0;
         for (ActiveLearner learner : links.active()) {
-            most = Math.max(most, learner.heartbeats.usualPatienceMillis());
+            most = Math.max(most, learner.heartbeats.typicalTimeoutMillis());
         }
         return most;
     }

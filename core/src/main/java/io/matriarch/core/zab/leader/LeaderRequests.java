@@ -14,7 +14,7 @@ import io.matriarch.wire.quorum.ForwardedRequest;
 import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
 import io.matriarch.wire.quorum.Revalidation;
-import io.matriarch.wire.quorum.RevalidationAnswer;
+import io.matriarch.wire.quorum.RevalidationResponse;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +29,7 @@ final class LeaderRequests implements Upstream {
     private final StepClock clock;
     private final SessionTracker sessions;
     private final Proposer proposer;
-    private final ConfirmedAnswers confirmed;
+    private final LeaderConfirmationQueue confirmed;
 
     LeaderRequests(
             ServerId self,
@@ -37,7 +37,7 @@ final class LeaderRequests implements Upstream {
             StepClock clock,
             SessionTracker sessions,
             Proposer proposer,
-            ConfirmedAnswers confirmed) {
+            LeaderConfirmationQueue confirmed) {
         this.self = self;
         this.clientService = clientService;
         this.clock = clock;
@@ -91,7 +91,7 @@ final class LeaderRequests implements Upstream {
     void revalidate(LearnerLink link, QuorumPacket packet) {
         Revalidation asked = Revalidation.decode(packet.data());
         revalidate(link, asked, link.sid, isValid -> {
-            Bytes answer = new RevalidationAnswer(asked.sessionId(), isValid).encode();
+            Bytes answer = new RevalidationResponse(asked.sessionId(), isValid).encode();
             link.send(PacketType.REVALIDATE, packet.zxid(), answer);
         });
     }
@@ -107,7 +107,7 @@ final class LeaderRequests implements Upstream {
     }
 
     private void sync(@Nullable LearnerLink link, Zxid after, Runnable answer) {
-        confirmed.ask(link, ConfirmedAnswers.Kind.SYNC, after, answer);
+        confirmed.ask(link, LeaderConfirmationQueue.Kind.SYNC, after, answer);
     }
 
     /**
@@ -123,9 +123,9 @@ final class LeaderRequests implements Upstream {
         Runnable take = () -> {
             resume(asked, through);
             Zxid lastWrite = sessions.lastWrite(asked.sessionId(), proposer.lastProposed());
-            confirmed.askProved(link, ConfirmedAnswers.Kind.REVALIDATION, lastWrite, last);
+            confirmed.askProved(link, LeaderConfirmationQueue.Kind.REVALIDATION, lastWrite, last);
         };
-        confirmed.ask(link, ConfirmedAnswers.Kind.REVALIDATION, Zxid.ZERO, () -> proposer.inTurn(link, take));
+        confirmed.ask(link, LeaderConfirmationQueue.Kind.REVALIDATION, Zxid.ZERO, () -> proposer.inTurn(link, take));
     }
 
     private boolean resume(Revalidation asked, ServerId through) {

@@ -7,7 +7,7 @@ import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.quorum.Membership;
-import io.matriarch.core.request.WritesOf34;
+import io.matriarch.core.request.LegacyWriteCompatibility;
 import io.matriarch.core.tree.FrozenTree;
 import io.matriarch.core.tree.HeapEstimate;
 import io.matriarch.core.zab.ObserverConfig;
@@ -71,7 +71,7 @@ final class LeaderSynchronization {
         Zxid upTo = upTo();
         SyncPlan plan = planFor(link, learner, upTo);
         boolean takesSnapshot = plan instanceof SyncPlan.Snap;
-        if (link.isObserver && isCrowded(takesSnapshot)) {
+        if (link.isObserver && isAtSyncLimit(takesSnapshot)) {
             links.drop(link, "too many learners are synchronizing; " + link.who() + " must retry");
             return;
         }
@@ -95,10 +95,10 @@ final class LeaderSynchronization {
      * Whether this is a ZooKeeper observer whose ACK of NEWLEADER counts because it is a voter in the pending configuration. It needs SNAP:
      * it fsyncs a snapshot before that ACK, but logs a DIFF only afterward.
      */
-    private boolean isCountedObserverOfApaches(LearnerLink link) {
+    private boolean isCountedZooKeeperObserver(LearnerLink link) {
         return !isEstablished
                 && link.isObserver
-                && !link.has(Capabilities.CUTS_PRECISELY)
+                && !link.has(Capabilities.TRUNCATES_EXACTLY)
                 && membership.active().isVoter(link.sid);
     }
 
@@ -107,17 +107,17 @@ final class LeaderSynchronization {
         SyncPlan usual = history.planFor(learner.logEnd(), upTo, canTruncate(link), epoch);
         boolean canFollow = !link.isOf34
                 || (usual instanceof SyncPlan.Diff diff
-                        && diff.entries().stream().allMatch(WritesOf34::hold));
-        return canFollow && !isCountedObserverOfApaches(link) ? usual : new SyncPlan.Snap();
+                        && diff.entries().stream().allMatch(LegacyWriteCompatibility::isSupported));
+        return canFollow && !isCountedZooKeeperObserver(link) ? usual : new SyncPlan.Snap();
     }
 
     /** ZAB-R12: a learner that cannot truncate its log exactly gets a snapshot instead. */
     private static boolean canTruncate(LearnerLink link) {
-        return link.has(Capabilities.CUTS_PRECISELY);
+        return link.has(Capabilities.TRUNCATES_EXACTLY);
     }
 
     /** ZAB-15: participants count toward the limit, but only observers are rejected. */
-    private boolean isCrowded(boolean takesSnapshot) {
+    private boolean isAtSyncLimit(boolean takesSnapshot) {
         long others = links.all().stream()
                 .filter(link -> link.state() instanceof LearnerState.Synchronizing sync
                         && !sync.isAcked
@@ -220,7 +220,7 @@ final class LeaderSynchronization {
     private Zxid label(LearnerLink link, Zxid snapshotZxid) {
         Zxid start = Zxid.of(epoch, 0);
         boolean isAllInTree = isEstablished || history.pending().isEmpty();
-        boolean takesLabel = isAllInTree || !link.has(Capabilities.CUTS_PRECISELY);
+        boolean takesLabel = isAllInTree || !link.has(Capabilities.TRUNCATES_EXACTLY);
         return takesLabel && start.isAfter(snapshotZxid) ? start : snapshotZxid;
     }
 

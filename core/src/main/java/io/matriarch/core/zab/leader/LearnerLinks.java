@@ -34,15 +34,15 @@ final class LearnerLinks {
     private final StepClock clock;
     private final PacketSender packets;
     private final EffectSink out;
-    private final Namesakes namesakes;
-    private Server server;
+    private final DuplicateLearners namesakes;
+    private Handler server;
     private final Map<LinkId, LearnerLink> links = new TreeMap<>((a, b) -> Long.compare(a.value(), b.value()));
     private List<ActiveLearner> active = List.of();
     private long nextPingNanos;
     private boolean hasMet34;
 
     /** Handles learners' packets. Implemented by the leader before establishment, by its broadcast, and by an observer master. */
-    interface Server {
+    interface Handler {
         /** Handles the first packet of a connection, which should be FOLLOWERINFO or OBSERVERINFO. */
         void greeted(LearnerLink link, QuorumPacket packet);
 
@@ -70,19 +70,19 @@ final class LearnerLinks {
             StepClock clock,
             PacketSender packets,
             EffectSink out,
-            Server server) {
+            Handler server) {
         this.membership = membership;
         this.limits = limits;
         this.clock = clock;
         this.packets = packets;
         this.out = out;
-        this.namesakes = new Namesakes(limits, this, clock.now());
+        this.namesakes = new DuplicateLearners(limits, this, clock.now());
         this.server = server;
         pingAfter(limits.tickMillis() / 2);
     }
 
     /** Replaces the packet handler. */
-    void serveBy(Server next) {
+    void serveBy(Handler next) {
         server = next;
     }
 

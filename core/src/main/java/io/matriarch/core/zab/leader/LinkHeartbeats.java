@@ -2,7 +2,7 @@ package io.matriarch.core.zab.leader;
 
 import io.matriarch.core.zab.HeartbeatConfig;
 import io.matriarch.core.zab.Limits;
-import io.matriarch.core.zab.role.UsualDelay;
+import io.matriarch.core.zab.role.TypicalDelay;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -25,7 +25,7 @@ public final class LinkHeartbeats {
 
     private final Limits limits;
     private final Deque<Beat> outstanding = new ArrayDeque<>();
-    private final UsualDelay usualDelay = new UsualDelay();
+    private final TypicalDelay usualDelay = new TypicalDelay();
     private long worstDelayNanos;
     private boolean isBound;
     private long boundNanos;
@@ -45,7 +45,7 @@ public final class LinkHeartbeats {
     }
 
     /** The learner's timeout, derived from the peak latency. It never exceeds {@code syncLimit}. */
-    int patienceMillis() {
+    int timeoutMillis() {
         long wanted = 2 * intervalMillis(limits) + MARGIN * worstDelayNanos / NANOS_PER_MILLI;
         HeartbeatConfig heartbeat = limits.heartbeat();
         long bounded = Math.max(heartbeat.minMillis(), Math.min(heartbeat.maxMillis(), wanted));
@@ -56,9 +56,9 @@ public final class LinkHeartbeats {
      * The time for which the learner stays even if the leader's machine does not respond to probes (ZAB-R29). The lease is based on this
      * value, so it must not be shorter than the typical heartbeat latency.
      */
-    int leastPatienceMillis(int patienceMillis) {
+    int minTimeoutMillis(int timeoutMillis) {
         long usualMillis = usualDelay.nanos() / NANOS_PER_MILLI;
-        return (int) Math.min(patienceMillis, Math.max(patienceMillis(), usualMillis + usualMillis / 2));
+        return (int) Math.min(timeoutMillis, Math.max(timeoutMillis(), usualMillis + usualMillis / 2));
     }
 
     /** The decaying peak round-trip time, including the learner's disk latency. */
@@ -67,7 +67,7 @@ public final class LinkHeartbeats {
     }
 
     /** The timeout that the typical latency calls for, ignoring the configured maximum. It never exceeds {@code syncLimit}. */
-    int usualPatienceMillis() {
+    int typicalTimeoutMillis() {
         return (int) Math.min(limits.syncMillis(), 2 * MARGIN * usualDelay.nanos() / NANOS_PER_MILLI);
     }
 
@@ -83,12 +83,12 @@ public final class LinkHeartbeats {
     }
 
     /** Records a sent heartbeat. It might arrive immediately and be the last, so a shorter timeout takes effect now. */
-    void sent(long number, long nowNanos, int patienceMillis) {
+    void sent(long number, long nowNanos, int timeoutMillis) {
         if (outstanding.size() == MAX_OUTSTANDING) {
             outstanding.clear();
             isBound = false;
         }
-        Beat beat = new Beat(number, nowNanos, boundAfter(nowNanos, patienceMillis));
+        Beat beat = new Beat(number, nowNanos, boundAfter(nowNanos, timeoutMillis));
         outstanding.addLast(beat);
         if (isBound && beat.boundNanos - boundNanos < 0) {
             boundNanos = beat.boundNanos;
@@ -126,7 +126,7 @@ public final class LinkHeartbeats {
         return boundNanos;
     }
 
-    private static long boundAfter(long sentNanos, int patienceMillis) {
-        return sentNanos + (patienceMillis - patienceMillis / 4) * NANOS_PER_MILLI;
+    private static long boundAfter(long sentNanos, int timeoutMillis) {
+        return sentNanos + (timeoutMillis - timeoutMillis / 4) * NANOS_PER_MILLI;
     }
 }

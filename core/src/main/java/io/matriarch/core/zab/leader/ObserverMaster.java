@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * <p>An observer master decides nothing. Observers count toward no quorum, and receive only what the leader has committed. The observer
  * master exists from the follower's UPTODATE until the follower leaves its leader, which closes all observer connections.
  */
-public final class ObserverMaster implements LinkOwner, LearnerLinks.Server {
+public final class ObserverMaster implements LinkOwner, LearnerLinks.Handler {
     private final ZabContext zab;
     private final ServerId leader;
     private final long epoch;
@@ -219,7 +219,7 @@ public final class ObserverMaster implements LinkOwner, LearnerLinks.Server {
             return; // the observer also receives the closeSession and closes the client's connection
         }
         if (request.opcode() == OpCode.CREATE_SESSION) {
-            routes.lead(request.sessionId(), link);
+            routes.setOwner(request.sessionId(), link);
         } else if (!routes.mayPass(request.sessionId(), link)) {
             // The leader sees one connection for all observers here, so it cannot reject this stale request
             // (CLIENT-3.2). Dropping the request alone would leave its client waiting forever. This is rare: the client
@@ -254,7 +254,7 @@ public final class ObserverMaster implements LinkOwner, LearnerLinks.Server {
         if (hasRoomFor(link)) {
             // Switch the route now. The leader attributes all later requests on this connection to the session's new
             // owner.
-            routes.lead(question.sessionId(), link);
+            routes.setOwner(question.sessionId(), link);
             zab.clientService().moved(question.sessionId());
             forwarding.relayRevalidation(question, packet, answer -> answer(link, answer));
         }
@@ -262,12 +262,14 @@ public final class ObserverMaster implements LinkOwner, LearnerLinks.Server {
 
     /** Records that a session, which may have been on an observer, has moved to this server. */
     public void revalidatedHere(long sessionId) {
-        routes.lead(sessionId, null);
+        routes.setOwner(sessionId, null);
     }
 
     private boolean hasRoomFor(LearnerLink link) {
         if (forwarding.isFull()) {
-            links.drop(link, "more than " + Forwarding.MAX_QUESTIONS + " observer requests are waiting for the leader");
+            links.drop(
+                    link,
+                    "more than " + Forwarding.MAX_PENDING_REQUESTS + " observer requests are waiting for the leader");
             return false;
         }
         return true;

@@ -1,8 +1,8 @@
 package io.matriarch.core.zab.leader;
 
+import io.matriarch.core.request.LegacyWriteCompatibility;
 import io.matriarch.core.request.TxnPreparation;
 import io.matriarch.core.request.WriteRequest;
-import io.matriarch.core.request.WritesOf34;
 import io.matriarch.core.zab.ReplicationConfig;
 import io.matriarch.core.zab.log.History;
 import io.matriarch.core.zab.log.Proposal;
@@ -27,7 +27,7 @@ final class Proposer {
     private final History history;
     private final StepClock clock;
     private final LeaderSessions sessions;
-    private final Commitment commitment;
+    private final CommitTracker commitment;
     private final LearnerLinks links;
     private final RoleExit exit;
 
@@ -44,7 +44,7 @@ final class Proposer {
             History history,
             StepClock clock,
             LeaderSessions sessions,
-            Commitment commitment,
+            CommitTracker commitment,
             LearnerLinks links,
             RoleExit exit,
             Zxid start) {
@@ -118,10 +118,10 @@ final class Proposer {
             int refusal = sessions.admit(request, origin, isLocalHere);
             if (!links.hasMet34()) {
                 proposeOrRefuse(request, refusal, origin);
-            } else if (refusal == ErrorCode.OK && WritesOf34.lack(request)) {
+            } else if (refusal == ErrorCode.OK && LegacyWriteCompatibility.isUnsupported(request)) {
                 proposeOrRefuse(request, ErrorCode.UNIMPLEMENTED, origin);
             } else {
-                proposeOrRefuse(WritesOf34.translated(request), refusal, origin);
+                proposeOrRefuse(LegacyWriteCompatibility.translated(request), refusal, origin);
             }
         });
     }

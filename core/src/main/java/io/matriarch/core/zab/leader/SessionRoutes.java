@@ -18,7 +18,7 @@ public final class SessionRoutes {
     public static final int MAX_UNKNOWN = 10_000;
 
     private final History history;
-    private final LongTable<Way> ways = new LongTable<>();
+    private final LongTable<SessionRoute> ways = new LongTable<>();
 
     /**
      * The route of a session.
@@ -26,9 +26,9 @@ public final class SessionRoutes {
      * @param link the owning observer; null for this server's own clients
      * @param hasEnded whether the session is closed; this is permanent, because session ids are never reused
      */
-    private record Way(@Nullable LearnerLink link, boolean hasEnded) {
-        static final Way OWN = new Way(null, false);
-        static final Way ENDED = new Way(null, true);
+    private record SessionRoute(@Nullable LearnerLink link, boolean hasEnded) {
+        static final SessionRoute OWN = new SessionRoute(null, false);
+        static final SessionRoute ENDED = new SessionRoute(null, true);
     }
 
     public SessionRoutes(History history) {
@@ -36,14 +36,14 @@ public final class SessionRoutes {
     }
 
     /** Makes {@code link} the session's owner, or this server if it is null. */
-    public void lead(long sessionId, @Nullable LearnerLink link) {
+    public void setOwner(long sessionId, @Nullable LearnerLink link) {
         if (!hasEnded(sessionId)) {
-            put(sessionId, link == null ? Way.OWN : new Way(link, false));
+            put(sessionId, link == null ? SessionRoute.OWN : new SessionRoute(link, false));
         }
     }
 
-    private void put(long sessionId, Way way) {
-        ways.keep(sessionId, way);
+    private void put(long sessionId, SessionRoute way) {
+        ways.putLong(sessionId, way);
         int mostWays = MAX_UNKNOWN + history.tree().sessionCount();
         if (ways.size() > mostWays) {
             for (Long oldest : List.copyOf(ways.keySet())) {
@@ -59,9 +59,9 @@ public final class SessionRoutes {
 
     /** Whether {@code link} owns the session. As on a leader, the first request of an unowned session sets the owner. */
     boolean mayPass(long sessionId, LearnerLink link) {
-        Way way = ways.get(sessionId);
+        SessionRoute way = ways.get(sessionId);
         if (way == null) {
-            lead(sessionId, link);
+            setOwner(sessionId, link);
             return true;
         }
         return way.link == link;
@@ -70,17 +70,17 @@ public final class SessionRoutes {
     /** Marks the session as closed. */
     public void end(long sessionId) {
         ways.remove(sessionId); // reinsert it as the newest entry, which is evicted last
-        put(sessionId, Way.ENDED);
+        put(sessionId, SessionRoute.ENDED);
     }
 
     public boolean hasEnded(long sessionId) {
-        Way way = ways.get(sessionId);
+        SessionRoute way = ways.get(sessionId);
         return way != null && way.hasEnded;
     }
 
     /** Forgets the sessions of a closed connection. Each is assigned to the next connection that uses it. */
     void forget(LearnerLink link) {
-        for (Map.Entry<Long, Way> each : List.copyOf(ways.entrySet())) {
+        for (Map.Entry<Long, SessionRoute> each : List.copyOf(ways.entrySet())) {
             if (each.getValue().link == link) {
                 ways.remove(each.getKey());
             }

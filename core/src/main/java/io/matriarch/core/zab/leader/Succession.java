@@ -18,7 +18,7 @@ final class Succession {
     private final ZabContext zab;
     private final LearnerLinks links;
     private final Proposer proposer;
-    private final Commitment commitment;
+    private final CommitTracker commitment;
     private final RoleExit exit;
     private final Successors successors;
     private final PreferredLeader preferred;
@@ -27,7 +27,7 @@ final class Succession {
     /** The deadline for stepping down after a reconfiguration has designated another leader. */
     private long leaveNanos = Long.MAX_VALUE;
 
-    Succession(ZabContext zab, LearnerLinks links, Proposer proposer, Commitment commitment, RoleExit exit) {
+    Succession(ZabContext zab, LearnerLinks links, Proposer proposer, CommitTracker commitment, RoleExit exit) {
         this.zab = zab;
         this.links = links;
         this.proposer = proposer;
@@ -38,14 +38,14 @@ final class Succession {
     }
 
     /** Starts a leadership transfer. If that is not possible, the requester is notified immediately. */
-    void transfer(HandOver.Wish wish) {
+    void transfer(HandOver.TransferRequest request) {
         String refusal = proposer.isHolding() || handOver != null || commitment.successor() != null
                 ? "a leadership transfer is already in progress"
-                : successors.refusal(wish.server(), wish.isLeaving());
+                : successors.refusal(request.server(), request.isLeaving());
         if (refusal != null) {
-            wish.requester().answered(false, refusal);
+            request.requester().answered(false, refusal);
         } else {
-            handOver = new HandOver(zab, successors, proposer, exit, wish);
+            handOver = new HandOver(zab, successors, proposer, exit, request);
         }
     }
 
@@ -57,7 +57,7 @@ final class Succession {
             prepared(link.sid, server);
             return;
         }
-        transfer(new HandOver.Wish(server, false, (isDone, text) -> {
+        transfer(new HandOver.TransferRequest(server, false, (isDone, text) -> {
             LeadTransfer answer = LeadTransfer.answer(server, isDone, text);
             link.send(PacketType.TRANSFER, packet.zxid(), answer.encode());
         }));
@@ -66,7 +66,7 @@ final class Succession {
     void preferAnother(Now now) {
         ServerId server = preferred.due(now);
         if (server != null && !proposer.isHolding() && handOver == null) {
-            transfer(new HandOver.Wish(server, false, (isDone, text) -> {
+            transfer(new HandOver.TransferRequest(server, false, (isDone, text) -> {
                 if (!isDone) {
                     preferred.pause(zab.now());
                 }
@@ -100,8 +100,8 @@ final class Succession {
     }
 
     /** Whether "go" has been sent, so that this server no longer acts as the leader. */
-    boolean isTold() {
-        return handOver != null && handOver.isTold();
+    boolean isGoSent() {
+        return handOver != null && handOver.isGoSent();
     }
 
     /**
@@ -131,6 +131,6 @@ final class Succession {
         if (handOver == null) {
             return own;
         }
-        return handOver.isTold() ? handOver.deadlineNanos() : Math.min(handOver.deadlineNanos(), own);
+        return handOver.isGoSent() ? handOver.deadlineNanos() : Math.min(handOver.deadlineNanos(), own);
     }
 }

@@ -79,7 +79,7 @@ record Successors(Membership membership, LearnerLinks links) {
     }
 
     /** Sends the packet to {@code first} before the {@code others}, so that its quorum port is open when they connect. */
-    void tell(ServerId first, LeadTransfer packet, Predicate<ActiveLearner> others) {
+    void sendToAll(ServerId first, LeadTransfer packet, Predicate<ActiveLearner> others) {
         links.active().stream().filter(to -> to.link.isOf(first)).forEach(to -> send(to, packet));
         links.active().stream()
                 .filter(to -> !to.link.isOf(first) && others.test(to))

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A learner does not blame the leader for its own stalls. After a process pause, it first checks for heartbeats that arrived meanwhile.
  * While its own disk is stalled, it keeps waiting, up to {@code syncLimit}. Waiting longer is always safe.
  *
- * <p>Under CPU starvation the timeout is long. The learner then probes the leader's machine ({@link LeaderMachine}), starting when the
+ * <p>Under CPU starvation the timeout is long. The learner then probes the leader's machine ({@link LeaderHostProbe}), starting when the
  * leader's lease no longer depends on this learner.
  */
 public final class LeaderTimeout {
@@ -32,25 +32,25 @@ public final class LeaderTimeout {
     private final StepClock clock;
     private final DurabilityGate gate;
     private final TimerLateness lateness;
-    private final PingEchoes echoes;
-    private final LeaderMachine machine;
+    private final PingResponder echoes;
+    private final LeaderHostProbe machine;
 
     private long heard;
     private long heardNanos;
-    private int patienceMillis;
+    private int timeoutMillis;
     private long deadlineNanos = Long.MAX_VALUE;
     private boolean isJudging;
     private boolean hasLookedAgain;
     private boolean isEchoHeld;
     private long newestZxid;
 
-    LeaderTimeout(ZabContext zab, LinkId link, PingEchoes echoes) {
+    LeaderTimeout(ZabContext zab, LinkId link, PingResponder echoes) {
         this.limits = zab.limits();
         this.clock = zab.clock();
         this.gate = zab.gate();
         this.lateness = zab.lateness();
         this.echoes = echoes;
-        this.machine = new LeaderMachine(link, lateness, zab.out());
+        this.machine = new LeaderHostProbe(link, lateness, zab.out());
         lateness.begin();
     }
 
@@ -59,9 +59,9 @@ public final class LeaderTimeout {
         heard++;
         heardNanos = clock.now().nanos();
         Heartbeat heartbeat = Heartbeat.decode(ping.data());
-        patienceMillis = heartbeat.patienceMillis();
+        timeoutMillis = heartbeat.silenceLimitMillis();
         deadlineNanos = boundNanos();
-        machine.askFrom(clock.now().plusMillis(heartbeat.leastMillis()));
+        machine.askFrom(clock.now().plusMillis(heartbeat.minTimeoutMillis()));
         hasLookedAgain = false;
         newestZxid = ping.zxid();
         if (!isEchoHeld) {
@@ -78,7 +78,7 @@ public final class LeaderTimeout {
     private int boundMillis() {
         int allowanceMillis = lateness.allowanceMillis();
         int ownMillis = allowanceMillis == 0 ? 0 : limits.heartbeat().maxMillis() + allowanceMillis;
-        return Math.max(patienceMillis, ownMillis);
+        return Math.max(timeoutMillis, ownMillis);
     }
 
     private void echo() {
@@ -99,7 +99,7 @@ public final class LeaderTimeout {
             deadlineNanos = boundNanos();
         }
         if (machine.isGone(now)) {
-            judge("and its host does not respond", exit);
+            suspectLeader("and its host does not respond", exit);
         }
     }
 
@@ -108,21 +108,21 @@ public final class LeaderTimeout {
         if (wasAway && !hasLookedAgain) {
             hasLookedAgain = true;
             machine.askFrom(Long.MAX_VALUE);
-            deadlineNanos = now.plusMillis(Math.max(1, patienceMillis / HeartbeatConfig.BEATS));
+            deadlineNanos = now.plusMillis(Math.max(1, timeoutMillis / HeartbeatConfig.BEATS));
             return;
         }
-        judge("exceeding the timeout of " + boundMillis() + " ms", exit);
+        suspectLeader("exceeding the timeout of " + boundMillis() + " ms", exit);
     }
 
     /** Handles a probe response. {@code isRefused} means that the machine is up but the leader's process is not listening. */
     void machineAnswered(boolean isRefused, RoleExit exit) {
         if (machine.isAnswer(clock.now()) && isRefused && !isJudging) {
-            judge("and no process listens on its quorum port", exit);
+            suspectLeader("and no process listens on its quorum port", exit);
         }
     }
 
     /** Leaves the leader once this server's pending writes are durable, unless a heartbeat arrives first. */
-    private void judge(String why, RoleExit exit) {
+    private void suspectLeader(String why, RoleExit exit) {
         isJudging = true;
         long heardBefore = heard;
         gate.whenStored(() -> {

@@ -60,7 +60,7 @@ public final class Learner implements ZabRole {
     private long heldBytes;
     private long lastHeardNanos;
 
-    private final PingEchoes echoes;
+    private final PingResponder echoes;
     private final LeaderTimeout watch;
     private final TransferForwarding transfers;
 
@@ -84,7 +84,7 @@ public final class Learner implements ZabRole {
         this.synchronization = new LearnerSynchronization(zab, link, end, exit);
         this.lastHeardNanos = zab.now().nanos();
         this.transfers = new TransferForwarding(zab, link);
-        this.echoes = new PingEchoes(zab.limits(), zab.clock(), zab.history(), zab.packets(), link, this::touches);
+        this.echoes = new PingResponder(zab.limits(), zab.clock(), zab.history(), zab.packets(), link, this::touches);
         this.watch = new LeaderTimeout(zab, link, echoes);
     }
 
@@ -160,7 +160,7 @@ public final class Learner implements ZabRole {
     public void transfer(@Nullable ServerId server, boolean isLeaving, TransferRequester requester) {
         if (server == null) {
             requester.answered(false, "this server is not the leader");
-        } else if (isServing() && synchronization.isKnownThere(Capabilities.TRANSFERS) && !exit.isDue()) {
+        } else if (isServing() && synchronization.leaderSupports(Capabilities.TRANSFERS) && !exit.isDue()) {
             transfers.ask(server, requester);
         } else {
             requester.answered(
@@ -279,7 +279,7 @@ public final class Learner implements ZabRole {
         } else {
             synchronization.received(packet);
             if (synchronization.isDone()) {
-                forwarding.otherEndKnows(synchronization.leaderKnows());
+                forwarding.setPeerCapabilities(synchronization.leaderCapabilities());
                 if (synchronization.isLeaderOf34()) {
                     forwarding.leaderIsOf34();
                 }
@@ -320,12 +320,12 @@ public final class Learner implements ZabRole {
     }
 
     private List<SessionTouch> touches() {
-        List<SessionTouch> ours = clientService.touches();
+        List<SessionTouch> active = clientService.touches();
         ObserverMaster observers = observers();
         if (observers != null) {
-            ours.addAll(observers.touches());
+            active.addAll(observers.touches());
         }
-        return ours;
+        return active;
     }
 
     /** Handles log entries that were read for an observer's synchronization. */

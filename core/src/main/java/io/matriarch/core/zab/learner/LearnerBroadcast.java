@@ -73,9 +73,9 @@ final class LearnerBroadcast {
         this.method = synchronization.method();
         this.epoch = synchronization.epoch();
         this.retained = synchronization.retained();
-        this.acks = new ProposalAcks(packets, link, synchronization.isKnownThere(Capabilities.CUMULATIVE));
+        this.acks = new ProposalAcks(packets, link, synchronization.leaderSupports(Capabilities.CUMULATIVE));
         this.rollOver =
-                synchronization.isKnownThere(Capabilities.ROLLS_OVER) ? new LearnerRollOver(zab, link, epoch) : null;
+                synchronization.leaderSupports(Capabilities.ROLLS_OVER) ? new LearnerRollOver(zab, link, epoch) : null;
     }
     /** Applies what was received during synchronization. Later packets go to {@link #received}. */
     void start(LearnerSynchronization synchronization) {
@@ -115,7 +115,7 @@ final class LearnerBroadcast {
     }
 
     /** Restarts the observer master after a rollover. Its observers are in the previous epoch and must reconnect. */
-    private void serveObserversAnew() {
+    private void restartObserverMaster() {
         if (observers != null) {
             observers.leave("this server follows its leader into epoch " + epoch);
             observers = new ObserverMaster(zab, leader, epoch, forwarding);
@@ -143,7 +143,7 @@ final class LearnerBroadcast {
         if (way != null && way.received(packet, exit)) {
             if (epoch != way.epoch()) {
                 epoch = way.epoch();
-                serveObserversAnew();
+                restartObserverMaster();
             }
         } else if (membership.isObserver()) {
             observe(packet);

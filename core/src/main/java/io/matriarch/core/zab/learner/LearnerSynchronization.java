@@ -57,7 +57,7 @@ final class LearnerSynchronization {
     private Phase phase = Phase.DISCOVERY;
     private long epoch;
     /** The capabilities from LEADERINFO; 0 for a ZooKeeper leader. */
-    private int leaderKnows;
+    private int leaderCapabilities;
 
     private boolean isLeaderOf34;
     private EnsembleId leaderEnsemble = EnsembleId.NONE;
@@ -93,12 +93,12 @@ final class LearnerSynchronization {
     }
 
     /** Whether the leader supports {@code capability}. */
-    boolean isKnownThere(int capability) {
-        return (leaderKnows & capability) != 0;
+    boolean leaderSupports(int capability) {
+        return (leaderCapabilities & capability) != 0;
     }
 
-    int leaderKnows() {
-        return leaderKnows;
+    int leaderCapabilities() {
+        return leaderCapabilities;
     }
 
     /** Whether the leader runs ZooKeeper 3.4, which sends no configuration with NEWLEADER. */
@@ -179,10 +179,10 @@ final class LearnerSynchronization {
         }
         epoch = new Zxid(packet.zxid()).epoch();
         LeaderInfo info = LeaderInfo.decode(packet.data());
-        leaderKnows = info.capabilities();
+        leaderCapabilities = info.capabilities();
         leaderEnsemble = info.ensemble();
         isBlank = history.isBlank();
-        buffer = new SynchronizationBuffer(zab, isKnownThere(Capabilities.CUTS_PRECISELY));
+        buffer = new SynchronizationBuffer(zab, leaderSupports(Capabilities.TRUNCATES_EXACTLY));
         if (!isBlank && leaderEnsemble.conflictsWith(history.identity().id())) {
             exit.because(end + " belongs to another ensemble, " + leaderEnsemble);
             return;
@@ -191,7 +191,7 @@ final class LearnerSynchronization {
             exit.because(end + " offers epoch " + epoch + ", but acceptedEpoch is " + epochs.accepted());
             return;
         }
-        if (isKnownThere(Capabilities.LIMITS_TREE)) {
+        if (leaderSupports(Capabilities.LIMITS_TREE)) {
             packets.send(
                     link, new TreeLimit(zab.self(), history.memory().budget().treeLimitBytes()).packet());
         }
@@ -235,7 +235,7 @@ final class LearnerSynchronization {
                     "NEWLEADER " + new Zxid(packet.zxid()) + " before the history of epoch " + epoch);
         }
         Bytes configuration = packet.data();
-        isLeaderOf34 = configuration == null && leaderKnows == 0;
+        isLeaderOf34 = configuration == null && leaderCapabilities == 0;
         if (configurations.mayChange() && configuration != null && configuration.length() > 1) {
             offered = Configurations.parse(configuration);
         }

@@ -34,7 +34,7 @@ public final class RetainedLog {
         Zxid cut = buffer.truncateTo();
         Zxid end = zab.history().lastLogged();
         boolean isOfThisEpoch = cut != null && end.isAfter(cut) && end.epoch() == epoch;
-        if (!isOfThisEpoch || buffer.isLeaderOurs() || zab.isObserver() || !isProposedAgain(buffer, end)) {
+        if (!isOfThisEpoch || buffer.isLeaderMatriarch() || zab.isObserver() || !isProposedAgain(buffer, end)) {
             return null;
         }
         return new RetainedLog(zab.history(), cut);

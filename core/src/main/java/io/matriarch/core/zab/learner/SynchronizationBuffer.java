@@ -24,7 +24,7 @@ final class SynchronizationBuffer {
     private final History history;
     private final EffectSink out;
     private final StepClock clock;
-    private final boolean isLeaderOurs;
+    private final boolean isLeaderMatriarch;
     private final Deque<Proposal> proposals = new ArrayDeque<>();
     private Zxid committed = Zxid.NONE;
     private Zxid last;
@@ -40,7 +40,7 @@ final class SynchronizationBuffer {
         this.history = zab.history();
         this.out = zab.out();
         this.clock = zab.clock();
-        this.isLeaderOurs = isLeaderOurs;
+        this.isLeaderMatriarch = isLeaderOurs;
         this.last = zab.history().lastLogged();
     }
 
@@ -83,7 +83,8 @@ final class SynchronizationBuffer {
             loader = null;
             // The end marker has a digest on disk but not on the wire (ZAB-9). Omit it for a fuzzy snapshot, which may
             // contain later transactions: its digest would describe a state that no server ever had.
-            stored = isLeaderOurs ? new SnapshotPiece.End(snapshotZxid, complete.digest()) : SnapshotPiece.End.BARE;
+            stored =
+                    isLeaderMatriarch ? new SnapshotPiece.End(snapshotZxid, complete.digest()) : SnapshotPiece.End.BARE;
         }
         out.emit(new Effect.WriteSnapshot(snapshotId, snapshotZxid, stored));
     }
@@ -132,7 +133,7 @@ final class SynchronizationBuffer {
     /** Replaces this server's history with the snapshot, if one was received. */
     void installSnapshot() {
         if (tree != null && snapshotZxid != null) {
-            boolean hasFollowers = committed.isAfter(snapshotZxid) && !isLeaderOurs;
+            boolean hasFollowers = committed.isAfter(snapshotZxid) && !isLeaderMatriarch;
             tree.exactFrom(hasFollowers ? committed : snapshotZxid);
             history.replace(clock.now(), tree, snapshotId, snapshotZxid);
             history.showConfig(clock.now()); // the snapshot contains the leader's /zookeeper/config (ZAB-D22)
@@ -151,8 +152,8 @@ final class SynchronizationBuffer {
     }
 
     /** Whether the leader runs Matriarch, which discards the ACKs of closed connections and sends exact snapshots (ZAB-R8). */
-    boolean isLeaderOurs() {
-        return isLeaderOurs;
+    boolean isLeaderMatriarch() {
+        return isLeaderMatriarch;
     }
 
     /** The zxid of the last proposal received, or of the base if there is none. */

@@ -48,7 +48,7 @@ final class TransferForwarding {
         switch (word.kind()) {
             case GO -> {
                 if (zab.membership().isVoter()) {
-                    zab.epochs().keepFor(word.server());
+                    zab.epochs().reserveFor(word.server());
                 }
                 exit.handOver(word.server(), "the leader hands over to server " + word.server());
             }

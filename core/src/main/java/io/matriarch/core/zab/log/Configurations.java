@@ -81,8 +81,8 @@ public final class Configurations {
 
     /** Replaces wildcards with known addresses. Deviation: ZooKeeper adopts another server's wildcard and then connects to itself. */
     private Configuration callable(Configuration told) {
-        Configuration named = told.callableAs(membership.committed());
-        return ownName == null ? named : named.callableAs(ownName);
+        Configuration named = told.withoutWildcards(membership.committed());
+        return ownName == null ? named : named.withoutWildcards(ownName);
     }
 
     /** Sets the last seen configuration. An older one than before discards the pending reconfiguration. Null is ignored. */

@@ -21,7 +21,7 @@ public final class Epochs {
     private long current;
     private long storedCurrent;
     /** The leader for which {@link #accepted} is reserved; null if that epoch has been promised. */
-    private @Nullable ServerId keptFor;
+    private @Nullable ServerId reservedFor;
 
     public Epochs(DurabilityGate gate, long accepted, long current) {
         this.gate = gate;
@@ -48,10 +48,10 @@ public final class Epochs {
      * reservation is not a promise. It ends with the next promise to any leader, or with a restart. The epoch then counts as promised, and
      * the next leader must choose a higher one.
      */
-    public void keepFor(ServerId leader) {
+    public void reserveFor(ServerId leader) {
         if (accepted < LAST - 1) {
             accept(accepted + 1);
-            keptFor = leader;
+            reservedFor = leader;
         }
     }
 
@@ -59,14 +59,14 @@ public final class Epochs {
      * The highest epoch for which {@code leader} must not count this server: one that is already promised, or reserved for another leader.
      */
     public long promisedBefore(ServerId leader) {
-        return leader.equals(keptFor) ? accepted - 1 : accepted;
+        return leader.equals(reservedFor) ? accepted - 1 : accepted;
     }
 
     public void accept(long epoch) {
         if (epoch < accepted) {
             throw new IllegalStateException("acceptedEpoch would decrease from " + accepted + " to " + epoch);
         }
-        keptFor = null;
+        reservedFor = null;
         if (epoch > accepted) {
             accepted = epoch;
             gate.storeAcceptedEpoch(epoch);

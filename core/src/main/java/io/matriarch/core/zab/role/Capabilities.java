@@ -6,7 +6,7 @@ import io.matriarch.core.zab.Standing;
 /** The capability bits for Matriarch's protocol extensions, which leaders and learners exchange in discovery (ZAB-7.1). */
 public final class Capabilities {
     /** Truncates the log exactly at the zxid of TRUNC, and discards newer snapshots (ZAB-R12). */
-    public static final int CUTS_PRECISELY = 1;
+    public static final int TRUNCATES_EXACTLY = 1;
 
     /** One ACK or COMMIT covers all earlier proposals on the connection (ZAB-R20). Used only if both ends support it. */
     public static final int CUMULATIVE = 2;
@@ -31,7 +31,7 @@ public final class Capabilities {
 
     /** The capabilities of every Matriarch server. {@link #of} adds those that depend on the configuration. */
     public static final int OUR_CAPABILITIES =
-            CUTS_PRECISELY | CUMULATIVE | ROLLS_OVER | TRANSFERS | PREPARES | IDENTIFIES;
+            TRUNCATES_EXACTLY | CUMULATIVE | ROLLS_OVER | TRANSFERS | PREPARES | IDENTIFIES;
 
     /** The mask of the capability bits. The higher bits encode the leadership preference. */
     public static final int FLAGS = 0xFFFF;

@@ -38,7 +38,7 @@ public final class ConfigurationActivation {
         }
         out.trace(
                 new TraceEvent.ConfigurationAgreed(now.version(), now.members().size()));
-        if (now.isSameBut(before)) {
+        if (now.equalsIgnoringVersion(before)) {
             return;
         }
         ServerId next = designated != null ? designated : before.keepsAsVoter(leader, now) ? leader : null;

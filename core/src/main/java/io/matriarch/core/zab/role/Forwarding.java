@@ -2,9 +2,9 @@ package io.matriarch.core.zab.role;
 
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.request.ClientService;
+import io.matriarch.core.request.LegacyWriteCompatibility;
 import io.matriarch.core.request.Upstream;
 import io.matriarch.core.request.WriteRequest;
-import io.matriarch.core.request.WritesOf34;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.ServerId;
@@ -13,7 +13,7 @@ import io.matriarch.wire.quorum.ForwardedRequest;
 import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
 import io.matriarch.wire.quorum.Revalidation;
-import io.matriarch.wire.quorum.RevalidationAnswer;
+import io.matriarch.wire.quorum.RevalidationResponse;
 import io.matriarch.wire.quorum.TreeLimit;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Forwarding implements Upstream {
     /** The limit on unanswered syncs and revalidations when observers add more. A leader answers them in one round trip. */
-    public static final int MAX_QUESTIONS = 10_000;
+    public static final int MAX_PENDING_REQUESTS = 10_000;
 
     private final StepClock clock;
     private final ClientService clientService;
@@ -43,7 +43,7 @@ public final class Forwarding implements Upstream {
     private final Deque<Revalidating> revalidations = new ArrayDeque<>();
 
     private LongConsumer revalidatedHere = sessionId -> {};
-    private boolean isLeaderOurs;
+    private boolean isLeaderMatriarch;
     private boolean isLeaderOf34;
     private boolean takesTreeLimits;
 
@@ -71,7 +71,7 @@ public final class Forwarding implements Upstream {
 
     @Override
     public void submit(WriteRequest request) {
-        WriteRequest passed = isLeaderOf34 ? WritesOf34.translated(request) : request;
+        WriteRequest passed = isLeaderOf34 ? LegacyWriteCompatibility.translated(request) : request;
         forward(passed.sessionId(), passed.cxid(), passed.opcode(), passed.body(), passed.identities());
     }
 
@@ -92,19 +92,19 @@ public final class Forwarding implements Upstream {
         Revalidation question = new Revalidation(sessionId, timeoutMillis);
         QuorumPacket packet = new QuorumPacket(PacketType.REVALIDATE, -1, question.encode(), null);
         relayRevalidation(question, packet, answer -> {
-            boolean isValid = RevalidationAnswer.decode(answer.data()).valid();
+            boolean isValid = RevalidationResponse.decode(answer.data()).valid();
             clientService.revalidated(clock.now(), sessionId, isValid);
         });
     }
 
     @Override
     public boolean revalidatesBehindWrites() {
-        return isLeaderOurs && decider != null;
+        return isLeaderMatriarch && decider != null;
     }
 
     /** Records the capabilities of the server at the other end. */
-    public void otherEndKnows(int capabilities) {
-        isLeaderOurs = (capabilities & Capabilities.CUMULATIVE) != 0;
+    public void setPeerCapabilities(int capabilities) {
+        isLeaderMatriarch = (capabilities & Capabilities.CUMULATIVE) != 0;
         takesTreeLimits = (capabilities & Capabilities.LIMITS_TREE) != 0;
     }
 
@@ -129,7 +129,7 @@ public final class Forwarding implements Upstream {
 
     /** Whether the limit on unanswered requests has been reached. */
     public boolean isFull() {
-        return syncs.size() + revalidations.size() >= MAX_QUESTIONS;
+        return syncs.size() + revalidations.size() >= MAX_PENDING_REQUESTS;
     }
 
     /** Forwards an observer's write unchanged. Its result arrives as a transaction. */
@@ -168,7 +168,7 @@ public final class Forwarding implements Upstream {
 
     /** Handles the response to the oldest revalidation of its session. An unsolicited response is ignored. */
     public void revalidated(QuorumPacket answer) {
-        long sessionId = RevalidationAnswer.decode(answer.data()).sessionId();
+        long sessionId = RevalidationResponse.decode(answer.data()).sessionId();
         for (Iterator<Revalidating> oldestFirst = revalidations.iterator(); oldestFirst.hasNext(); ) {
             Revalidating asked = oldestFirst.next();
             if (asked.sessionId == sessionId) {

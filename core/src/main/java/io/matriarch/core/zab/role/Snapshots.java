@@ -15,7 +15,7 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes periodic snapshots of the committed tree, in chunks, while the server keeps serving. {@link SnapshotPace} sets the schedule
+ * Writes periodic snapshots of the committed tree, in chunks, while the server keeps serving. {@link SnapshotSchedule} sets the schedule
  * (DISK-4).
  */
 public final class Snapshots {
@@ -24,7 +24,7 @@ public final class Snapshots {
     private final EffectSink out;
     private final Membership membership;
     private final ObserverConfig observers;
-    private final SnapshotPace pace;
+    private final SnapshotSchedule pace;
     private @Nullable Running running;
     /** Whether a snapshot was requested and has not started yet. One that was already running does not satisfy the request. */
     private boolean isWanted;
@@ -53,7 +53,7 @@ public final class Snapshots {
         this.out = zab.out();
         this.membership = zab.membership();
         this.observers = zab.observers();
-        this.pace = new SnapshotPace(snapCount, snapSizeBytes, random);
+        this.pace = new SnapshotSchedule(snapCount, snapSizeBytes, random);
     }
 
     /** Starts a snapshot if one is due. Called at the end of each step while the server is serving. */

@@ -7,7 +7,7 @@ import io.matriarch.core.zab.Limits;
  * Measures how late this server's timers fire, as an indicator of CPU starvation. On an overloaded machine, a live leader is as silent as a
  * stopped one.
  *
- * <p>A timer fires 20 times per second. If it is typically late ({@link UsualDelay}), threads are waiting for a CPU, and every heartbeat is
+ * <p>A timer fires 20 times per second. If it is typically late ({@link TypicalDelay}), threads are waiting for a CPU, and every heartbeat is
  * delayed several times along its path. Failure detection timeouts are then extended by {@link #allowanceMillis}. A single process pause
  * delays only one timer and extends nothing.
  *
@@ -27,7 +27,7 @@ public final class TimerLateness {
 
     private final Limits limits;
     private final StepClock clock;
-    private final UsualDelay late = new UsualDelay();
+    private final TypicalDelay late = new TypicalDelay();
     private long deadlineNanos = Long.MAX_VALUE;
 
     TimerLateness(Limits limits, StepClock clock) {

@@ -95,7 +95,7 @@ class DatagramClausesTest {
     void a_whoTurnedOutToHaveAnOlderHistoryVotesForTheOtherWhateverItClaims() {
         DatagramFixture one = server(1, 3, false).looks(1, Zxid.of(1, 5), 1);
         one.hears(2L, vote(1, Zxid.of(1, 5), 1)).afterMillis(100).settles();
-        assertThat(one.election().givesWay(one.now())).isTrue();
+        assertThat(one.election().stepsDownForNewerHistory(one.now())).isTrue();
         one.looks(1, Zxid.of(1, 5), 1).forget().hears(2L, vote(2, Zxid.of(1, 4), 9));
         assertThat(last(one, 2, Kind.VOTE).leader()).isEqualTo(new ServerId(2));
         assertThat(one.afterMillis(1_000).decidedFor())

@@ -35,14 +35,15 @@ class CounterRollOverTest {
                 zab.history(),
                 zab.clock(),
                 new LeaderSessions(zab.self(), new SessionTracker(NOW, 100), false, zab.clock()),
-                new Commitment(zab.membership(), zab.history(), zab.gate(), zab.out(), links, new NothingCommitted()),
+                new CommitTracker(
+                        zab.membership(), zab.history(), zab.gate(), zab.out(), links, new NothingCommitted()),
                 links,
                 exit,
                 start);
     }
 
     /** The disk of this server never answers. */
-    private static final class NothingCommitted implements Commitment.Listener {
+    private static final class NothingCommitted implements CommitTracker.Listener {
         @Override
         public void committing(Proposal proposal) {
             throw new AssertionError(proposal);

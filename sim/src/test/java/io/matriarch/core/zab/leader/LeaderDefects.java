@@ -89,9 +89,9 @@ public final class LeaderDefects {
     public static final class Unproved {
         @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
         static boolean begin(
-                @Advice.This ConfirmedAnswers questions,
+                @Advice.This LeaderConfirmationQueue questions,
                 @Advice.Argument(0) LearnerLink link,
-                @Advice.Argument(1) ConfirmedAnswers.Kind kind,
+                @Advice.Argument(1) LeaderConfirmationQueue.Kind kind,
                 @Advice.Argument(2) Zxid after,
                 @Advice.Argument(3) Runnable answer) {
             questions.askProved(link, kind, after, answer);
@@ -113,8 +113,8 @@ public final class LeaderDefects {
     public static final class Impatient {
         @Advice.OnMethodExit
         static void end(
-                @Advice.FieldValue("limits") Limits limits, @Advice.Return(readOnly = false) int patienceMillis) {
-            patienceMillis = 2 * (int) LinkHeartbeats.intervalMillis(limits);
+                @Advice.FieldValue("limits") Limits limits, @Advice.Return(readOnly = false) int timeoutMillis) {
+            timeoutMillis = 2 * (int) LinkHeartbeats.intervalMillis(limits);
         }
     }
 

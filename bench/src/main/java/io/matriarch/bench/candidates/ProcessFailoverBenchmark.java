@@ -1,0 +1,93 @@
+package io.matriarch.bench.candidates;
+
+import io.matriarch.bench.ensemble.ChildProcesses;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Measures failover between candidate processes: kills the leader and waits until its successor reports that it leads. */
+final class ProcessFailoverBenchmark {
+    /** Time for the successor to join the election and for its startup load to subside. */
+    private static final long SETTLING_MILLIS = 1500;
+
+    private final String label;
+    private final List<String> command;
+
+    /**
+     * Creates the benchmark.
+     * @param command starts a candidate that prints a line when it becomes leader; a preceding line {@code will} is ignored
+     */
+    ProcessFailoverBenchmark(String label, List<String> command) {
+        this.label = label;
+        this.command = command;
+    }
+
+    /** Creates the benchmark for Matriarch's candidate library or Curator's LeaderLatch. */
+    static ProcessFailoverBenchmark inJava(String label, String library, String servers, String path) {
+        return new ProcessFailoverBenchmark(
+                label,
+                List.of(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xmx64m",
+                        "-Dslf4j.internal.verbosity=ERROR",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        KillableCandidate.class.getName(),
+                        library,
+                        servers,
+                        path));
+    }
+
+    String label() {
+        return label;
+    }
+
+    /** Returns the milliseconds from each kill until the successor reported that it leads. */
+    List<Double> kill(int times) throws IOException, InterruptedException {
+        List<Double> millis = new ArrayList<>();
+        Process leader = start();
+        try {
+            awaitLead(leader);
+            for (int i = 0; i < times; i++) {
+                Process next = start();
+                TimeUnit.MILLISECONDS.sleep(SETTLING_MILLIS);
+                long killedNanos = System.nanoTime();
+                end(leader);
+                leader = next;
+                awaitLead(next);
+                millis.add((System.nanoTime() - killedNanos) / 1e6);
+            }
+        } finally {
+            end(leader);
+        }
+        return millis;
+    }
+
+    private Process start() throws IOException {
+        Process process = new ProcessBuilder(command)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        ChildProcesses.started(process);
+        return process;
+    }
+
+    private static void end(Process process) {
+        process.destroyForcibly();
+        ChildProcesses.ended(process);
+    }
+
+    private void awaitLead(Process process) throws IOException {
+        BufferedReader said = process.inputReader(StandardCharsets.UTF_8);
+        String line = said.readLine();
+        while ("will".equals(line)) {
+            line = said.readLine();
+        }
+        if (line == null) {
+            throw new IOException(label + ": a candidate process exited: " + String.join(" ", command));
+        }
+    }
+}

@@ -1,0 +1,119 @@
+package io.matriarch.bench.report;
+
+import io.matriarch.bench.ensemble.EnsembleOptions;
+import io.matriarch.bench.ensemble.EnsembleProcess;
+import io.matriarch.bench.ensemble.ServerProcess;
+import io.matriarch.bench.load.LoadResult;
+import io.matriarch.bench.load.RequestGenerator;
+import io.matriarch.bench.load.Swarm;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The context of one run of an experiment: its directory, the implementation under test, and the results so far. */
+final class ExperimentContext {
+    static final Duration BOUND = Duration.ofMinutes(5);
+    private static final int QUICK_DIVISOR = 50;
+
+    private final Path directory;
+    private final Implementation contestant;
+    private final boolean isQuick;
+    private final List<Value> values = new ArrayList<>();
+
+    ExperimentContext(Path directory, Implementation contestant, boolean isQuick) {
+        this.directory = directory;
+        this.contestant = contestant;
+        this.isQuick = isQuick;
+    }
+
+    Implementation contestant() {
+        return contestant;
+    }
+
+    Path directory() {
+        return directory;
+    }
+
+    List<Value> values() {
+        return List.copyOf(values);
+    }
+
+    /** Returns the given size, or a fiftieth of it in a smoke test. */
+    int size(int full) {
+        return isQuick ? Math.max(1, full / QUICK_DIVISOR) : full;
+    }
+
+    /** Returns the given duration, or one second in a smoke test. */
+    Duration time(double seconds) {
+        return Duration.ofMillis((long) (isQuick ? 1_000 : seconds * 1000));
+    }
+
+    /** Returns the ensemble options that all experiments use. The heap must be large enough for the tree. */
+    EnsembleOptions options(int servers, int heapMegabytes) {
+        return EnsembleOptions.of(directory, contestant.flavour(), servers)
+                .withHeapMegabytes(heapMegabytes)
+                .withApacheLogLevel("WARN");
+    }
+
+    /** Starts an ensemble and waits until it is serving. The timeout is long, to allow for a busy machine. */
+    EnsembleProcess start(EnsembleOptions options) {
+        EnsembleProcess ensemble = EnsembleProcess.create(options);
+        try {
+            ensemble.startAll();
+            ensemble.awaitServing(BOUND);
+            return ensemble;
+        } catch (RuntimeException e) {
+            ensemble.close();
+            throw e;
+        }
+    }
+
+    void add(ReportMetric figure, double value) {
+        add(figure, 0, value, 0);
+    }
+
+    void add(ReportMetric figure, double at, double value, double cpuMicros) {
+        values.add(new Value(figure, at, value, cpuMicros));
+    }
+
+    /** The throughput of a load, and the server CPU time per operation. */
+    record Rate(LoadResult result, double cpuMicros) {
+        /**
+         * Computes the rate of a load during which the servers used {@code usedMicros} of CPU time.
+         * @throws IOException if no response was received
+         */
+        static Rate of(LoadResult result, double usedMicros) throws IOException {
+            long count = result.latencies().getTotalCount();
+            if (count == 0) {
+                throw new IOException("no response received in " + result.elapsed());
+            }
+            return new Rate(result, usedMicros / count);
+        }
+    }
+
+    /** Warms up and then measures a continuous load. */
+    static Rate rate(EnsembleProcess servers, Swarm swarm, RequestGenerator question, int window, Duration time)
+            throws IOException {
+        swarm.load(question, window, time.dividedBy(3), Duration.ZERO);
+        double before = cpuMicros(servers);
+        LoadResult result = swarm.load(question, window, Duration.ZERO, time);
+        return Rate.of(result, cpuMicros(servers) - before);
+    }
+
+    void addRate(ReportMetric figure, double at, Rate rate) {
+        add(figure, at, rate.result().perSecond(), rate.cpuMicros());
+    }
+
+    static double cpuMicros(EnsembleProcess ensemble) {
+        return ensemble.running().stream()
+                .mapToDouble(server -> server.cpuTime().toNanos() / 1e3)
+                .sum();
+    }
+
+    static List<InetSocketAddress> addresses(List<ServerProcess> servers) {
+        return servers.stream().map(ServerProcess::clientAddress).toList();
+    }
+}

@@ -1,0 +1,137 @@
+package io.matriarch.bench.report;
+
+import io.matriarch.bench.ensemble.EnsembleProcess;
+import io.matriarch.bench.ensemble.ServerProcess;
+import io.matriarch.bench.load.RequestGenerator;
+import io.matriarch.bench.load.Swarm;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Benchmarks with thousands of clients: connection time, notification time and memory use. */
+final class ManyClientsExperiments {
+    private static final int CLIENTS = 5_000;
+    private static final int CHANGES = 10;
+    private static final int IDLE_SESSIONS = 10_000;
+    private static final int IDLE_MILLIS = 3000;
+    private static final int WATCHES = 1_000_000;
+    private static final int WATCHERS = 100;
+    private static final int MULTI = 100;
+
+    private ManyClientsExperiments() {}
+
+    static List<Experiment> all() {
+        return List.of(
+                Experiment.headline("crowd", ManyClientsExperiments::crowd),
+                Experiment.full("memory-sessions", ManyClientsExperiments::sessions),
+                Experiment.full("memory-watches", ManyClientsExperiments::watches));
+    }
+
+    private static void crowd(ExperimentContext site) throws IOException {
+        RequestGenerator join = RequestGenerator.join("/crowd");
+        try (EnsembleProcess ensemble = site.start(site.options(3, LoadExperiments.HEAP_MEGABYTES));
+                Swarm writer = new Swarm(ExperimentContext.addresses(ensemble.servers()), 1);
+                Swarm clients = new Swarm(ExperimentContext.addresses(ensemble.servers()), site.size(CLIENTS))) {
+            writer.serve(RequestGenerator.create("/crowd", 0), 1, ExperimentContext.BOUND);
+            double before = ExperimentContext.cpuMicros(ensemble);
+            double opened = clients.serve(join, 2, ExperimentContext.BOUND);
+            site.add(
+                    ReportMetric.CROWD_OPENED,
+                    0,
+                    opened,
+                    (ExperimentContext.cpuMicros(ensemble) - before) / site.size(CLIENTS));
+            for (int change = 1; change <= CHANGES; change++) {
+                site.add(ReportMetric.FAN_OUT, notifyWatchers(clients, writer, change));
+            }
+            clients.leave();
+            writer.leave();
+            ensemble.servers().forEach(ServerProcess::signalKill);
+            ensemble.servers().forEach(ServerProcess::kill);
+            ensemble.startAll();
+            // Every client must resume its session. A lost session fails the benchmark.
+            double back = clients.serve(join, 2, ExperimentContext.BOUND);
+            site.add(ReportMetric.CROWD_BACK, 0, back, ExperimentContext.cpuMicros(ensemble) / site.size(CLIENTS));
+        }
+    }
+
+    /**
+     * Sets a watch from every client and then changes the znode.
+     * @param change the total number of notifications that each client must then have received
+     * @return the milliseconds from the write until the last notification
+     */
+    static double notifyWatchers(Swarm clients, Swarm writer, int change) throws IOException {
+        clients.serve(RequestGenerator.watch("/crowd"), 1, ExperimentContext.BOUND);
+        long startNanos = System.nanoTime();
+        writer.serve(RequestGenerator.write("/crowd", 0), 1, ExperimentContext.BOUND);
+        clients.awaitNotifications(change, ExperimentContext.BOUND);
+        return (System.nanoTime() - startNanos) / 1e6;
+    }
+
+    private static void sessions(ExperimentContext site) throws IOException {
+        int count = site.size(IDLE_SESSIONS);
+        RequestGenerator nothing = RequestGenerator.watch("/");
+        try (EnsembleProcess ensemble = touched(site);
+                Swarm first = new Swarm(ExperimentContext.addresses(ensemble.servers()), Math.max(1, count / 10));
+                Swarm swarm = new Swarm(ExperimentContext.addresses(ensemble.servers()), count)) {
+            // Exclude the one-time allocations caused by the first sessions.
+            first.serve(nothing, 0, ExperimentContext.BOUND);
+            becomeIdle();
+            LiveMemory before = LiveMemory.of(ensemble.server(1));
+            swarm.serve(nothing, 0, ExperimentContext.BOUND);
+            becomeIdle();
+            LiveMemory after = LiveMemory.of(ensemble.server(1));
+            site.add(ReportMetric.SESSION_BYTES, (after.heapBytes() - before.heapBytes()) / (double) count);
+            site.add(
+                    ReportMetric.SESSION_OUTSIDE_BYTES,
+                    Math.max(0, after.residentBytes() - before.residentBytes()) / (double) count);
+        }
+    }
+
+    /** Waits until the servers release the buffers that they keep for recently active clients. */
+    private static void becomeIdle() throws IOException {
+        try {
+            TimeUnit.MILLISECONDS.sleep(IDLE_MILLIS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while sessions became idle");
+        }
+    }
+
+    /** A hundred clients watch the same ten thousand znodes. */
+    private static void watches(ExperimentContext site) throws IOException {
+        int znodes = site.size(WATCHES) / WATCHERS;
+        try (EnsembleProcess ensemble = touched(site);
+                Swarm writer = new Swarm(
+                        ExperimentContext.addresses(ensemble.servers()), 1, LoadExperiments.BIG_BUFFER_BYTES);
+                Swarm watchers = new Swarm(
+                        ExperimentContext.addresses(ensemble.servers()), WATCHERS, LoadExperiments.BIG_BUFFER_BYTES)) {
+            writer.serve(RequestGenerator.createEach("/watched"), 1, ExperimentContext.BOUND);
+            writer.serve(
+                    RequestGenerator.createChildren("/watched", MULTI, 0), znodes / MULTI, ExperimentContext.BOUND);
+            watchers.serve(RequestGenerator.watch("/"), 1, ExperimentContext.BOUND);
+            LiveMemory before = LiveMemory.of(ensemble.server(1));
+            watchers.serve(RequestGenerator.watchChildren("/watched0"), znodes, 64, ExperimentContext.BOUND);
+            LiveMemory after = LiveMemory.of(ensemble.server(1));
+            site.add(ReportMetric.WATCH_BYTES, (after.heapBytes() - before.heapBytes()) / ((double) znodes * WATCHERS));
+        }
+    }
+
+    private static EnsembleProcess touched(ExperimentContext site) {
+        return site.start(site.options(1, LoadExperiments.HEAP_MEGABYTES).withJvmFlag(LiveMemory.TOUCH));
+    }
+
+    /** Measures one point of the curve: the time to notify this number of watchers. */
+    static void watchersCurve(ExperimentContext site, int watchers) throws IOException {
+        try (EnsembleProcess ensemble = site.start(site.options(3, LoadExperiments.HEAP_MEGABYTES));
+                Swarm writer = new Swarm(ExperimentContext.addresses(ensemble.servers()), 1);
+                Swarm clients = new Swarm(ExperimentContext.addresses(ensemble.servers()), watchers)) {
+            writer.serve(RequestGenerator.create("/crowd", 0), 1, ExperimentContext.BOUND);
+            writer.load(RequestGenerator.write("/crowd", 0), 1, site.time(2), Duration.ZERO);
+            for (int change = 1; change <= CHANGES; change++) {
+                site.add(ReportMetric.CURVE_WATCHES, watchers, notifyWatchers(clients, writer, change), 0);
+            }
+        }
+    }
+}

@@ -1,0 +1,221 @@
+package io.matriarch.bench.soak;
+
+import io.matriarch.bench.candidates.FaultyProxy;
+import io.matriarch.bench.ensemble.ChildProcesses;
+import io.matriarch.bench.ensemble.ProcessSignal;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Controls one candidate process and its proxies to the servers, and passes its output to the {@link LeadershipChecker}. The process can be killed
+ * and restarted. Not thread-safe.
+ */
+final class CandidateProcessHandle implements AutoCloseable {
+    private static final int ANSWER_SECONDS = 30;
+    private static final long CLOCK_DIFFERENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    /** The heap size after a GC, and the thread count. */
+    record Size(long heapBytes, int threads) {}
+
+    private final String name;
+    private final int candidates;
+    private final SoakSettings settings;
+    private final List<FaultyProxy> cables;
+    private final LeadershipChecker witness;
+    private final SynchronousQueue<Size> sizes = new SynchronousQueue<>();
+    private @Nullable Process process;
+
+    CandidateProcessHandle(
+            String name, int candidates, SoakSettings settings, List<Integer> ports, LeadershipChecker witness) {
+        this.name = name;
+        this.candidates = candidates;
+        this.settings = settings;
+        this.cables = ports.stream().map(FaultyProxy::new).toList();
+        this.witness = witness;
+    }
+
+    String name() {
+        return name;
+    }
+
+    /** Returns whether this process hosts the candidate. */
+    boolean has(String candidate) {
+        return candidate.startsWith(prefix());
+    }
+
+    private String prefix() {
+        return name + "/";
+    }
+
+    void start() {
+        String servers = cables.stream().map(FaultyProxy::connectString).collect(Collectors.joining(","));
+        Path errors = settings.directory().resolve(name + ".log");
+        try {
+            Process started = new ProcessBuilder(
+                            Path.of(System.getProperty("java.home"), "bin", "java")
+                                    .toString(),
+                            "-XX:+UseSerialGC",
+                            "-XX:TieredStopAtLevel=1",
+                            "-Xmx96m",
+                            "-cp",
+                            System.getProperty("java.class.path"),
+                            CandidateProcess.class.getName(),
+                            servers,
+                            Soak.PATH,
+                            name,
+                            Integer.toString(candidates),
+                            Integer.toString(settings.timeoutMillis()),
+                            Boolean.toString(settings.ignoresLeases()))
+                    .redirectError(ProcessBuilder.Redirect.appendTo(errors.toFile()))
+                    .start();
+            ChildProcesses.started(started);
+            process = started;
+            Thread reader = new Thread(() -> read(started), "reads " + name);
+            reader.setDaemon(true);
+            reader.start();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot start " + name, e);
+        }
+    }
+
+    /** Sends SIGKILL. The candidates' sessions stay alive on the servers. */
+    void kill() {
+        Process killed = running();
+        killed.destroyForcibly();
+        long at = System.nanoTime();
+        try {
+            killed.waitFor();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        ChildProcesses.ended(killed);
+        witness.killed(prefix(), at);
+        // The sockets of a killed process close, so the proxies must close their server connections too.
+        cables.forEach(FaultyProxy::breakConnections);
+    }
+
+    void pause() {
+        ProcessSignal.STOP.sendTo(running().pid());
+    }
+
+    void resume() {
+        ProcessSignal.CONT.sendTo(running().pid());
+    }
+
+    /** Starts dropping all traffic in both directions. */
+    void silence() {
+        cables.forEach(FaultyProxy::dropTraffic);
+    }
+
+    /** Stops dropping traffic. */
+    void heal() {
+        cables.forEach(FaultyProxy::heal);
+    }
+
+    /** Closes all connections of the process. */
+    void breakConnections() {
+        cables.forEach(FaultyProxy::breakConnections);
+    }
+
+    /** Makes the leader resign, if this process hosts it. */
+    void resign() {
+        tell("resign");
+    }
+
+    /** Returns the current heap size and thread count of the process. */
+    Size size() throws InterruptedException {
+        tell("size");
+        Size size = sizes.poll(ANSWER_SECONDS, TimeUnit.SECONDS);
+        if (size == null) {
+            throw new IllegalStateException(name + " did not respond");
+        }
+        return size;
+    }
+
+    boolean isAlive() {
+        return process != null && process.isAlive();
+    }
+
+    /** Returns the exit code after an unexpected exit. 137 means SIGKILL, and 0 means that standard input was closed. */
+    int exitCode() {
+        return running().exitValue();
+    }
+
+    long pid() {
+        return running().pid();
+    }
+
+    @Override
+    public void close() {
+        if (isAlive()) {
+            kill();
+        }
+        cables.forEach(FaultyProxy::close);
+    }
+
+    private Process running() {
+        Process current = process;
+        if (current == null) {
+            throw new IllegalStateException(name + " was not started");
+        }
+        return current;
+    }
+
+    private void tell(String command) {
+        Writer in = running().outputWriter(StandardCharsets.UTF_8);
+        try {
+            in.write(command + "\n");
+            in.flush();
+        } catch (IOException e) {
+            throw new UncheckedIOException(name + " exited unexpectedly", e);
+        }
+    }
+
+    private void read(Process from) {
+        try (BufferedReader lines = from.inputReader(StandardCharsets.UTF_8)) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                if (line.endsWith(CandidateProcess.END)) {
+                    String whole = line.substring(0, line.length() - CandidateProcess.END.length());
+                    heard(whole.split(" ", 5));
+                }
+            }
+        } catch (IOException e) {
+            // The process was killed in the middle of a line.
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Handles one output line; see {@link CandidateProcess}. */
+    private void heard(String[] words) throws InterruptedException {
+        switch (words[0]) {
+            case "hello" -> compareClock(Long.parseLong(words[1]));
+            case "leads" ->
+                witness.leads(words[1], Long.parseLong(words[2]), Long.parseLong(words[3]), Long.parseLong(words[4]));
+            case "ceased" -> witness.ceased(words[1], Long.parseLong(words[2]), Long.parseLong(words[3]), words[4]);
+            case "late" -> witness.writesLate(Long.parseLong(words[1]));
+            case "size" -> sizes.put(new Size(Long.parseLong(words[1]), Integer.parseInt(words[2])));
+            default -> witness.cannotJudge(name + " printed an unknown line: " + String.join(" ", words));
+        }
+    }
+
+    private void compareClock(long nanos) {
+        if (Math.abs(System.nanoTime() - nanos) > CLOCK_DIFFERENCE_NANOS) {
+            witness.cannotJudge("the processes on this machine do not share System.nanoTime");
+        }
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

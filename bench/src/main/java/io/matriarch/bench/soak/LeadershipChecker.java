@@ -1,0 +1,151 @@
+package io.matriarch.bench.soak;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Checks leader reports for safety violations, without trusting leases, servers or the library.
+ * <p>A leader reports a past time at which it was leader. Times are {@link System#nanoTime} values, which all processes on one machine read
+ * from the same clock. A violation means that two candidates were leader at the same time, so a delayed report cannot cause a false
+ * violation.
+ * <p>Each report is also a fenced write. It increments a counter, or is rejected if a higher token was seen before. This class is
+ * thread-safe.
+ */
+public final class LeadershipChecker {
+    private record Grant(String candidate, long grantedNanos) {}
+
+    private final Map<Grant, LeadershipPeriod> reigns = new LinkedHashMap<>();
+    private final List<String> violations = new ArrayList<>();
+    private long highestToken = Long.MIN_VALUE;
+    private long counter;
+    private long lateRefused;
+    private long lateTaken;
+    private long refused;
+
+    /**
+     * Records that a candidate, leader since {@code grantedNanos}, was still leader at {@code atNanos}, and applies its write.
+     * @return whether the write was accepted
+     */
+    public synchronized boolean leads(String candidate, long token, long grantedNanos, long atNanos) {
+        Grant grant = new Grant(candidate, grantedNanos);
+        LeadershipPeriod reign = reigns.get(grant);
+        if (reign == null) {
+            reign = new LeadershipPeriod(candidate, token, grantedNanos);
+            reigns.put(grant, reign);
+        }
+        reign.lastsUntil(atNanos);
+        for (LeadershipPeriod other : reigns.values()) {
+            if (other != reign) {
+                compare(other, reign);
+            }
+        }
+        boolean isTaken = write(token);
+        refused += isTaken ? 0 : 1;
+        return isTaken;
+    }
+
+    /** Applies a write by a former leader, which simulates a delayed request. Returns whether it was accepted. */
+    public synchronized boolean writesLate(long token) {
+        boolean isTaken = write(token);
+        if (isTaken) {
+            lateTaken++;
+        } else {
+            lateRefused++;
+        }
+        return isTaken;
+    }
+
+    /** Records that a candidate stepped down at {@code atNanos}. */
+    public synchronized void ceased(String candidate, long grantedNanos, long atNanos, String reason) {
+        LeadershipPeriod reign = reigns.get(new Grant(candidate, grantedNanos));
+        if (reign != null) {
+            reign.end(atNanos, reason);
+        }
+    }
+
+    /** Records that the process of all candidates with this name prefix was killed. */
+    public synchronized void killed(String prefix, long atNanos) {
+        for (LeadershipPeriod reign : reigns.values()) {
+            if (reign.candidate().startsWith(prefix)) {
+                reign.end(atNanos, LeadershipPeriod.KILLED);
+            }
+        }
+    }
+
+    /** Records a problem that makes the check unreliable. */
+    synchronized void cannotJudge(String why) {
+        violations.add("cannot check for violations: " + why);
+    }
+
+    /** Returns the latest leader, unless its leadership is known to have ended. */
+    public synchronized Optional<String> leader() {
+        return reigns.values().stream()
+                .max((a, b) -> Long.compare(a.fromNanos(), b.fromNanos()))
+                .filter(reign -> reign.reason().isEmpty())
+                .map(LeadershipPeriod::candidate);
+    }
+
+    /** Returns all leaderships so far, ordered by start time. */
+    public synchronized List<LeadershipPeriod> reigns() {
+        return reigns.values().stream()
+                .sorted((a, b) -> Long.compare(a.fromNanos(), b.fromNanos()))
+                .map(LeadershipPeriod::copy)
+                .toList();
+    }
+
+    /** Returns the violations: two leaders at the same time, or a later leader with a lower token. */
+    public synchronized List<String> violations() {
+        return List.copyOf(violations);
+    }
+
+    /** Returns the number of accepted writes. */
+    public synchronized long counter() {
+        return counter;
+    }
+
+    /** Returns the number of stale writes that were rejected because a later leader had written. */
+    public synchronized long lateRefused() {
+        return lateRefused;
+    }
+
+    /** Returns the number of stale writes that were accepted because no later leader had written yet. */
+    public synchronized long lateTaken() {
+        return lateTaken;
+    }
+
+    /** Returns the number of writes that a current leader sent but that arrived after a later leader's write. */
+    public synchronized long overtaken() {
+        return refused;
+    }
+
+    private boolean write(long token) {
+        if (token < highestToken) {
+            return false;
+        }
+        highestToken = token;
+        counter++;
+        return true;
+    }
+
+    private void compare(LeadershipPeriod one, LeadershipPeriod other) {
+        if (one.overlaps(other)) {
+            report("two leaders at the same time: " + one + " and " + other, one, other);
+        } else {
+            LeadershipPeriod earlier = one.fromNanos() < other.fromNanos() ? one : other;
+            LeadershipPeriod later = earlier == one ? other : one;
+            if (later.token() < earlier.token()) {
+                report("a later leader has a lower token: " + earlier + ", then " + later, one, other);
+            }
+        }
+    }
+
+    private void report(String what, LeadershipPeriod one, LeadershipPeriod other) {
+        // Report each pair only once.
+        if (one.isFirstViolationWith(other)) {
+            violations.add(what);
+        }
+    }
+}

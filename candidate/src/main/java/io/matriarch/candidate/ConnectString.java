@@ -1,0 +1,104 @@
+package io.matriarch.candidate;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.util.List;
+import org.apache.zookeeper.client.ConnectStringParser;
+import org.apache.zookeeper.client.ZKClientConfig;
+
+/** A parsed connect string: the server addresses and the chroot. */
+final class ConnectString {
+    private static final int TIMEOUT_MILLIS = 1000;
+
+    /** The maximum number of addresses to probe, which bounds the time of a diagnosis. */
+    private static final int MOST = 7;
+
+    private final List<InetSocketAddress> addresses;
+    private final String chroot;
+    private final ZKClientConfig settings;
+
+    private ConnectString(List<InetSocketAddress> addresses, String chroot, ZKClientConfig settings) {
+        this.addresses = addresses;
+        this.chroot = chroot;
+        this.settings = settings;
+    }
+
+    /**
+     * Parses a connect string as ZooKeeper's client does.
+     *
+     * @param settings the client's configuration
+     * @throws IllegalArgumentException if the string is invalid
+     */
+    static ConnectString parse(String connectString, ZKClientConfig settings) {
+        try {
+            ConnectStringParser parsed = new ConnectStringParser(connectString);
+            String chroot = parsed.getChrootPath();
+            return new ConnectString(List.copyOf(parsed.getServerAddresses()), chroot == null ? "" : chroot, settings);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "'" + connectString
+                            + "' is not a valid connect string; expected host:port,host:port, or host:port,host:port/path: "
+                            + e.getMessage(),
+                    e);
+        }
+    }
+
+    boolean isEmpty() {
+        return addresses.isEmpty();
+    }
+
+    /** The local host name, for messages. */
+    static String ownHost() {
+        try {
+            return InetAddress.getLocalHost().getHostName();
+        } catch (UnknownHostException e) {
+            return "an unnamed host";
+        }
+    }
+
+    List<InetSocketAddress> addresses() {
+        return addresses;
+    }
+
+    /** The chroot, or an empty string. */
+    String chroot() {
+        return chroot;
+    }
+
+    /** Connects to each address and describes the result. May block for some seconds. */
+    String diagnose() {
+        return String.join(
+                "; ", addresses.stream().limit(MOST).map(this::diagnoseAddress).toList());
+    }
+
+    private String diagnoseAddress(InetSocketAddress named) {
+        String address = named.getHostString() + ":" + named.getPort();
+        InetSocketAddress resolved = new InetSocketAddress(named.getHostString(), named.getPort());
+        if (resolved.isUnresolved()) {
+            return "the host name " + named.getHostString() + " cannot be resolved";
+        }
+        try (Socket socket = new Socket()) {
+            socket.connect(resolved, TIMEOUT_MILLIS);
+            if (TlsSocket.isWanted(settings)) {
+                String why = TlsSocket.whyNot(socket, named.getHostString(), settings);
+                return address
+                        + (why == null
+                                ? " accepts TLS but opens no session (does its ensemble have a leader?)"
+                                : ": " + why);
+            }
+            return address
+                    + " accepts connections but opens no session (does its ensemble have a leader? is TLS on one side only?)";
+        } catch (ConnectException e) {
+            return address + " refuses connections";
+        } catch (SocketTimeoutException e) {
+            return address + " does not respond";
+        } catch (IOException e) {
+            return address + ": " + e.getMessage();
+        }
+    }
+}

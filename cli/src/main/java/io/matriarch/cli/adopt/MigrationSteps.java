@@ -1,0 +1,216 @@
+package io.matriarch.cli.adopt;
+
+import io.matriarch.server.config.MemberConfig;
+import io.matriarch.server.config.ServerConfig;
+import io.matriarch.wire.election.HostPort;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Generates the migration and rollback steps for one server, with commands for its specific installation. */
+final class MigrationSteps {
+    private final Adoption adoption;
+    private final ServerConfig config;
+    private final String zooCfg;
+    private final boolean isAlone;
+
+    /** Requires a valid configuration. */
+    MigrationSteps(Adoption adoption, ServerConfig config) {
+        this.adoption = adoption;
+        this.config = config;
+        this.zooCfg = quoted(adoption.installation().zooCfg().toString());
+        this.isAlone = config.isStandalone();
+    }
+
+    /**
+     * One step.
+     *
+     * @param what the instruction, as a sentence
+     * @param command a shell command; null if the step is manual
+     */
+    record Step(String what, @Nullable String command) {}
+
+    /** Returns the steps to migrate from ZooKeeper to Matriarch. */
+    List<Step> migration() {
+        List<Step> steps = new ArrayList<>();
+        if (!isAlone) {
+            steps.add(new Step("Find the leader, and migrate that server last.", status()));
+            steps.add(new Step(
+                    "Check that the ensemble keeps its quorum without this server.",
+                    withServers("matriarch ensemble safe-to-stop " + config.self())));
+        }
+        steps.add(new Step("Stop ZooKeeper" + untilEnd(), stopZooKeeper()));
+        steps.add(startMatriarch());
+        steps.add(
+                isAlone
+                        ? new Step("Check the server. Clients reconnect automatically.", status())
+                        : new Step(
+                                "Wait until the server has rejoined the ensemble. Then repeat these steps on"
+                                        + " the next server.",
+                                status()));
+        if (!isAlone) {
+            steps.add(new Step(
+                    "After the last server, verify that all servers have the same data.",
+                    withServers("matriarch ensemble verify --full")));
+        }
+        return steps;
+    }
+
+    /** Returns the steps to roll back to ZooKeeper. */
+    List<Step> rollback() {
+        List<Step> steps = new ArrayList<>();
+        steps.add(stopMatriarch());
+        steps.add(startZooKeeper());
+        if (!isAlone) {
+            steps.add(new Step(
+                    "Wait until the server has rejoined the ensemble. Then repeat on the next server,"
+                            + " the leader last.",
+                    status()));
+        }
+        return steps;
+    }
+
+    private String status() {
+        return withServers("matriarch ensemble status");
+    }
+
+    /** Adds the server addresses to {@code command}, or a placeholder if zoo.cfg does not give all client addresses. */
+    private String withServers(String command) {
+        HostPort client = config.clientAddress().orElse(null);
+        if (isAlone && client != null) {
+            String host = client.host().equals("0.0.0.0") ? "localhost" : client.host();
+            return command + " --servers " + new HostPort(host, client.port());
+        }
+        boolean isKnown = !adoption.installation().isContainer() && namesAllClientPorts();
+        return command + (isKnown ? " --config " + zooCfg : " --servers HOST:PORT,...");
+    }
+
+    /** Assumes that a server line without a client port uses this server's port. That fails if several servers share a host. */
+    private boolean namesAllClientPorts() {
+        int ownPort = config.clientAddress().map(HostPort::port).orElse(0);
+        Set<HostPort> addresses = new HashSet<>();
+        for (MemberConfig member : config.members()) {
+            HostPort client = member.client();
+            addresses.add(new HostPort(member.host(), client == null ? ownPort : client.port()));
+        }
+        return addresses.size() == config.members().size() && ownPort != 0;
+    }
+
+    private String untilEnd() {
+        RunningServer running = adoption.running();
+        return running == null
+                ? ", and wait until its process has exited."
+                : ", and wait until process " + running.pid() + " has exited.";
+    }
+
+    private @Nullable String stopZooKeeper() {
+        String service = adoption.around().service();
+        RunningServer running = adoption.running();
+        Path script = zooKeeperScript();
+        if (adoption.installation().isContainer()) {
+            return "docker stop CONTAINER";
+        } else if (service != null) {
+            // Disable the service so that a reboot does not start ZooKeeper, unless the same unit will start Matriarch.
+            return "systemctl " + (changesUnit() ? "stop " : "disable --now ") + service;
+        } else if (script != null) {
+            return quoted(script.toString()) + " --config " + configDirectory() + " stop";
+        }
+        return running == null ? null : "kill " + running.pid();
+    }
+
+    private Step startZooKeeper() {
+        String service = adoption.around().service();
+        Path script = zooKeeperScript();
+        String command = null;
+        if (adoption.installation().isContainer()) {
+            command = "docker start CONTAINER";
+        } else if (changesUnit()) {
+            return new Step(
+                    "Restore the original script path in " + adoption.around().unit() + ".", restart(service));
+        } else if (service != null) {
+            command = "systemctl enable --now " + service;
+        } else if (script != null) {
+            command = quoted(script.toString()) + " --config " + configDirectory() + " start";
+        }
+        return new Step("Start ZooKeeper on the same files, as before.", command);
+    }
+
+    /** Returns whether the existing unit can be kept by replacing ZooKeeper's script with Matriarch's. */
+    private boolean changesUnit() {
+        return adoption.script() != null && adoption.around().scriptInUnit() != null;
+    }
+
+    private static String restart(@Nullable String service) {
+        return "systemctl daemon-reload && systemctl start " + service;
+    }
+
+    private Step startMatriarch() {
+        Path script = adoption.script();
+        if (adoption.installation().isContainer()) {
+            return new Step("Start the Matriarch image with the same environment variables, volumes and ports.", null);
+        } else if (changesUnit()) {
+            return new Step(
+                    "In " + adoption.around().unit() + ", replace "
+                            + adoption.around().scriptInUnit() + " with " + script + " --config " + configDirectory()
+                            + ". Then start the service.",
+                    restart(adoption.around().service()));
+        }
+        List<String> flags = adoption.flags();
+        boolean hasSecrets = flags.stream().anyMatch(flag -> flag.endsWith("=***"));
+        String user = adoption.user();
+        String variables = flags.isEmpty() ? "" : "JVMFLAGS=" + quoted(String.join(" ", flags)) + " ";
+        return new Step(
+                "Start Matriarch on the same files" + (user.isEmpty() ? "" : ", as user " + user)
+                        + (hasSecrets ? ", replacing *** with the real values" : "") + ".",
+                variables + (script == null ? "matriarch server " + zooCfg : matriarchScriptCommand(script, "start")));
+    }
+
+    /** Returns a command that runs Matriarch's zkServer.sh, which reads java.env and zookeeper-env.sh like ZooKeeper's script. */
+    private String matriarchScriptCommand(Path script, String verb) {
+        String name = adoption.installation().zooCfg().getFileName().toString();
+        String directory = adoption.options().properties().getOrDefault("zookeeper.log.dir", "");
+        boolean isNamed = verb.equals("start") && !directory.isEmpty() && !directory.contains("$");
+        return (!isNamed
+                        ? ""
+                        : "ZOO_LOG_DIR=" + quoted(Path.of(directory).normalize().toString()) + " ")
+                + quoted(script.toString()) + " --config " + configDirectory() + " " + verb
+                + (name.equals("zoo.cfg") ? "" : " " + quoted(name));
+    }
+
+    private Step stopMatriarch() {
+        Path script = adoption.script();
+        String command = null;
+        if (adoption.installation().isContainer()) {
+            command = "docker stop CONTAINER";
+        } else if (changesUnit()) {
+            command = "systemctl stop " + adoption.around().service();
+        } else if (script != null) {
+            command = matriarchScriptCommand(script, "stop");
+        }
+        return new Step(
+                "Stop Matriarch" + (command == null ? " with SIGTERM" : "")
+                        + ", and wait until its process has exited.",
+                command);
+    }
+
+    /** Returns ZooKeeper's zkServer.sh; null if the configuration is not inside a tarball installation. */
+    private @Nullable Path zooKeeperScript() {
+        Path conf = adoption.installation().zooCfg().toAbsolutePath().getParent();
+        Path script = conf.resolveSibling("bin").resolve("zkServer.sh");
+        return Files.isRegularFile(script) ? script : null;
+    }
+
+    private String configDirectory() {
+        return quoted(
+                String.valueOf(adoption.installation().zooCfg().toAbsolutePath().getParent()));
+    }
+
+    /** Quotes {@code word} for the shell if necessary. */
+    private static String quoted(String word) {
+        return word.matches("[\\w./:=,+@%-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+    }
+}

@@ -1,0 +1,129 @@
+package io.matriarch.cli.console;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.matriarch.cli.contact.Address;
+import io.matriarch.cli.contact.FourLetterWord;
+import io.matriarch.cli.contact.Network;
+import io.matriarch.cli.ensemble.EnsembleOverview;
+import io.matriarch.cli.explain.ElectionHistory;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Polls the servers for their status and election journals, on demand and at most about once per second. */
+final class EnsembleMonitor {
+    private static final int OUTLOOK_MILLIS = 900;
+    /** Journals are reloaded at this interval because some entries, such as the first write, do not change a server's status. */
+    private static final long JOURNAL_SECONDS = 15;
+
+    private final Network network;
+    private final String name;
+    private final CachedValue<EnsembleOverview> outlook;
+    private final CachedValue<ElectionHistory> chronicle;
+    private final LoadHistory hour = new LoadHistory();
+    /** The ids of the configured servers, remembered so that a server can still be identified after it fails. */
+    private final Map<Address, @Nullable Long> ids = new LinkedHashMap<>();
+
+    private String standing = "";
+    private List<String> journals = List.of();
+    private ElectionHistory known = ElectionHistory.of(List.of());
+    private long readNanos;
+
+    /** Creates the monitor. {@code name} is the ensemble's display name. */
+    EnsembleMonitor(Network network, List<Address> servers, String name) {
+        this.name = name;
+        this.network = network;
+        servers.forEach(server -> ids.put(server, null));
+        this.outlook = new CachedValue<>(OUTLOOK_MILLIS, this::look);
+        this.chronicle = new CachedValue<>(OUTLOOK_MILLIS, this::read);
+    }
+
+    /** Called by one thread at a time. */
+    private EnsembleOverview look() {
+        EnsembleOverview now = EnsembleOverview.of(network, ids);
+        ids.replaceAll(now::idAt);
+        return now;
+    }
+
+    EnsembleOverview outlook() throws ApiException {
+        return outlook.get();
+    }
+
+    ElectionHistory chronicle() throws ApiException {
+        return chronicle.get();
+    }
+
+    /** Called by one thread at a time. */
+    private ElectionHistory read() throws ApiException {
+        EnsembleOverview now = outlook();
+        boolean isOld = System.nanoTime() - readNanos > TimeUnit.SECONDS.toNanos(JOURNAL_SECONDS);
+        if (now.isLed() && !isOld && now.electionFingerprint().equals(standing)) {
+            return known;
+        }
+        List<String> answers = new ArrayList<>();
+        for (Address server : now.withJournal()) {
+            String answer = ask(server, "jrnl");
+            if (answer != null) {
+                answers.add(answer);
+            }
+        }
+        // Ignore the first line, which contains the time of the response.
+        List<String> told = answers.stream()
+                .map(answer -> answer.substring(answer.indexOf('\n') + 1))
+                .toList();
+        if (!told.equals(journals)) {
+            journals = told;
+            known = ElectionHistory.of(answers);
+        }
+        standing = now.electionFingerprint();
+        readNanos = System.nanoTime();
+        return known;
+    }
+
+    /** Sends a four-letter word; returns null if the server is unreachable or rejects it. */
+    @Nullable
+    String ask(Address server, String word) {
+        try {
+            return FourLetterWord.ask(network, server, word);
+        } catch (IOException e) {
+            return null;
+        }
+    }
+
+    /** Returns the response for the {@code overview} endpoint. */
+    ObjectNode overview() throws ApiException {
+        EnsembleOverview now = outlook();
+        ElectionHistory past = chronicle();
+        ObjectNode root = now.json(past.tookMicros());
+        root.put("name", name);
+        root.put("atMicros", System.currentTimeMillis() * 1000);
+        ArrayNode elections = past.list();
+        root.set("lastElection", elections.isEmpty() ? null : elections.get(0));
+        root.set("reigns", past.reigns());
+        root.set("runs", past.runs());
+        hour.into(root.putObject("hour"));
+        return root;
+    }
+
+    /** Records one sample of the load metrics. Call it periodically. */
+    void sample() throws ApiException {
+        EnsembleOverview now = outlook();
+        long received = 0;
+        for (Address server : now.answering()) {
+            String answer = ask(server, "srvr");
+            received += answer == null
+                    ? 0
+                    : answer.lines()
+                            .filter(line -> line.matches("Received: \\d{1,18}"))
+                            .mapToLong(line -> Long.parseLong(line.substring("Received: ".length())))
+                            .sum();
+        }
+        hour.note(new LoadHistory.Sample(
+                System.currentTimeMillis(), now.lastZxid(), received, now.forceMicros(), now.sessions()));
+    }
+}

@@ -1,0 +1,72 @@
+package io.matriarch.cli.elect;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A process and all its descendants, including those that outlive it. On Linux, this includes descendants that have daemonized, as long as
+ * they keep their environment.
+ */
+final class ProcessTree {
+    private static final Path PROCESSES = Path.of("/proc");
+    private static final long LOOK_MILLIS = 20;
+
+    private final String mark;
+
+    /** All processes seen so far, starting with the root process. */
+    private final Set<ProcessHandle> known = new LinkedHashSet<>();
+
+    /** Tracks {@code first} and every process whose environment contains the unique string {@code mark}. */
+    ProcessTree(ProcessHandle first, String mark) {
+        this.mark = mark;
+        known.add(first);
+    }
+
+    /** Returns the processes that are still running. */
+    List<ProcessHandle> living() {
+        List.copyOf(known).forEach(one -> one.descendants().forEach(known::add));
+        if (Files.isReadable(PROCESSES.resolve("self/environ"))) {
+            ProcessHandle.allProcesses().filter(this::isMarked).forEach(known::add);
+        }
+        return known.stream().filter(ProcessTree::isLiving).toList();
+    }
+
+    /** Waits until all processes have exited. Returns false on timeout. */
+    boolean isGoneWithin(Duration timeout) throws InterruptedException {
+        long begun = System.nanoTime();
+        List<ProcessHandle> left = living();
+        while (!left.isEmpty() && System.nanoTime() - begun < timeout.toNanos()) {
+            TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+            if (left.stream().noneMatch(ProcessTree::isLiving)) {
+                left = living();
+            }
+        }
+        return left.isEmpty();
+    }
+
+    private boolean isMarked(ProcessHandle one) {
+        return read(one, "environ").contains(mark);
+    }
+
+    /** A zombie process counts as exited, because its parent may never reap it. */
+    private static boolean isLiving(ProcessHandle one) {
+        String state = read(one, "stat");
+        return one.isAlive() && !state.startsWith(" Z", state.lastIndexOf(')') + 1);
+    }
+
+    /** Reads a file in /proc. Returns an empty string if the file does not exist (not Linux) or belongs to another user. */
+    private static String read(ProcessHandle one, String file) {
+        try {
+            return Files.readString(PROCESSES.resolve(one.pid() + "/" + file), StandardCharsets.ISO_8859_1);
+        } catch (IOException e) {
+            return "";
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package io.matriarch.cli.shell;
+
+import java.util.Optional;
+import org.apache.zookeeper.KeeperException;
+
+/** Converts ZooKeeper errors to messages. They start with zkCli's wording, which users search for, and then suggest a fix. */
+final class ErrorMessages {
+    private ErrorMessages() {}
+
+    static ShellException of(KeeperException e, String subject) {
+        String path = Optional.ofNullable(e.getPath()).filter(p -> !p.isEmpty()).orElse(subject);
+        return ShellException.failed(e.code().name(), text(e, path));
+    }
+
+    private static String text(KeeperException e, String path) {
+        return switch (e.code()) {
+            case NONODE -> "Node does not exist: " + path;
+            case NODEEXISTS -> "Node already exists: " + path;
+            case NOTEMPTY -> "Node not empty: " + path + "; use deleteall to delete it recursively";
+            case NOCHILDRENFOREPHEMERALS -> "Ephemerals cannot have children: " + path;
+            case BADVERSION -> "version No is not valid : " + path + "; for the current version, run stat " + path;
+            case BADARGUMENTS -> "Arguments are not valid : " + path;
+            case INVALIDACL ->
+                "Acl is not valid : " + path + "; an ACL is scheme:id:perms[,…], such as world:anyone:cdrwa";
+            case NOAUTH -> "Insufficient permission : " + path + "; see getAcl " + path + ", whoami and addauth";
+            case AUTHFAILED ->
+                "Authentication failed; the scheme is unknown or the credentials are wrong. The session is closed:"
+                        + " run connect to open a new one";
+            case SESSIONCLOSEDREQUIRESASLAUTH ->
+                "The server requires authentication: see --auth and --client-configuration";
+            case NOTREADONLY -> "Not a read-only call: " + path + "; the server has no quorum and serves only reads";
+            case QUOTAEXCEEDED -> "Quota has exceeded : " + path + "; see listquota";
+            case NOWATCHER -> "This session has no watch of that type on " + path;
+            case UNIMPLEMENTED ->
+                "The server does not support this operation, or the feature is disabled (TTL znodes require"
+                        + " extendedTypesEnabled=true)";
+            case CONNECTIONLOSS ->
+                "Connection lost before the response arrived; the operation may or may not have been applied"
+                        + (path.isEmpty() ? "" : ": " + path);
+            case SESSIONEXPIRED ->
+                "The session expired, and its ephemeral znodes were deleted: run connect to" + " open a new one";
+            case RECONFIGDISABLED -> "Reconfiguration is disabled: set reconfigEnabled=true in zoo.cfg on every server";
+            case NEWCONFIGNOQUORUM -> "No quorum of the new configuration is connected and in sync";
+            case RECONFIGINPROGRESS -> "Another reconfiguration is in progress; try again";
+            case THROTTLEDOP -> "The server is overloaded and throttled the request; try again";
+            case REQUESTTIMEOUT -> "The request timed out (zookeeper.request.timeout)";
+            default -> e.code() + (path.isEmpty() ? "" : ": " + path);
+        };
+    }
+}

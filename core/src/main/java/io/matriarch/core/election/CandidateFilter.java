@@ -1,0 +1,108 @@
+package io.matriarch.core.election;
+
+import io.matriarch.core.port.TraceEvent;
+import io.matriarch.core.quorum.QuorumVerifier;
+import io.matriarch.wire.ServerId;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Determines which servers a looking server may vote for. It never votes for a server with an older history than its own, or for one that
+ * it could not join.
+ */
+final class CandidateFilter {
+    private final FastLeaderElection election;
+    private final ServerId self;
+    private final QuorumVerifier verifier;
+    private final Vote ownVote;
+    private final RoundVotes heard;
+
+    private final Set<ServerId> tracedAsPassedOver = new TreeSet<>();
+
+    CandidateFilter(FastLeaderElection election, Vote ownVote, RoundVotes heard) {
+        this.election = election;
+        this.self = election.self();
+        this.verifier = election.verifier();
+        this.ownVote = ownVote;
+        this.heard = heard;
+    }
+
+    /** The initial vote of each round: for this server, or for nobody while followers could not connect to it. */
+    Vote first() {
+        if (!verifier.isVoter(self) || ownVote.isForNobody() || isSelf()) {
+            return ownVote;
+        }
+        return forNobody();
+    }
+
+    /** A vote for nobody. It carries this server's history, so that no candidate with an older history beats it (ELECTION-3.6). */
+    private Vote forNobody() {
+        return Vote.ofNonVoter(ownVote.zxid(), ownVote.peerEpoch());
+    }
+
+    /** Whether this server is a candidate: it believes that followers can connect to it, or it is a quorum on its own. */
+    boolean isSelf() {
+        boolean isReachable = election.canBeFollowed() && !election.passedOver().contains(self);
+        return isReachable || verifier.isQuorum(self::equals);
+    }
+
+    boolean isPassedOver(ServerId candidate) {
+        if (candidate.equals(self)) {
+            return !isSelf();
+        }
+        return election.passedOver().contains(candidate) || isLeftToVoters(candidate);
+    }
+
+    /**
+     * Whether this non-voter must ignore a candidate that is known to be down. Otherwise it would loop: drop the candidate, poll the
+     * voters, and immediately receive the same candidate from a looking ZooKeeper server (ELECTION-2.4).
+     */
+    private boolean isLeftToVoters(ServerId candidate) {
+        return !verifier.isVoter(self) && heard.isKnownDown(candidate);
+    }
+
+    /**
+     * Whether {@code vote} should replace {@code other} (ELECTION-3.3).
+     *
+     * <p>Only participants of the committed configuration are candidates. A server that is a voter only in a pending configuration is not,
+     * although it may vote for itself until it learns the committed one. A server that is not a voter in the committed configuration votes
+     * for the best candidate it receives, regardless of its own log. A pending configuration may need its vote, even if it does not know
+     * that configuration (ADR 7).
+     */
+    boolean beats(Vote vote, Vote other) {
+        return isCandidate(vote.leader())
+                && (isFree(other) || vote.isGreaterThan(other))
+                && !isPassedOver(vote.leader());
+    }
+
+    void roundBegins() {
+        tracedAsPassedOver.clear();
+    }
+
+    /** Traces, once per round and candidate, a vote that would beat {@code other} if its candidate were not excluded. */
+    void traceIfPassedOver(Vote vote, Vote other) {
+        if (vote.isGreaterThan(other) && isPassedOver(vote.leader()) && tracedAsPassedOver.add(vote.leader())) {
+            election.out().trace(new TraceEvent.VotePassedOver(vote.inRound(election.round())));
+        }
+    }
+
+    /** A server with weight 0 is never a candidate (ZOOKEEPER-491, ZOOKEEPER-498). */
+    private boolean isCandidate(ServerId sid) {
+        return verifier.weight(sid) > 0 && election.membership().committed().isParticipant(sid);
+    }
+
+    /** Whether this server considers itself a non-voter and has not adopted a candidate yet (ELECTION-3.12). */
+    private boolean isFree(Vote proposal) {
+        return proposal.isForNobody() && !election.membership().isVoter();
+    }
+
+    /**
+     * Whether this server may count itself as a supporter of the leader in {@code vote}. It may not if its own history is newer, or if it
+     * recently failed to join that leader.
+     */
+    boolean wouldFollow(Vote vote) {
+        boolean isHistoryAbove = ownVote.peerEpoch() > vote.peerEpoch()
+                || (ownVote.peerEpoch() == vote.peerEpoch() && ownVote.zxid().isAfter(vote.zxid()));
+        return !isHistoryAbove && !isPassedOver(vote.leader());
+    }
+}

@@ -1,0 +1,106 @@
+package io.matriarch.core.request;
+
+import io.matriarch.core.session.Expiry;
+import io.matriarch.core.watch.WatchTable;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Exposes the metrics, sessions and watches of a {@link ClientService} to operators. */
+public final class ClientServiceMetrics {
+    private final ClientConnections connections;
+    private final ClientSessions sessions;
+    private final WatchTable watches;
+    private final ClientOutput output;
+    private final RequestBacklog backlog;
+
+    ClientServiceMetrics(
+            ClientConnections connections,
+            ClientSessions sessions,
+            WatchTable watches,
+            ClientOutput output,
+            RequestBacklog backlog) {
+        this.connections = connections;
+        this.sessions = sessions;
+        this.watches = watches;
+        this.output = output;
+        this.backlog = backlog;
+    }
+
+    /** A callback that receives one watch at a time. */
+    public interface WatchVisitor {
+        /** Reports that the session watches the znode at {@code path}. */
+        void watch(long sessionId, String path);
+    }
+
+    /** Returns the current metrics. */
+    public ClientStats stats() {
+        return output.stats(connections.all().size(), backlog);
+    }
+
+    /** Returns the current metrics with one entry per connection. */
+    public ClientStats.Detailed detailed() {
+        List<ClientStats.Link> each = new ArrayList<>(connections.all().size());
+        for (ClientConnection link : connections.all()) {
+            each.add(link.stats());
+        }
+        return new ClientStats.Detailed(stats(), each);
+    }
+
+    /** Resets the counters and latencies, either of each connection or of the whole server. */
+    public void reset(boolean ofLinks) {
+        if (ofLinks) {
+            connections.all().forEach(ClientConnection::resetStats);
+        } else {
+            output.reset();
+            backlog.throttle().reset();
+        }
+    }
+
+    /** Returns the number of local sessions. */
+    public int localSessionCount() {
+        return sessions.local().count();
+    }
+
+    /** Returns the local sessions grouped by expiry time, or null if local sessions are disabled. */
+    public @Nullable List<Expiry> localExpiries() {
+        return sessions.rules().hasLocal() ? sessions.local().expiries() : null;
+    }
+
+    /** Returns the number of watches, counted as ZooKeeper does. */
+    public int watchCount() {
+        return watches.count();
+    }
+
+    /** Visits the data and existence watches, grouped by connection. */
+    public void visitWatches(WatchVisitor visitor) {
+        for (ClientConnection link : connections.all()) {
+            watches.visit(link.id, (id, path) -> visitor.watch(link.sessionId, path));
+        }
+    }
+
+    /** Returns the paths with a data or existence watch of this session, or null if it is not connected to this server. */
+    public @Nullable List<String> watchesOf(long sessionId, int limit) {
+        ClientConnection link = connections.of(sessionId);
+        if (link == null) {
+            return null;
+        }
+        List<String> paths = new ArrayList<>();
+        watches.visit(link.id, (id, path) -> {
+            if (paths.size() < limit) {
+                paths.add(path);
+            }
+        });
+        return paths;
+    }
+
+    /** Visits the data and existence watches, grouped by path. */
+    public void visitWatchesByPath(WatchVisitor visitor) {
+        watches.visitByPath((id, path) -> {
+            ClientConnection link = connections.get(id);
+            if (link != null) {
+                visitor.watch(link.sessionId, path);
+            }
+        });
+    }
+}

@@ -1,0 +1,252 @@
+package io.matriarch.core.request;
+
+import io.matriarch.core.database.Database;
+import io.matriarch.core.port.LinkId;
+import io.matriarch.core.tree.DataTree;
+import io.matriarch.core.tree.Znode;
+import io.matriarch.core.watch.WatchKind;
+import io.matriarch.core.watch.WatchTable;
+import io.matriarch.wire.Acl;
+import io.matriarch.wire.Id;
+import io.matriarch.wire.Permission;
+import io.matriarch.wire.client.ErrorCode;
+import io.matriarch.wire.client.OpCode;
+import io.matriarch.wire.client.OpResult;
+import io.matriarch.wire.client.Reply;
+import io.matriarch.wire.client.Request;
+import io.matriarch.wire.client.Response;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers a read from the current tree and sets its watch in the same step (CLIENT-6.4, CLIENT-13). Paths are not validated: an invalid
+ * path is treated as a missing znode.
+ */
+final class ReadHandler {
+    private static final int PERSISTENT_MODE = 0;
+    private static final int RECURSIVE_MODE = 1;
+    /** A small multi-read can request the same 1 MB znode thousands of times. No client accepts a response above this size. */
+    static final long MAX_MULTI_READ_BYTES = 64L << 20;
+
+    /** The strings of a multi-read may take this many times the limit of a response. */
+    private static final int LISTING_HEAP_FACTOR = 2;
+
+    private static final int LAST_WATCH_TYPE = 5;
+    private static final int ANY_WATCH_TYPE = 3;
+
+    private final DataTree tree;
+    private final WatchTable watches;
+    private final LinkId link;
+    private final long sessionId;
+    private final List<Id> identities;
+    private final AccessControl access;
+    private final long maxListingBytes;
+
+    /** Creates a handler that checks permissions against the identities that the client had when {@code request} arrived. */
+    ReadHandler(Database database, WatchTable watches, QueuedRequest request, AccessControl access) {
+        this.tree = database.tree();
+        this.maxListingBytes = database.memory().budget().listingBytes();
+        this.watches = watches;
+        this.link = request.link.id;
+        this.sessionId = request.link.sessionId;
+        this.identities = request.identities;
+        this.access = access;
+    }
+
+    /** An error code or a response body. Both are absent for a successful operation without a body. */
+    private record Outcome(int err, @Nullable Response body) {}
+
+    private static final Outcome DONE = new Outcome(ErrorCode.OK, null);
+
+    private static Outcome failed(int err) {
+        return new Outcome(err, null);
+    }
+
+    private static Outcome done(Response body) {
+        return new Outcome(ErrorCode.OK, body);
+    }
+
+    Reply to(int xid, Request request) {
+        // The zxid is taken before the read is evaluated (CLIENT-4).
+        long zxid = tree.lastApplied().value();
+        Outcome outcome = outcome(request);
+        return new Reply(xid, zxid, outcome.err, outcome.body);
+    }
+
+    private Outcome outcome(Request request) {
+        if (request instanceof Request.GetData r) {
+            return getData(r.path(), r.watch());
+        } else if (request instanceof Request.Exists r) {
+            return exists(r);
+        } else if (request instanceof Request.GetChildren r) {
+            return getChildren(r, r.watch());
+        } else if (request instanceof Request.GetAcl r) {
+            return getAcl(r.path());
+        } else if (request instanceof Request.SetWatches r) {
+            watches.restore(link, r, tree);
+            return DONE;
+        } else if (request instanceof Request.AddWatch r) {
+            return addWatch(r);
+        } else if (request instanceof Request.CheckWatches r) {
+            return watch(r.path(), r.type(), false);
+        } else if (request instanceof Request.RemoveWatches r) {
+            return watch(r.path(), r.type(), true);
+        } else if (request instanceof Request.GetEphemerals r) {
+            Response paths = new Response.Ephemerals(ephemerals(r.prefix()));
+            return ReplySize.of(paths) > maxListingBytes ? failed(ErrorCode.BAD_ARGUMENTS) : done(paths);
+        } else if (request instanceof Request.GetAllChildrenNumber r) {
+            return getAllChildrenNumber(r.path());
+        } else if (request instanceof Request.MultiRead r) {
+            return multiRead(r);
+        } else if (request instanceof Request.WhoAmI) {
+            return done(new Response.WhoAmI(access.shown(identities)));
+        } else if (request instanceof Request.Ping) {
+            return DONE;
+        }
+        throw new IllegalStateException(OpCode.name(request.opcode()) + " is not a read operation");
+    }
+
+    // --- znodes --------------------------------------------------------------------------------------------------
+
+    /** Returns the error code for reading {@code node}, or 0 if the read is allowed. */
+    private int whyNotReadable(@Nullable Znode node) {
+        if (node == null) {
+            return ErrorCode.NO_NODE;
+        }
+        return access.permitsReading(node.acl(), identities) ? ErrorCode.OK : ErrorCode.NO_AUTH;
+    }
+
+    private Outcome exists(Request.Exists request) {
+        String path = request.path();
+        if (path.indexOf('\0') >= 0) {
+            return failed(ErrorCode.BAD_ARGUMENTS);
+        }
+        Znode node = tree.find(path);
+        int refused = whyNotReadable(node);
+        if (request.watch() && refused != ErrorCode.NO_AUTH) {
+            watches.add(link, path, WatchKind.DATA);
+        }
+        return refused == ErrorCode.OK ? done(new Response.StatOnly(node.stat())) : failed(refused);
+    }
+
+    private Outcome getData(String path, boolean watch) {
+        Znode node = tree.find(path);
+        int refused = whyNotReadable(node);
+        if (refused != ErrorCode.OK) {
+            return failed(refused);
+        }
+        if (watch) {
+            watches.add(link, path, WatchKind.DATA);
+        }
+        return done(new Response.Data(node.data(), node.stat()));
+    }
+
+    private Outcome getChildren(Request.GetChildren request, boolean watch) {
+        Znode node = tree.find(request.path());
+        int refused = whyNotReadable(node);
+        if (refused != ErrorCode.OK) {
+            return failed(refused);
+        }
+        // Deviation: ZooKeeper builds a response of any size.
+        if (tree.heapBytes() > maxListingBytes && node.childNamesBytes() > maxListingBytes) {
+            return failed(ErrorCode.BAD_ARGUMENTS);
+        }
+        if (watch) {
+            watches.add(link, request.path(), WatchKind.CHILD);
+        }
+        List<String> names = node.childNames();
+        return done(
+                request.withStat() ? new Response.ChildrenWithStat(names, node.stat()) : new Response.Children(names));
+    }
+
+    /** Requires READ or ADMIN permission. Password hashes are hidden without ADMIN. */
+    private Outcome getAcl(String path) {
+        Znode node = tree.find(path);
+        if (node == null) {
+            return failed(ErrorCode.NO_NODE);
+        }
+        List<Acl> acl = node.acl();
+        if (access.permits(acl, Permission.ADMIN, identities)) {
+            return done(new Response.AclList(acl, node.stat()));
+        }
+        return access.permitsReading(acl, identities)
+                ? done(new Response.AclList(AccessControl.redacted(acl), node.stat()))
+                : failed(ErrorCode.NO_AUTH);
+    }
+
+    private Outcome getAllChildrenNumber(String path) {
+        Znode node = tree.find(path);
+        int refused = whyNotReadable(node);
+        return refused == ErrorCode.OK ? done(new Response.ChildCount(tree.descendantCount(node))) : failed(refused);
+    }
+
+    private Outcome multiRead(Request.MultiRead request) {
+        List<OpResult> results = new ArrayList<>(request.ops().size());
+        long bytes = 0;
+        long listingHeapBytes = 0;
+        for (Request op : request.ops()) {
+            Outcome outcome = op instanceof Request.GetData get
+                    ? getData(get.path(), false)
+                    : getChildren((Request.GetChildren) op, false);
+            results.add(
+                    outcome.err == ErrorCode.OK
+                            ? new OpResult(op.opcode(), 0, outcome.body)
+                            : OpResult.failed(outcome.err));
+            bytes += ReplySize.of(outcome.body);
+            listingHeapBytes += ReplySize.listingHeapBytes(outcome.body);
+            if (bytes > Math.min(MAX_MULTI_READ_BYTES, maxListingBytes)
+                    || listingHeapBytes > LISTING_HEAP_FACTOR * maxListingBytes) {
+                return failed(ErrorCode.BAD_ARGUMENTS);
+            }
+        }
+        return done(new Response.MultiResults(results));
+    }
+
+    // --- session -------------------------------------------------------------------------------------------------
+
+    /** Returns the session's ephemeral znodes. The prefix is matched as a string, not by path components. */
+    private List<String> ephemerals(@Nullable String prefix) {
+        List<String> all = tree.ephemerals(sessionId);
+        if (prefix == null || prefix.isEmpty() || prefix.equals("/")) {
+            return all;
+        }
+        List<String> some = new ArrayList<>();
+        for (String path : all) {
+            if (path.startsWith(prefix)) {
+                some.add(path);
+            }
+        }
+        return some;
+    }
+
+    // --- watches -------------------------------------------------------------------------------------------------
+
+    private Outcome addWatch(Request.AddWatch request) {
+        if (request.mode() != PERSISTENT_MODE && request.mode() != RECURSIVE_MODE) {
+            return failed(ErrorCode.MARSHALLING_ERROR);
+        }
+        watches.add(
+                link, request.path(), request.mode() == PERSISTENT_MODE ? WatchKind.PERSISTENT : WatchKind.RECURSIVE);
+        return done(new Response.ErrorBody(ErrorCode.OK));
+    }
+
+    /** checkWatches and removeWatches (CLIENT-13.6). */
+    private Outcome watch(String path, int type, boolean removes) {
+        if (type < 1 || type > LAST_WATCH_TYPE) {
+            return failed(ErrorCode.MARSHALLING_ERROR);
+        }
+        WatchKind kind = type == ANY_WATCH_TYPE ? null : kindOf(type);
+        boolean isFound = removes ? watches.remove(link, path, kind) : watches.has(link, path, kind);
+        return isFound ? DONE : failed(ErrorCode.NO_WATCHER);
+    }
+
+    private static WatchKind kindOf(int type) {
+        return switch (type) {
+            case 1 -> WatchKind.CHILD;
+            case 2 -> WatchKind.DATA;
+            case 4 -> WatchKind.PERSISTENT;
+            default -> WatchKind.RECURSIVE;
+        };
+    }
+}

@@ -1,0 +1,217 @@
+package io.matriarch.core.zab.leader;
+
+import io.matriarch.core.port.EffectSink;
+import io.matriarch.core.port.TraceEvent;
+import io.matriarch.core.quorum.Configuration;
+import io.matriarch.core.quorum.Membership;
+import io.matriarch.core.quorum.QuorumVerifier;
+import io.matriarch.core.zab.log.ActivationPackets;
+import io.matriarch.core.zab.log.DurabilityGate;
+import io.matriarch.core.zab.log.History;
+import io.matriarch.core.zab.log.Proposal;
+import io.matriarch.core.zab.role.Capabilities;
+import io.matriarch.wire.ServerId;
+import io.matriarch.wire.Zxid;
+import io.matriarch.wire.client.OpCode;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replicates a leader's proposals, and commits them in zxid order once they are durable on a quorum (ZAB-10.1).
+ *
+ * <p>Proposals before a reconfiguration need a quorum of the committed configuration. The reconfiguration itself needs a quorum of both
+ * configurations, and nothing after it commits while it is pending (ZAB-14). Once it is committed, the new configuration alone decides.
+ *
+ * <p>Proposals made while the reconfiguration was pending commit together with the first proposal made after its activation. A server that
+ * acknowledges that proposal has already learned that the configuration is committed (ADR 7).
+ *
+ * <p>Deviation: ZooKeeper keeps requiring both quorums for those proposals, and hangs if the old quorum is gone.
+ */
+final class CommitTracker {
+    /**
+     * Nothing is committed while more than this amount awaits the leader's own disk. Clients stop writing when they get no responses, so
+     * the backlog stays bounded if only the leader's disk stalls.
+     */
+    private final long maxUnstoredBytes;
+
+    private final Membership membership;
+    private final History history;
+    private final DurabilityGate gate;
+    private final EffectSink out;
+    private final LearnerLinks links;
+    private final Listener listener;
+
+    private Zxid ownLogged = Zxid.NONE;
+    private @Nullable Proposal reconfiguration;
+    private @Nullable ServerId successor;
+    /** The last proposal made while the latest reconfiguration was pending; null once that proposal is committed. */
+    private @Nullable Zxid proposedMeanwhile;
+
+    /** Receives the outcome of proposals. */
+    interface Listener {
+        /** Called for a proposal that a quorum has acknowledged, just before it is applied. */
+        void committing(Proposal proposal);
+
+        /** Everything up to {@code newest} is committed and must be applied. */
+        void committed(Zxid newest);
+
+        /** Requests a new proposal of any kind, without which the outstanding ones cannot commit. */
+        void needsProposal();
+    }
+
+    CommitTracker(
+            Membership membership,
+            History history,
+            DurabilityGate gate,
+            EffectSink out,
+            LearnerLinks links,
+            Listener listener) {
+        this.membership = membership;
+        this.history = history;
+        this.gate = gate;
+        this.out = out;
+        this.links = links;
+        this.listener = listener;
+        this.maxUnstoredBytes = history.memory().budget().transactionBufferBytes();
+    }
+
+    /** Appends the proposal to the log and sends it to the up-to-date followers. */
+    void propose(Proposal proposal) {
+        if (proposal.txn().header().type() == OpCode.RECONFIG) {
+            reconfiguration = proposal;
+        }
+        history.append(proposal);
+        links.propose(Proposal.packet(proposal.entry()));
+    }
+
+    /** Whether {@code sid} is this server or an up-to-date follower. A reconfiguration may rely only on such servers. */
+    boolean isInSync(ServerId sid) {
+        return sid.equals(membership.self()) || links.follower(sid) != null;
+    }
+
+    /** The other server that a reconfiguration designated as leader, or null. Once it is set, nothing more commits (ZAB-18.39). */
+    @Nullable
+    ServerId successor() {
+        return successor;
+    }
+
+    /** Called when the leader's own log is durable up to {@code zxid}. */
+    void loggedThrough(Zxid zxid) {
+        if (zxid.isAfter(ownLogged)) {
+            ownLogged = zxid;
+            advance();
+        }
+    }
+
+    /** Commits all proposals that have reached a quorum. */
+    void advance() {
+        if (successor != null || gate.waitingBytes() > maxUnstoredBytes) {
+            return;
+        }
+        Proposal pending = reconfiguration;
+        if (pending == null) {
+            if (history.pendingCount() == 0) {
+                return;
+            }
+            Zxid newest = newestOnQuorum(membership.active());
+            if (proposedMeanwhile == null || newest.isAfter(proposedMeanwhile)) {
+                proposedMeanwhile = null;
+                commitThrough(newest);
+            }
+            return;
+        }
+        Zxid before = Zxid.of(pending.zxid().epoch(), pending.zxid().counter() - 1);
+        Zxid ofOld = newestOnQuorum(membership.ofCommitted());
+        commitThrough(ofOld.isAfter(before) ? before : ofOld);
+        if (isOnQuorum(pending.zxid(), membership.active())) {
+            reconfiguration = null;
+            activate(pending);
+            advance();
+        }
+    }
+
+    /** Commits up to {@code quorumHas}. A follower that supports cumulative commits receives only the last COMMIT. */
+    private void commitThrough(Zxid quorumHas) {
+        Zxid newest = null;
+        for (Proposal proposal : history.pending()) {
+            if (proposal.zxid().isAfter(quorumHas)) {
+                break;
+            }
+            newest = proposal.zxid();
+            links.committed(Proposal.commit(newest), link -> !link.isObserver && !link.has(Capabilities.CUMULATIVE));
+            links.committed(Proposal.inform(proposal.entry()), link -> link.isObserver);
+            listener.committing(proposal);
+        }
+        if (newest != null) {
+            links.committed(Proposal.commit(newest), link -> !link.isObserver && link.has(Capabilities.CUMULATIVE));
+            listener.committed(newest);
+        }
+    }
+
+    /** Commits a reconfiguration with COMMITANDACTIVATE and INFORMANDACTIVATE, which name the designated leader. */
+    private void activate(Proposal proposal) {
+        Configuration next = membership.lastSeen();
+        ServerId designated = designated(next, proposal.zxid());
+        links.committed(ActivationPackets.commit(proposal.zxid(), designated), link -> !link.isObserver);
+        links.committed(ActivationPackets.inform(proposal, designated), link -> link.isObserver);
+        out.trace(new TraceEvent.ConfigurationAgreed(
+                next.version(), next.members().size()));
+        if (!designated.equals(membership.self())) {
+            successor = designated;
+        }
+        listener.committed(proposal.zxid());
+        if (hasMore()) {
+            proposedMeanwhile = history.lastLogged();
+            listener.needsProposal();
+        }
+    }
+
+    /** Whether proposals follow the reconfiguration. They commit with the first proposal made after its activation (ADR 7). */
+    private boolean hasMore() {
+        return history.pendingCount() > 0 && successor == null;
+    }
+
+    /**
+     * Chooses the designated leader (ZAB-14). It is this server if it remains a voter at the same address. Otherwise it is the voter of the
+     * next configuration with the longest log, which must include the reconfiguration. Such a voter exists unless this server alone is a
+     * quorum of that configuration.
+     */
+    private ServerId designated(Configuration next, Zxid reconfig) {
+        ServerId best = membership.self();
+        if (membership.committed().keepsAsVoter(best, next)) {
+            return best;
+        }
+        Zxid most = Zxid.NONE;
+        for (ServerId sid : next.participants()) {
+            Zxid logged = loggedBy(sid);
+            boolean isCandidate = !sid.equals(membership.self()) && !reconfig.isAfter(logged);
+            if (isCandidate && !most.isAfter(logged)) {
+                best = sid;
+                most = logged;
+            }
+        }
+        return best;
+    }
+
+    /** The highest zxid that is durable on a quorum of {@code verifier}. */
+    private Zxid newestOnQuorum(QuorumVerifier verifier) {
+        Zxid best = isOnQuorum(ownLogged, verifier) ? ownLogged : Zxid.NONE;
+        for (ActiveLearner learner : links.active()) {
+            if (learner.ackedThrough.isAfter(best) && isOnQuorum(learner.ackedThrough, verifier)) {
+                best = learner.ackedThrough;
+            }
+        }
+        return best;
+    }
+
+    private boolean isOnQuorum(Zxid zxid, QuorumVerifier verifier) {
+        return verifier.isQuorum(sid -> !zxid.isAfter(loggedBy(sid)));
+    }
+
+    private Zxid loggedBy(ServerId sid) {
+        if (sid.equals(membership.self())) {
+            return ownLogged;
+        }
+        ActiveLearner follower = links.follower(sid);
+        return follower == null ? Zxid.NONE : follower.ackedThrough;
+    }
+}

@@ -1,0 +1,107 @@
+package io.matriarch.core.zab.leader;
+
+import io.matriarch.core.port.Now;
+import io.matriarch.core.quorum.Membership;
+import io.matriarch.core.zab.Limits;
+import io.matriarch.core.zab.learner.LeaderTimeout;
+import io.matriarch.core.zab.log.History;
+import io.matriarch.core.zab.role.Capabilities;
+import io.matriarch.core.zab.role.RoleExit;
+import io.matriarch.core.zab.role.TimerLateness;
+import io.matriarch.wire.ServerId;
+import io.matriarch.wire.Zxid;
+
+/**
+ * Makes a leader step down if its disk stalls and the other servers could replace it. The disk counts as stalled if an fsync takes longer
+ * than the maximum heartbeat timeout.
+ *
+ * <p>Most followers leave such a leader on their own ({@link LeaderTimeout}). This class covers followers that were given a longer timeout
+ * because they could not have elected a leader without this server.
+ *
+ * <p>A server counts toward a replacement quorum if it has already stored the entries that this leader is waiting for, or if it is waiting
+ * to join. The leader therefore does not step down when a shared disk stalls. It also ignores servers whose disks were recently almost as
+ * slow, because they are likely to stall next.
+ */
+final class DiskStallDetector {
+    private final Limits limits;
+    private final TimerLateness lateness;
+    private final History history;
+    private final Membership membership;
+    private final LearnerLinks links;
+    private final RoleExit exit;
+
+    private long sinceNanos;
+    private Zxid awaited = Zxid.ZERO;
+    private long deadlineNanos = Long.MAX_VALUE;
+    private boolean hasLookedAgain;
+
+    DiskStallDetector(
+            Limits limits,
+            TimerLateness lateness,
+            History history,
+            Membership membership,
+            LearnerLinks links,
+            RoleExit exit) {
+        this.limits = limits;
+        this.lateness = lateness;
+        this.history = history;
+        this.membership = membership;
+        this.links = links;
+        this.exit = exit;
+    }
+
+    /** Starts waiting for everything logged so far to become durable. */
+    void begin(Now now) {
+        sinceNanos = now.nanos();
+        awaited = history.lastLogged();
+        hasLookedAgain = false;
+        deadlineNanos = now.plusMillis(limitMillis());
+    }
+
+    /** Stops waiting because the disk has responded. */
+    void end() {
+        deadlineNanos = Long.MAX_VALUE;
+    }
+
+    /** The longest timeout of any follower that could elect another leader. */
+    private int limitMillis() {
+        int mostMillis = limits.heartbeat().maxMillis() + lateness.allowanceMillis();
+        return Math.min(mostMillis, limits.syncMillis());
+    }
+
+    void timePassed(Now now) {
+        if (!now.isAtOrAfter(deadlineNanos)) {
+            return;
+        }
+        // After a process pause, the disk's completion may be queued behind this timer, so check once more.
+        boolean wasAway = now.millisSince(deadlineNanos) > TimerLateness.STALL_MILLIS;
+        boolean isToLookAgain = wasAway && !hasLookedAgain;
+        hasLookedAgain |= wasAway;
+        deadlineNanos = now.plusMillis(LinkHeartbeats.intervalMillis(limits));
+        if (!isToLookAgain && membership.ofCommitted().isQuorum(sid -> couldTakePart(sid, now))) {
+            exit.because("the disk has not answered for " + now.millisSince(sinceNanos)
+                    + " ms, and a quorum of the other servers has responsive disks");
+        }
+    }
+
+    /** The next time at which {@link #timePassed} must be called; Long.MAX_VALUE while the disk is not awaited. */
+    long deadlineNanos() {
+        return deadlineNanos;
+    }
+
+    /**
+     * Whether {@code sid} could help to elect another leader. A learner that is not up to date counts, because it is blocked on this
+     * leader's disk. ZooKeeper followers do not count: they keep following until syncLimit, so Matriarch servers in a mixed ensemble do
+     * too.
+     */
+    private boolean couldTakePart(ServerId sid, Now now) {
+        ActiveLearner follower = links.follower(sid);
+        return follower == null
+                ? links.all().stream().anyMatch(link -> link.isOf(sid) && link.has(Capabilities.HEARTBEATS))
+                : follower.hasShortHeartbeats && !awaited.isAfter(follower.ackedThrough) && isFaster(follower, now);
+    }
+
+    private boolean isFaster(ActiveLearner follower, Now now) {
+        return 2 * follower.heartbeats.worstDelayNanos() < now.nanos() - sinceNanos;
+    }
+}

@@ -1,0 +1,85 @@
+package io.matriarch.core.request;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Who comes first when many clients come at once. */
+class DeferredSessionsTest {
+    private static final int TIMEOUT_MILLIS = 10_000;
+
+    private final Server server = Server.serving();
+
+    /** Clients with sessions that have lost their connections. */
+    private List<Long> crowd(int size) {
+        List<Long> sessions = new ArrayList<>();
+        for (int i = 0; i < size; i++) {
+            TestClient client = server.connected();
+            sessions.add(client.sessionId);
+            server.clientService.linkDown(server.now(), client.link);
+        }
+        return sessions;
+    }
+
+    private TestClient newcomer() {
+        TestClient client = server.client();
+        client.connect(TIMEOUT_MILLIS);
+        server.settle();
+        return client;
+    }
+
+    @Test
+    void sessionsThatGoOn_comeBeforeNewOnes() {
+        for (long session : crowd(DeferredSessions.BURST_SIZE)) {
+            server.client().resume(session);
+        }
+        TestClient newcomer = newcomer();
+        assertThatThrownBy(newcomer::connected).isInstanceOf(AssertionError.class);
+        assertThat(server.clientService.deadlineNanos())
+                .isEqualTo(server.now().plusMillis(DeferredSessions.BURST_MILLIS));
+        server.pass(DeferredSessions.BURST_MILLIS);
+        server.settle();
+        assertThat(newcomer.connected().timeoutMillis()).isEqualTo(TIMEOUT_MILLIS);
+        newcomer.create("/a");
+        server.settle();
+        assertThat(newcomer.heard()).containsExactly("#1 0 /a");
+    }
+
+    @Test
+    void aFewThatReturn_keepNobodyWaiting() {
+        for (long session : crowd(DeferredSessions.BURST_SIZE - 1)) {
+            server.client().resume(session);
+        }
+        assertThat(newcomer().connected().sessionId()).isNotZero();
+    }
+
+    @Test
+    void newcomers_waitForATenthOfTheirTimeoutAtMost() {
+        List<Long> sessions = crowd(DeferredSessions.BURST_SIZE + TIMEOUT_MILLIS / 10);
+        sessions.subList(0, DeferredSessions.BURST_SIZE)
+                .forEach(session -> server.client().resume(session));
+        TestClient newcomer = newcomer();
+        TestClient gone = newcomer();
+        server.clientService.linkDown(server.now(), gone.link);
+        for (long session : sessions.subList(DeferredSessions.BURST_SIZE, sessions.size())) {
+            assertThatThrownBy(newcomer::connected).isInstanceOf(AssertionError.class);
+            server.client().resume(session);
+            server.pass(1);
+            server.settle();
+        }
+        assertThat(newcomer.connected().sessionId()).isNotZero();
+    }
+
+    @Test
+    void aServerThatStopsToServe_closesThemToo() {
+        for (long session : crowd(DeferredSessions.BURST_SIZE)) {
+            server.client().resume(session);
+        }
+        TestClient newcomer = newcomer();
+        server.clientService.suspend(server.now(), "test");
+        assertThat(newcomer.heard()).containsExactly("closed");
+    }
+}

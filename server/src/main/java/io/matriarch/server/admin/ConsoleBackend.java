@@ -1,0 +1,127 @@
+package io.matriarch.server.admin;
+
+import io.matriarch.core.peer.PeerStatus;
+import io.matriarch.core.request.OperatorAccess;
+import io.matriarch.core.request.OperatorAccess.Verdict;
+import io.matriarch.core.tree.Znode;
+import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.history.ChangeHistory;
+import io.matriarch.server.http.BlockingWork;
+import io.matriarch.storage.RealFileSystem;
+import io.matriarch.storage.StorageOptions;
+import io.matriarch.wire.Acl;
+import io.matriarch.wire.Permission;
+import io.matriarch.wire.Zxid;
+import io.matriarch.wire.election.HostPort;
+import io.matriarch.wire.election.PeerState;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Implements the console's queries with the server's live state and its transaction log. */
+final class ConsoleBackend implements PageServer {
+    private static final int MAX_WATCHES = 1000;
+
+    private final AskedServer server;
+    private final HostPort clients;
+    private final OperatorAccess access;
+    private final ChangeHistory history;
+
+    /**
+     * Creates the adapter.
+     *
+     * @param clients the server's client address as seen from this machine
+     */
+    ConsoleBackend(AskedServer server, HostPort clients) {
+        ServerConfig config = server.config();
+        this.server = server;
+        this.clients = clients;
+        this.access = new OperatorAccess(config.znodes(), config.clientAccess().rules());
+        this.history = new ChangeHistory(
+                new RealFileSystem(),
+                StorageOptions.in(config.dataDir().toString())
+                        .withLogDir(config.dataLogDir().toString()));
+    }
+
+    @Override
+    public HostPort clientAddress() {
+        return clients;
+    }
+
+    @Override
+    public int maxRequestBytes() {
+        return server.config().juteMaxBuffer();
+    }
+
+    @Override
+    public CompletableFuture<Zxid> applied() {
+        return Command.ask(server, now -> {
+            PeerStatus status = now.status();
+            if (status == null) {
+                throw new IllegalStateException("this server is starting");
+            } else if (status.role() == PeerState.OBSERVING
+                    && !now.config().observers().core().isLogging()) {
+                throw new IllegalStateException("this observer keeps no transaction log");
+            }
+            return status.lastApplied();
+        });
+    }
+
+    @Override
+    public CompletableFuture<ChangeHistory.Page> changes(List<Proof> caller, String path, ChangeHistory.Position from) {
+        return applied()
+                .thenApplyAsync(
+                        upTo -> {
+                            try {
+                                String address = ownAddress();
+                                return history.read(
+                                        path, from, upTo, acl -> permits(acl, Permission.READ, caller, address));
+                            } catch (IOException e) {
+                                throw new UncheckedIOException("the transaction log cannot be read", e);
+                            }
+                        },
+                        BlockingWork.READER);
+    }
+
+    /** Returns the IP address that the console's sessions connect from. */
+    private String ownAddress() {
+        try {
+            return InetAddress.getByName(clients.host()).getHostAddress();
+        } catch (UnknownHostException e) {
+            throw new UncheckedIOException(clients.host() + " no longer resolves to an address", e);
+        }
+    }
+
+    /** Checks the ACL as it would be checked for the caller's console session, which connects from this machine. */
+    private boolean permits(List<Acl> acl, int permissions, List<Proof> caller, String address) {
+        return access.judge(acl, permissions, "ip", null, address) == Verdict.GRANTED
+                || caller.stream()
+                        .anyMatch(proof -> access.judge(acl, permissions, proof.scheme(), proof.secret(), address)
+                                == Verdict.GRANTED);
+    }
+
+    @Override
+    public CompletableFuture<@Nullable List<String>> watchesOf(long sessionId) {
+        return Command.ask(server, now -> now.inspection().clients().watchesOf(sessionId, MAX_WATCHES));
+    }
+
+    @Override
+    public CompletableFuture<End> endSession(List<Proof> caller, long sessionId) {
+        String address = ownAddress();
+        return Command.ask(server, now -> {
+            Znode root = now.inspection().tree().find("/");
+            if (root == null || !permits(root.acl(), Permission.ALL, caller, address)) {
+                return End.REFUSED;
+            } else if (!now.inspection().tree().hasSession(sessionId)
+                    && now.inspection().clients().watchesOf(sessionId, 0) == null) {
+                return End.UNKNOWN;
+            }
+            now.endSession(sessionId);
+            return End.BEGUN;
+        });
+    }
+}

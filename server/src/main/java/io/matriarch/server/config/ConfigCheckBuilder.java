@@ -1,0 +1,161 @@
+package io.matriarch.server.config;
+
+import io.matriarch.server.config.ConfigLine.Effect;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Matches errors and warnings to the settings that caused them. A message about a setting starts with that setting's text, so each message
+ * belongs to one line, to one JVM option, or to neither.
+ */
+final class ConfigCheckBuilder {
+    /** Keys that are reported even when unset, because their defaults can surprise operators. */
+    private static final List<String> WORTH_KNOWING = List.of(
+            "dataLogDir",
+            "tickTime",
+            "maxClientCnxns",
+            "maxSessionTimeout",
+            "autopurge.purgeInterval",
+            "4lw.commands.whitelist",
+            "admin.serverPort",
+            "jute.maxbuffer");
+
+    private final Settings settings;
+    private final ServerConfig config;
+    private final Collection<String> options;
+    private final List<String> problems;
+    private final List<String> warnings;
+
+    /**
+     * Creates the matcher.
+     *
+     * @param config the parsed configuration, which must not be used to start a server if there are errors
+     */
+    ConfigCheckBuilder(Settings settings, ServerConfig config, Collection<String> options) {
+        this.settings = settings;
+        this.config = config;
+        this.options = options;
+        this.problems = new ArrayList<>(settings.orderedProblems());
+        this.warnings = new ArrayList<>(settings.warnings());
+    }
+
+    ConfigCheck check(int exitCode) {
+        List<ConfigLine> lines = new ArrayList<>();
+        for (Setting setting : settings.lines()) {
+            lines.add(lineOf(setting));
+        }
+        List<ConfigLine> flags = new ArrayList<>();
+        options.stream().sorted().forEach(name -> {
+            ConfigLine line = optionOf(name);
+            if (line != null) {
+                flags.add(line);
+            }
+        });
+        return new ConfigCheck(
+                settings.file(),
+                lines,
+                flags,
+                exitCode == 0 ? defaults() : List.of(),
+                problems,
+                warnings,
+                exitCode == 0 ? Optional.of(config) : Optional.empty(),
+                exitCode);
+    }
+
+    private ConfigLine lineOf(Setting setting) {
+        String key = setting.key();
+        String before = setting.problem("");
+        if (key.equals(ConfigFile.MALFORMED)) {
+            String place = setting.file() + ":" + setting.line() + ": ";
+            String what = removeFindings(problems, place);
+            return new ConfigLine(setting.file(), setting.line(), "", "", Effect.REFUSED, what == null ? "" : what);
+        }
+        String problem = removeFindings(problems, before);
+        String warning = removeFindings(warnings, before);
+        boolean isRead = ConfigKeys.isSupported(key) || ConfigKeys.isMembership(key);
+        Setting counting = settings.line(key);
+        Effect effect = Effect.USED;
+        String meaning;
+        if (problem != null) {
+            effect = Effect.REFUSED;
+            meaning = problem;
+        } else if (isRead && counting != null && !counting.equals(setting)) {
+            effect = Effect.IGNORED;
+            meaning = "line " + counting.line() + " of " + counting.file() + " sets the same key and takes precedence";
+        } else if (warning != null) {
+            effect = isRead ? Effect.DOUBTFUL : Effect.IGNORED;
+            meaning = warning;
+        } else if (ConfigKeys.isObsolete(key)) {
+            effect = Effect.IGNORED;
+            meaning = "has no effect, as in every ZooKeeper release";
+        } else if (!isRead) {
+            meaning = "matches the server's built-in behavior";
+        } else {
+            meaning = KeyDescriptions.of(key, config);
+        }
+        return new ConfigLine(
+                setting.file(), setting.line(), key, Secrets.shown(key, setting.value()), effect, meaning);
+    }
+
+    /** Returns null for an option that does not affect the server. */
+    private @Nullable ConfigLine optionOf(String name) {
+        String value = settings.systemProperty(name);
+        if (value == null) {
+            return null;
+        }
+        String key = name.startsWith(Settings.PREFIX) ? name.substring(Settings.PREFIX.length()) : "";
+        String before = Settings.optionText(name, value, "");
+        String problem = removeFindings(problems, before);
+        String warning = removeFindings(warnings, before);
+        Effect effect;
+        String meaning;
+        if (problem != null) {
+            effect = Effect.REFUSED;
+            meaning = problem;
+        } else if (!key.isEmpty() && settings.isInFile(key)) {
+            effect = Effect.IGNORED;
+            meaning = "the configuration file also sets this key and takes precedence";
+        } else if (warning != null) {
+            effect = ConfigKeys.isSupported(key) ? Effect.DOUBTFUL : Effect.IGNORED;
+            meaning = warning;
+        } else if (settings.isUsed(name) || KeyDescriptions.isOption(name)) {
+            effect = Effect.USED;
+            meaning = KeyDescriptions.of(key.isEmpty() ? name : key, config);
+        } else if (ConfigKeys.isSupported(key)) {
+            effect = Effect.IGNORED;
+            meaning = "is ignored: the key is read only from the file, or belongs to a disabled feature";
+        } else {
+            return null;
+        }
+        return new ConfigLine(null, 0, name, Secrets.shown(name, value), effect, meaning);
+    }
+
+    private List<ConfigLine> defaults() {
+        List<ConfigLine> defaults = new ArrayList<>();
+        for (String key : WORTH_KNOWING) {
+            boolean isSet = settings.has(key)
+                    || settings.isUsed(Settings.PREFIX + key)
+                    || (KeyDescriptions.isOption(key) && settings.systemProperty(key) != null);
+            if (!isSet) {
+                defaults.add(new ConfigLine(null, 0, key, "", Effect.DEFAULT, KeyDescriptions.of(key, config)));
+            }
+        }
+        return defaults;
+    }
+
+    /** Removes and returns the {@code findings} about one setting, or returns null if there are none. */
+    private static @Nullable String removeFindings(List<String> findings, String before) {
+        List<String> found = new ArrayList<>();
+        findings.removeIf(finding -> {
+            boolean isAbout = finding.startsWith(before);
+            if (isAbout) {
+                found.add(finding.substring(before.length()));
+            }
+            return isAbout;
+        });
+        return found.isEmpty() ? null : String.join("; ", found);
+    }
+}

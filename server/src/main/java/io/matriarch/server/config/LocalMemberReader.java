@@ -1,0 +1,185 @@
+package io.matriarch.server.config;
+
+import io.matriarch.core.quorum.MemberAddress;
+import io.matriarch.storage.TextFileDecoder;
+import io.matriarch.wire.ServerId;
+import io.matriarch.wire.election.HostPort;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** Identifies this server among the members from its myid file, and validates its own line: role, client address and host addresses. */
+final class LocalMemberReader {
+    private static final int MAX_MYID_BYTES = 100;
+
+    private final Settings settings;
+    private final ConfigValues values;
+    private final LocalHosts hosts;
+
+    LocalMemberReader(Settings settings, ConfigValues values, LocalHosts hosts) {
+        this.settings = settings;
+        this.values = values;
+        this.hosts = hosts;
+    }
+
+    /** Configures a standalone server. Its server line, if any, provides only the client address. */
+    void readStandalone(@Nullable MemberConfig line) {
+        if (line != null) {
+            takeClientPart(line);
+        }
+        checkClientAddress(line);
+    }
+
+    /** Configures a member of an ensemble. */
+    void readMember() {
+        MemberConfig own = readMyid();
+        if (own != null) {
+            values.self = own.sid();
+            takeClientPart(own);
+            checkPeerType(own);
+            // A wildcard host means that the committed configuration can list this server at an address behind NAT.
+            values.listensOnAllAddresses |= own.addresses().stream().anyMatch(MemberAddress::isWildcard);
+            if (!values.listensOnAllAddresses) {
+                for (MemberAddress address : own.addresses()) {
+                    checkIsOurs(
+                            "server." + own.sid(),
+                            address.host(),
+                            "or set quorumListenOnAllIPs=true if this server is behind NAT; if the line describes"
+                                    + " another server, myid is wrong");
+                }
+            }
+        } else if (!values.members.isEmpty()) {
+            // Use any valid id, so that an invalid myid causes no follow-up errors.
+            values.self = values.members.get(0).sid();
+        }
+        checkClientAddress(own);
+    }
+
+    /** Returns this server's line. Returns null after reporting a missing or invalid myid, or if the line could not be parsed. */
+    private @Nullable MemberConfig readMyid() {
+        Path dataDir = values.dataDir;
+        if (dataDir == null) {
+            return null;
+        }
+        Path file = dataDir.resolve("myid");
+        String text;
+        try {
+            // Compat: ZooKeeper reads only the first line.
+            text = firstLine(file).strip();
+        } catch (NoSuchFileException e) {
+            settings.problems().add(file + ": is missing; must contain this server's id, one of " + sids());
+            return null;
+        } catch (IOException e) {
+            settings.problems()
+                    .add(file + ": cannot be read (" + TextFileDecoder.describeReadError(e)
+                            + "); must contain this server's id,"
+                            + " one of "
+                            + sids());
+            return null;
+        }
+        ServerId sid;
+        try {
+            sid = new ServerId(Long.parseLong(text));
+        } catch (NumberFormatException e) {
+            settings.problems()
+                    .add(file + ":1: '" + text + "' is not a number; must be this server's id, one of " + sids());
+            return null;
+        }
+        if (settings.line("server." + sid) == null) {
+            settings.problems()
+                    .add(file + ":1: there is no line server." + sid + "; use the id of a server line, one of " + sids()
+                            + ", or add that line on every server");
+        }
+        return values.members.stream()
+                .filter(member -> member.sid().equals(sid))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private String firstLine(Path file) throws IOException {
+        try (InputStream in = settings.open(file)) {
+            String text = TextFileDecoder.decode(in.readNBytes(MAX_MYID_BYTES), StandardCharsets.ISO_8859_1);
+            return text.lines().findFirst().orElse("");
+        }
+    }
+
+    private String sids() {
+        List<String> sids = new ArrayList<>();
+        for (Setting line : settings.memberSettings()) {
+            if (line.key().startsWith("server.")) {
+                sids.add(line.key().substring("server.".length()));
+            }
+        }
+        return String.join(", ", sids);
+    }
+
+    /** Applies the client address in this server's line. clientPort and clientPortAddress can repeat it but must not conflict with it. */
+    private void takeClientPart(MemberConfig own) {
+        HostPort part = own.client();
+        if (part == null) {
+            return;
+        }
+        HostPort fixed = values.clientAddress;
+        // Compat: clientPort without clientPortAddress accepts the host in the server line.
+        boolean isRepeated = fixed == null
+                || (fixed.port() == part.port()
+                        && (fixed.host().equals(ClientReader.ANY_HOST)
+                                || fixed.host().equals(part.host())));
+        if (fixed != null && !isRepeated) {
+            settings.add(
+                    "server." + own.sid(),
+                    "its client address conflicts with clientPort and clientPortAddress, " + fixed.host() + ":"
+                            + fixed.port() + "; keep only one of them");
+        }
+        values.clientAddress = part;
+    }
+
+    private void checkPeerType(MemberConfig own) {
+        Setting peerType = settings.line("peerType");
+        if (peerType == null) {
+            return;
+        }
+        String type = peerType.value().toLowerCase(Locale.ROOT);
+        if (!type.equals("participant") && !type.equals("observer")) {
+            settings.add("peerType", "must be participant or observer");
+        } else if (type.equals("participant") != own.isParticipant()) {
+            // Compat: the server line takes precedence.
+            settings.warnings()
+                    .add(peerType.problem("has no effect: the line server." + own.sid() + " specifies "
+                            + (own.isParticipant() ? "participant" : "observer")));
+        }
+    }
+
+    private void checkClientAddress(@Nullable MemberConfig own) {
+        HostPort client = values.clientAddress;
+        HostPort secure = values.secureClientAddress();
+        if (secure != null) {
+            checkIsOurs("secureClientPortAddress", secure.host(), "or remove the key to listen on all addresses");
+        }
+        if (client == null && secure == null) {
+            settings.warnings().add(settings.file() + ": clientPort is missing; no client can connect to this server");
+        } else if (client == null) {
+            return;
+        } else if (own != null && own.client() != null) {
+            checkIsOurs("server." + own.sid(), client.host(), "or remove the host from the client address");
+        } else {
+            checkIsOurs("clientPortAddress", client.host(), "or remove the key to listen on all addresses");
+        }
+    }
+
+    private void checkIsOurs(String key, String host, String otherwise) {
+        String addresses = hosts.foreignAddressesOf(host);
+        if (addresses != null) {
+            settings.add(
+                    key,
+                    host + (addresses.equals(host) ? "" : " is " + addresses + ", which") + " is not an address of this"
+                            + " machine, so the server cannot listen on it; use a local address, " + otherwise);
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package io.matriarch.server.config;
+
+import java.io.File;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Resolves the value of dataDir or dataLogDir to a directory. ZooKeeper uses the value literally. Quotes, {@code ~} or a comment then
+ * become part of a path under the working directory, and the server creates a new database there. Matriarch accepts such a path only if it
+ * already contains a database.
+ */
+final class PathSettingReader {
+    private static final boolean IS_WINDOWS = File.separatorChar == '\\';
+
+    /** Patterns that indicate a mistake in a path, each with its error message. */
+    private static final Map<Pattern, String> NEVER_MEANT = new LinkedHashMap<>();
+
+    static {
+        never("^[\"'].*|.*[\"']$|.*[\\u2018-\\u201F].*", "the quotes would become part of the path; remove them");
+        never("^~.*", "~ is not expanded; use an absolute path");
+        never(
+                ".*\\$[A-Za-z_{(].*|.*%[A-Za-z_]+%.*|.*`.*|.*\\{\\{.*|^<.*>$|^@.*@$",
+                "variables are not expanded in this file; use an absolute path");
+        never(".*\\s(#|//|;).*", "the comment would become part of the path; put it on a separate line");
+        never(".*[;,]$", "the last character would become part of the path; remove it");
+        never("^file:.*", "file: would become part of the path; remove that prefix");
+        never(
+                IS_WINDOWS ? "^[A-Za-z]:[^\\\\/].*" : "^[A-Za-z]:.*",
+                IS_WINDOWS
+                        ? "a single backslash is an escape character in this file; use / or \\\\ instead"
+                        : "drive letters are not valid on this system; use a path that starts with /");
+        never(
+                IS_WINDOWS ? ".*[\\x00-\\x1F].*" : ".*[\\x00-\\x1F\\\\].*",
+                "a backslash is an escape character in this file; use / as the path separator");
+        never(".*[\\u00A0\\u200B-\\u200F\\uFEFF].*", "the path contains an invisible character; retype it");
+    }
+
+    private final Settings settings;
+
+    PathSettingReader(Settings settings) {
+        this.settings = settings;
+    }
+
+    private static void never(String pattern, String remedy) {
+        NEVER_MEANT.put(Pattern.compile(pattern, Pattern.DOTALL), remedy);
+    }
+
+    /** Returns the directory. Returns null if the key is missing or empty, or after reporting an invalid path. */
+    @Nullable
+    Path read(String key) {
+        Path literal = settings.path(key);
+        Setting setting = settings.line(key);
+        if (literal == null || setting == null) {
+            return literal;
+        }
+        String text = asUtf8(setting.value());
+        String remedy = remedyFor(text);
+        if (Files.isDirectory(literal.resolve(DirectoryRules.VERSIONED))) {
+            if (remedy != null) {
+                settings.warn(
+                        key,
+                        "is used literally, because a database already exists in " + literal.toAbsolutePath()
+                                + "; stop the server and move the database to a path without special characters");
+            }
+            return literal;
+        }
+        if (remedy != null) {
+            settings.add(key, remedy);
+            return null;
+        }
+        try {
+            return Path.of(text);
+        } catch (InvalidPathException e) {
+            settings.add(key, "is not a valid path: " + e.getReason());
+            return null;
+        }
+    }
+
+    /** Returns the path of a file that another program writes. Returns null if the key is missing, or after reporting an invalid path. */
+    @Nullable
+    Path readFile(String key) {
+        Path literal = settings.path(key);
+        Setting setting = settings.line(key);
+        if (literal == null || setting == null || Files.exists(literal)) {
+            return literal;
+        }
+        String remedy = remedyFor(asUtf8(setting.value()));
+        if (remedy != null) {
+            settings.add(key, remedy);
+        }
+        return remedy == null ? literal : null;
+    }
+
+    private static @Nullable String remedyFor(String text) {
+        for (Map.Entry<Pattern, String> never : NEVER_MEANT.entrySet()) {
+            if (never.getKey().matcher(text).matches()) {
+                return never.getValue();
+            }
+        }
+        return null;
+    }
+
+    /** Compat: the file is read as Latin-1, but editors write UTF-8. A value that is valid UTF-8 is therefore decoded again as UTF-8. */
+    static String asUtf8(String value) {
+        if (value.chars().allMatch(c -> c < 0x80) || value.chars().anyMatch(c -> c > 0xFF)) {
+            return value;
+        }
+        try {
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(value.getBytes(StandardCharsets.ISO_8859_1)))
+                    .toString();
+        } catch (CharacterCodingException isLatin1) {
+            return value;
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package io.matriarch.server.config;
+
+import io.matriarch.storage.TextFileDecoder;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks JVM options that ZooKeeper's scripts would apply but Matriarch's launcher does not read. They come from {@code java.env} and
+ * {@code zookeeper-env.sh} next to zoo.cfg, and from SERVER_JVMFLAGS. Options that are also set in JVMFLAGS are not reported.
+ */
+final class UnreadJvmFlags {
+    private static final List<String> FILES = List.of("java.env", "zookeeper-env.sh");
+    private static final Pattern OPTION = Pattern.compile("-D([\\w.-]+)=(\"[^\"]*\"|'[^']*'|[^\\s\"']*)");
+    /** Supported options that lack the {@code zookeeper.} prefix. */
+    private static final Pattern PLAIN =
+            Pattern.compile("jute\\.maxbuffer|readonlymode\\.enabled|znode\\.container\\..*|java\\.security\\..*");
+
+    private final Settings settings;
+
+    UnreadJvmFlags(Settings settings) {
+        this.settings = settings;
+    }
+
+    /**
+     * Reports the options that would be ignored.
+     *
+     * @param serverFlags the value of SERVER_JVMFLAGS; null if it is not set
+     */
+    void check(@Nullable String serverFlags) {
+        for (String name : FILES) {
+            Path file = settings.file().toAbsolutePath().resolveSibling(name);
+            try {
+                String text = Files.isRegularFile(file)
+                        ? TextFileDecoder.decode(Files.readAllBytes(file), StandardCharsets.ISO_8859_1)
+                        : "";
+                text.lines()
+                        .filter(line -> !line.strip().startsWith("#"))
+                        .forEach(line -> check(file.toString(), line));
+            } catch (IOException e) {
+                settings.warnings().add(file + ": cannot be read, so any JVM options in it were not checked: " + e);
+            }
+        }
+        check("SERVER_JVMFLAGS", serverFlags == null ? "" : serverFlags);
+    }
+
+    private void check(String where, String line) {
+        Matcher option = OPTION.matcher(line);
+        while (option.find()) {
+            if (settings.systemProperty(option.group(1)) == null) {
+                check(where, option.group(1), option.group(2).replaceAll("[\"']", ""));
+            }
+        }
+    }
+
+    private void check(String where, String name, String value) {
+        String key = name.startsWith(Settings.PREFIX) ? name.substring(Settings.PREFIX.length()) : "";
+        if (settings.isInFile(key)) {
+            return;
+        }
+        String shown = where + ": -D" + name + "=" + Secrets.shown(name, value) + ": ";
+        if (SecurityRules.restrictsAccess(key, value)) {
+            settings.problems()
+                    .add(shown + "Matriarch does not read options from here, so it would serve clients that this"
+                            + " setting rejects; move it to JVMFLAGS");
+        } else if (ConfigKeys.isSupported(key) || PLAIN.matcher(name).matches()) {
+            settings.warnings()
+                    .add(shown + "has no effect because Matriarch does not read options from here; move"
+                            + " it to JVMFLAGS");
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package io.matriarch.sim.check;
+
+import static io.matriarch.sim.check.InvariantViolation.require;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Checks that a leader whose followers timed out stops replying before another leader is established. A follower that left for another
+ * reason, such as a broken connection or a crash, made no promise to wait, so the check is then skipped.
+ */
+final class StaleLeaderChecks {
+    private final Map<Integer, Reign> reigns = new TreeMap<>();
+    private final boolean hasHeartbeats;
+
+    /** Without short heartbeats, a leader does not know how long its followers wait, so the check is disabled. */
+    StaleLeaderChecks(boolean hasHeartbeats) {
+        this.hasHeartbeats = hasHeartbeats;
+    }
+
+    private static final class Reign {
+        private final List<Long> epochs = new ArrayList<>();
+        private boolean isAbandoned;
+
+        private long epoch() {
+            return epochs.get(epochs.size() - 1);
+        }
+    }
+
+    /** Records that {@code sid} leads this epoch, possibly after a rollover from an earlier one. */
+    void leads(int sid, long epoch) {
+        reigns.computeIfAbsent(sid, leader -> new Reign()).epochs.add(epoch);
+    }
+
+    void ended(int sid) {
+        reigns.remove(sid);
+    }
+
+    /** Records that a follower left this epoch's leader for a reason other than a timeout. */
+    void left(long epoch) {
+        reigns.values().stream()
+                .filter(reign -> reign.epochs.contains(epoch))
+                .forEach(reign -> reign.isAbandoned = true);
+    }
+
+    /** Checks a reply that a leader sends from its local tree. */
+    void answered(int sid) {
+        Reign own = reigns.get(sid);
+        if (!hasHeartbeats || own == null || own.isAbandoned) {
+            return;
+        }
+        reigns.forEach((other, reign) -> require(
+                other == sid || reign.epoch() < own.epoch(),
+                Invariant.ONE_LEADER_ANSWERS,
+                () -> "server " + sid + ", leader of epoch " + own.epoch() + ", replies to a client while server "
+                        + other
+                        + " leads epoch " + reign.epoch()));
+    }
+}

@@ -1,0 +1,360 @@
+package io.matriarch.sim.world;
+
+import io.matriarch.core.peer.PeerStatus;
+import io.matriarch.sim.client.SimClient;
+import io.matriarch.sim.time.RandomSource;
+import io.matriarch.wire.election.PeerState;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Injects random faults, choosing their kind, time, target and duration. */
+final class RandomFaultInjector {
+    private static final long MILLI = 1_000_000;
+    private static final long SECOND = 1_000_000_000;
+    private static final long HOUR_MILLIS = 3_600_000;
+    /** A disk is lost at the first safe moment within two seconds. */
+    private static final int DISK_LOSS_TRIES = 1000;
+
+    private static final long DISK_LOSS_GAP_NANOS = 2 * MILLI;
+
+    /** A disk that is slower by this factor completes no fsync while the uncommitted tail grows. */
+    private static final double TAIL_DISK_FACTOR = 1000;
+
+    private static final int TAIL_TRIES = 1000;
+    private static final long WATCH_NANOS = 2 * MILLI;
+
+    private final World world;
+    private final RandomSource random;
+    private final List<Fault> drawn;
+    private final StrayMessages strangers;
+    private final StorageFaults storageFaults;
+    private boolean isOver;
+
+    RandomFaultInjector(World world, RandomSource random) {
+        this.world = world;
+        this.random = random;
+        this.strangers = new StrayMessages(world, random.fork("strangers"));
+        this.storageFaults = new StorageFaults(world, random.fork("storage faults"));
+        this.drawn = new ArrayList<>(world.plan().faults());
+    }
+
+    void begin() {
+        if (!drawn.isEmpty()) {
+            next();
+        }
+    }
+
+    void end() {
+        isOver = true;
+        storageFaults.end();
+    }
+
+    /** Returns a random downtime. It is usually short, and sometimes long enough to exceed timeouts. */
+    long downNanos() {
+        return switch (random.weighted(6, 3, 1)) {
+            case 0 -> random.between(5, 300) * MILLI;
+            case 1 -> random.between(300, 3000) * MILLI;
+            default -> random.between(3000, 9000) * MILLI;
+        };
+    }
+
+    private void next() {
+        world.heap().after(random.exponential(world.plan().meanFaultNanos()), () -> {
+            if (!isOver) {
+                inject(random.pick(drawn));
+                next();
+            }
+        });
+    }
+
+    private void inject(Fault fault) {
+        SimHost host = victim();
+        world.trace().note(world.heap().nowNanos(), host.sid(), "fault " + fault);
+        world.tally().count(CoverageCounters.FAULTS, fault.name());
+        switch (fault) {
+            case KILL -> ifUp(host, () -> host.kill("killed"));
+            case POWER_LOSS -> ifUp(host, () -> host.losePower("out of the blue"));
+            case POWER_LOSS_IN_WRITE -> host.disk().armPowerLoss((int) random.between(1, 30));
+            case BLACKOUT -> world.hosts().forEach(each -> ifUp(each, () -> each.losePower("blackout")));
+            case STRAY_TAIL -> strayTail(host, TAIL_TRIES);
+            case LAGGARD -> lag(host);
+            case CRASH_AT_STEP -> host.crashPoints().arm();
+            case CUT_SNAPSHOT ->
+                world.hosts().forEach(each -> each.crashPoints().armForSnapshot());
+            case CUT_TRUNCATION ->
+                world.hosts().forEach(each -> each.crashPoints().armForTruncation());
+            case STRANGERS -> {
+                if (host.isMatriarch()) {
+                    strangers.visit(host);
+                }
+            }
+            case LOST_DISK -> loseDisk(host, DISK_LOSS_TRIES);
+            case CORRUPTION, LOST_FILE, FOREIGN_HISTORY -> storageFaults.inject(fault, host);
+            case DISK_ERROR -> host.disk().armError((int) random.between(1, 30));
+            case SLOW_DISK -> slowDisk(host);
+            case PARTITION -> partition();
+            case ISOLATED_LEADER -> isolateLeader();
+            case FORSAKEN_LEADER -> forsakeLeader();
+            case ONE_WAY_PARTITION -> oneWay(host);
+            case QUORUM_PORT -> troubleQuorumPort(host);
+            case BROKEN_CONNECTIONS -> {
+                world.network().breakSome((int) random.between(1, 4));
+                world.mesh().breakOne();
+            }
+            case DELAYS -> {
+                world.conditions().spikes(random.below(3) / 10.0, random.between(1, 400) * MILLI);
+                world.heap().after(random.between(100, 3000) * MILLI, () -> world.conditions()
+                        .spikes(0, 0));
+            }
+            case LOST_NOTIFICATIONS -> {
+                world.conditions().notificationLoss(random.below(8) / 10.0);
+                world.heap().after(random.between(500, 4000) * MILLI, () -> world.conditions()
+                        .notificationLoss(0));
+            }
+            case PAUSE -> pause(host);
+            case SLOW_PROCESSORS -> slowProcessors(host);
+            case STOP -> ifUp(host, () -> host.server().requestStop());
+            case TRANSFER ->
+                ifUp(host, () -> host.server()
+                        .requestTransfer(random.pick(world.hosts()).sid()));
+            case CLOCK_JUMP -> host.clock().jumpWall(random.between(-HOUR_MILLIS, HOUR_MILLIS));
+            case CLIENT_SILENCE ->
+                client().vanish(random.between(10, 3L * world.plan().sessionTimeoutMillis()) * MILLI);
+            case CLIENT_MOVE -> move(client());
+        }
+    }
+
+    /** Chooses a random server, with a bias toward the leader. */
+    private SimHost victim() {
+        SimHost leader = world.leader();
+        return leader != null && random.hits(0.4) ? leader : random.pick(world.hosts());
+    }
+
+    private SimClient client() {
+        return random.pick(world.clients());
+    }
+
+    private static void ifUp(SimHost host, Runnable blow) {
+        if (host.isUp()) {
+            blow.run();
+        }
+    }
+
+    private void lag(SimHost laggard) {
+        if (!laggard.isUp()) {
+            return;
+        }
+        long awayNanos = random.between(2000, 6000) * MILLI;
+        laggard.killFor(awayNanos);
+        long at = awayNanos * 2 / 3;
+        for (SimHost other : world.hosts()) {
+            if (other != laggard) {
+                world.heap().after(at, () -> {
+                    if (!isOver && other.isUp()) {
+                        other.killFor(random.between(5, 50) * MILLI);
+                    }
+                });
+                at += random.between(50, 600) * MILLI;
+            }
+        }
+    }
+
+    /** Waits for a leader, because no tail grows without one. Then all servers but one lose the records that they have not fsynced. */
+    private void strayTail(SimHost owner, int tries) {
+        if (isOver || tries == 0) {
+            return;
+        }
+        if (world.leader() == null) {
+            world.heap().after(WATCH_NANOS, () -> strayTail(owner, tries - 1));
+            return;
+        }
+        world.hosts().stream().filter(host -> host != owner).forEach(host -> host.slowDisk(TAIL_DISK_FACTOR));
+        world.heap().after(random.between(30, 200) * MILLI, () -> {
+            boolean isFirst = random.hits(0.5);
+            for (SimHost host : world.hosts()) {
+                host.slowDisk(1);
+                boolean isAway = host == owner && !isFirst;
+                host.losePowerFor((isAway ? random.between(800, 4000) : random.between(5, 40)) * MILLI);
+            }
+            if (isFirst) {
+                killBeforeItLeads(owner, TAIL_TRIES);
+            }
+        });
+    }
+
+    /**
+     * Kills the server with the tail after it is elected and before it has followers. A ZooKeeper server has written the tail to a snapshot
+     * by then (ZAB-R12).
+     */
+    private void killBeforeItLeads(SimHost owner, int tries) {
+        if (isOver || tries == 0) {
+            return;
+        }
+        if (owner.isUp() && owner.server().isNearlyLeader()) {
+            owner.killFor(random.between(800, 4000) * MILLI);
+        } else {
+            world.heap().after(MILLI, () -> killBeforeItLeads(owner, tries - 1));
+        }
+    }
+
+    /**
+     * Replaces a server's disk once that is safe. The server's promises are lost with the disk, so nothing may depend on them: all other
+     * servers follow one leader, and no proposal is outstanding. Afterward, the server does not count until a leader has synchronized it.
+     */
+    private void loseDisk(SimHost host, int tries) {
+        SimHost leader = world.leader();
+        boolean isSpare = leader != null
+                && !storageFaults.hasVictim()
+                && host != leader
+                && world.plan().maySpareDiskOf(host.sid())
+                && leader.peer().status().outstandingProposals() == 0
+                && world.hosts().stream()
+                        .allMatch(each -> each == leader || (isBehindALeader(each) && isInEpochOf(leader, each)));
+        if (isSpare) {
+            host.loseDisk();
+        } else if (tries > 0 && !isOver) {
+            world.heap().after(DISK_LOSS_GAP_NANOS, () -> loseDisk(host, tries - 1));
+        }
+    }
+
+    private static boolean isBehindALeader(SimHost host) {
+        if (!host.isUp() || host.checks().isDiskNew()) {
+            return false;
+        }
+        PeerStatus status = host.peer().status();
+        return status.isServing() && status.role() != PeerState.LEADING && status.role() != PeerState.LOOKING;
+    }
+
+    /** Returns whether a follower is in the leader's newest epoch. During an epoch rollover, only some servers have accepted it. */
+    private static boolean isInEpochOf(SimHost leader, SimHost other) {
+        PeerStatus status = other.peer().status();
+        return status.role() != PeerState.FOLLOWING
+                || status.currentEpoch() == leader.peer().status().acceptedEpoch();
+    }
+
+    private void slowDisk(SimHost host) {
+        host.slowDisk(10 + random.below(300));
+        world.heap().after(random.between(100, 4000) * MILLI, () -> host.slowDisk(1));
+    }
+
+    private void pause(SimHost host) {
+        HostedServer process = host.process();
+        if (process != null) {
+            process.pause(random.hits(0.5) ? random.between(1, 200) * MILLI : random.between(200, 4000) * MILLI);
+        }
+    }
+
+    /** Adds CPU delays that range from unnoticeable to so long that no leader survives. */
+    private void slowProcessors(SimHost victim) {
+        List<SimHost> slow = random.hits(0.5) ? world.hosts() : List.of(victim);
+        long meanWaitNanos = random.between(1, 100) * MILLI;
+        slow.forEach(host -> host.cpuLoad().set(meanWaitNanos));
+        world.heap()
+                .after(
+                        random.between(500, 8000) * MILLI,
+                        () -> slow.forEach(host -> host.cpuLoad().set(0)));
+    }
+
+    /** Moves a client. Often pauses its old server first, so that the requests sent through it arrive late. */
+    private void move(SimClient client) {
+        HostedServer process = client.server() == 0
+                ? null
+                : world.hosts().get(client.server() - 1).process();
+        if (process != null && random.hits(0.5)) {
+            process.pause(random.between(20, 600) * MILLI);
+            world.heap().after(random.between(0, 60) * MILLI, client::reconnect);
+        } else {
+            client.reconnect();
+        }
+    }
+
+    private void oneWay(SimHost host) {
+        SimHost other = random.pick(world.hosts());
+        world.topology().block(host.sid(), other.sid());
+        world.heap().after(healNanos(), () -> world.topology().unblock(host.sid(), other.sid()));
+    }
+
+    /** Breaks a quorum port, with a bias toward the server that is likely to lead next. */
+    private void troubleQuorumPort(SimHost victim) {
+        SimHost host = random.hits(0.5) ? world.hosts().get(world.plan().voters() - 1) : victim;
+        QuorumPorts.Trouble trouble = random.pick(List.of(QuorumPorts.Trouble.values()));
+        QuorumPorts ports = world.quorumPorts();
+        boolean isListening = host.isUp() && host.server().isListeningForLearners();
+        if (random.hits(0.3) && !isListening) {
+            ports.take(world, host, trouble);
+        } else {
+            double share = random.hits(0.5) ? 1 : 0.5;
+            world.hosts().stream()
+                    .filter(other -> random.hits(share))
+                    .forEach(other -> ports.trouble(other.sid(), host.sid(), trouble));
+        }
+        SimHost leader = world.leader();
+        if (leader != null && random.hits(0.5)) {
+            leader.killFor(downNanos());
+        }
+        world.heap().after(2 * healNanos(), () -> ports.heal(host));
+    }
+
+    /** Splits the servers and clients randomly into two partitions. */
+    private void partition() {
+        List<Integer> left = new ArrayList<>();
+        List<Integer> right = new ArrayList<>();
+        world.hosts().forEach(host -> (random.hits(0.5) ? left : right).add(host.sid()));
+        world.clients().forEach(client -> (random.hits(0.5) ? left : right).add(client.node()));
+        cut(left, right);
+    }
+
+    /** Partitions the leader. Most clients stay with it, so that it has writes to log. */
+    private void isolateLeader() {
+        SimHost leader = world.leader();
+        if (leader == null) {
+            return;
+        }
+        List<Integer> left = new ArrayList<>(List.of(leader.sid()));
+        List<Integer> right = new ArrayList<>();
+        world.hosts().stream().filter(host -> host != leader).forEach(host -> right.add(host.sid()));
+        // If its clients only read, no failed write reveals to a leader that it is deposed (ZAB-R27).
+        boolean isReadOnly = random.hits(0.3);
+        world.clients().stream()
+                .filter(client -> isReadOnly ? !client.isReader() : random.hits(0.3))
+                .forEach(client -> right.add(client.node()));
+        cut(left, right);
+    }
+
+    /** Lets a new leader serve writes while the old leader's clients keep reading (ZAB-R27). */
+    private void forsakeLeader() {
+        SimHost leader = world.leader();
+        if (leader == null) {
+            return;
+        }
+        List<Integer> left = new ArrayList<>(List.of(leader.sid()));
+        List<Integer> right = new ArrayList<>();
+        world.clients().forEach(client -> (client.isReader() ? left : right).add(client.node()));
+        world.hosts().stream().filter(host -> host != leader).forEach(host -> right.add(host.sid()));
+        cut(left, right);
+        world.hosts().stream()
+                .filter(host -> host != leader)
+                .forEach(host -> host.killFor(random.between(1, 10) * MILLI));
+    }
+
+    private void cut(List<Integer> left, List<Integer> right) {
+        for (int a : left) {
+            for (int b : right) {
+                world.topology().block(a, b);
+                world.topology().block(b, a);
+            }
+        }
+        world.heap().after(healNanos(), () -> {
+            for (int a : left) {
+                for (int b : right) {
+                    world.topology().unblock(a, b);
+                    world.topology().unblock(b, a);
+                }
+            }
+        });
+    }
+
+    private long healNanos() {
+        return random.hits(0.5) ? random.between(20, 800) * MILLI : random.between(1, 6) * SECOND;
+    }
+}
