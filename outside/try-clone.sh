@@ -1,5 +1,5 @@
 #!/bin/bash
-# Installs the libraries from a fresh clone into an empty local repository, as whoever builds on them does, and builds the projects outside
+# Installs the libraries from a fresh clone into an empty local repository, as their users do, and builds the projects outside
 # with what that left. The parent pom is taken away before: the installed poms must stand alone. Committed files only. Up to 20 minutes on two busy cores.
 set -euo pipefail
 root=$(cd "$(dirname "$0")/.." && pwd -P)

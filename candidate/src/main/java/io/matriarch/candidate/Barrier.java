@@ -48,7 +48,7 @@ public final class Barrier implements AutoCloseable {
      * @throws IllegalStateException if this party has already entered, the servers reject a request, or the session is closed
      */
     public boolean enter(Duration timeout) throws InterruptedException {
-        Objects.requireNonNull(timeout, "patience");
+        Objects.requireNonNull(timeout, "timeout");
         if (membership != null) {
             throw new IllegalStateException(
                     "this party has already entered the barrier " + path + "; use one Barrier object per party");
@@ -68,7 +68,7 @@ public final class Barrier implements AutoCloseable {
 
     /** Leaves the barrier and waits until all parties have left. Returns false after the timeout. */
     public boolean leave(Duration timeout) throws InterruptedException {
-        Objects.requireNonNull(timeout, "patience");
+        Objects.requireNonNull(timeout, "timeout");
         close();
         long last = lastOfRound;
         // Fast parties may already have entered the next round.

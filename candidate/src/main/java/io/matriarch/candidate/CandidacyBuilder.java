@@ -223,7 +223,7 @@ public final class CandidacyBuilder {
      * process. Runs on a thread of its own.
      */
     public CandidacyBuilder overrun(Consumer<Leadership> callback) {
-        this.overrun = Objects.requireNonNull(callback, "lastMeans");
+        this.overrun = Objects.requireNonNull(callback, "callback");
         return this;
     }
 

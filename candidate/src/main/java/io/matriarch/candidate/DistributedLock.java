@@ -18,7 +18,7 @@ import java.util.function.Predicate;
  * }</pre>
  */
 public final class DistributedLock {
-    /** How long a failed attempt waits until its znode is deleted. */
+    /** The time that a failed attempt waits for the deletion of its znode. */
     private static final long WITHDRAWAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final ElectionSession session;

@@ -21,7 +21,7 @@ final class FailoverWarmUp {
 
     private static final int MAX_STEPS = 20;
     private static final int TIMEOUT_MILLIS = 10_000;
-    private static final String PARENT = "/rehearsal";
+    private static final String PARENT = "/warm-up";
     private static final String PREDECESSOR = "c-0000000000";
 
     private static final AtomicBoolean HAS_BEGUN = new AtomicBoolean();

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs a user's task on its own thread while a candidate leads. Thread-safe. */
 final class LeadingTask {
-    /** How long others lead first after a task that returned, and after one that threw. */
+    /** The pause before the candidate rejoins after its task has returned, or has thrown. */
     private static final Duration REST = Duration.ofSeconds(1);
 
     private static final Duration REST_AFTER_FAILURE = Duration.ofSeconds(5);

@@ -1,8 +1,7 @@
 package io.matriarch.candidate;
 
 /**
- * Two locks on one line: those who read may hold theirs together, one who writes holds it alone. First come, first
- * served: whoever asks for reading waits for those who asked for writing before, and for nobody else.
+ * A fair lock for many readers or one writer. A reader waits only for the writers that are ahead of it in the queue. Thread-safe.
  *
  * <p>A thread that holds the write lock gets the read lock at once, on the same session. The two then share one znode and one fencing
  * token, and other readers wait until both are closed. A reader must close its lock before it acquires the write lock, or it waits for itself.
@@ -16,10 +15,12 @@ public final class ReadWriteLock {
         writing = new DistributedLock(session, path, Layout.WRITE);
     }
 
+    /** Returns the shared lock. */
     public DistributedLock reading() {
         return reading;
     }
 
+    /** Returns the exclusive lock. */
     public DistributedLock writing() {
         return writing;
     }

@@ -37,7 +37,7 @@ public final class ScheduledJob implements AutoCloseable {
         void run(Instant due, Leadership leadership) throws Exception;
     }
 
-    /** Which of the times are run late that passed while no instance led, or during a slow run. */
+    /** The policy for scheduled times that passed while no instance led, or during a slow run. */
     public enum MissedRuns {
         /**
          * All times of the last minute, or the last missed time if it is older. Of the times that passed during a run of a second or

@@ -26,7 +26,7 @@ public final class WorkQueue {
     private static final long MAX_BACKOFF_NANOS = TimeUnit.MINUTES.toNanos(1);
     /** Limits the delay when the first idle consumer is paused or cut off. */
     private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(5);
-    /** How long a list of available items is used for further takes. */
+    /** The time for which a list of available items serves further takes. */
     private static final long LIST_REUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     /** Paths up to this size fit into the room that {@link Limits#content} reserves in a request. */
     private static final int SHORT_PATH_BYTES = 200;
@@ -73,7 +73,7 @@ public final class WorkQueue {
             return claim.fencingToken();
         }
 
-        /** How often the item has been delivered, including this time and to consumers that died. Use it to give up on an item. */
+        /** The number of deliveries, including this one and those to consumers that died. Use it to give up on an item. */
         public int deliveries() {
             return claim.deliveries();
         }

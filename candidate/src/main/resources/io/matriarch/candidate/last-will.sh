@@ -4,7 +4,7 @@
 # Needs bash, or a POSIX shell and nc.
 owner=$PPID
 frames=
-dying= # the owner while it is certainly there: later, its number may be another's
+dying= # the owner's PID while it is known to exist; later, the PID may be reused
 
 # Sets born to the owner's start time, unless it is exiting. Linux only. A live owner may close its end of the pipe,
 # for example through exec.

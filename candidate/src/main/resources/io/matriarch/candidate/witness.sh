@@ -25,7 +25,7 @@ has_owner_begun_to_end() {
         is_ending=
         set +f
         for file in /proc/"$owner"/task/*/stat; do
-            { read -r thread < "$file"; } 2>/dev/null || continue # it has ended
+            { read -r thread < "$file"; } 2>/dev/null || continue # the thread has exited
             set -- ${thread##*) }
             is_ending=yes
             [ $(($7 / 4 % 2)) -eq 1 ] || { is_ending= && break; }
@@ -57,7 +57,7 @@ started=$born
 while read -r word arguments; do
     case $word in
         will) answer_will $arguments ;;
-        will-tls) frames= && echo "a shell speaks no TLS: run matriarch witness --client-configuration FILE" ;;
+        will-tls) frames= && echo "the shell witness does not support TLS: run matriarch witness --client-configuration FILE" ;;
         void) frames= && echo void ;;
     esac
 done

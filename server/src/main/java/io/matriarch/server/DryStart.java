@@ -54,7 +54,7 @@ public record DryStart(
             readMembers(config, files);
             List<String> notices = lane.notices();
             lane.close();
-            return new DryStart(null, 0, notices, figures(loader.recovered()));
+            return new DryStart(null, 0, notices, summary(loader.recovered()));
         } catch (StorageException e) {
             return new DryStart(String.valueOf(e.getMessage()), HaltReason.EXIT_STORAGE, List.of(), null);
         } catch (ServerStartException e) {
@@ -71,7 +71,7 @@ public record DryStart(
         }
     }
 
-    private static Database figures(Recovered found) {
+    private static Database summary(Recovered found) {
         return new Database(
                 found.tree().nodeCount(),
                 found.snapshotZxid().toString(),

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class FourLetterWordSource implements ClientPort.Answers {
     private final CoreLoop core;
     private final FsyncLatencies forceTimes;
-    private final PendingTransfers wishes;
+    private final PendingTransfers transfers;
     private final @Nullable ElectionJournal journal;
     private final PeerCommand standing;
     private final MetricsCollector measured;
@@ -38,7 +38,7 @@ final class FourLetterWordSource implements ClientPort.Answers {
             Consumer<Runnable> eventLoop) {
         this.core = core;
         this.forceTimes = forceTimes;
-        this.wishes = requests;
+        this.transfers = requests;
         this.journal = journal;
         this.meters = meters;
         this.standing = new PeerCommand(config, forceTimes, meters.warnings());
@@ -60,7 +60,7 @@ final class FourLetterWordSource implements ClientPort.Answers {
 
     @Override
     public CompletableFuture<String> lead(ServerId server) {
-        return wishes.request(server);
+        return transfers.request(server);
     }
 
     HostMeters meters() {

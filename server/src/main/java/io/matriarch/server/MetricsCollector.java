@@ -83,21 +83,21 @@ final class MetricsCollector implements MeasuredServer {
     }
 
     private CoreSample ask() {
-        ServerFigures figures = core.get();
+        ServerFigures current = core.get();
         PeerStatus now = status.get();
-        if (now == null || !(figures.isServing() || figures.isReadOnly())) {
-            return new CoreSample(CoreGauges.facts(figures), List.of());
+        if (now == null || !(current.isServing() || current.isReadOnly())) {
+            return new CoreSample(CoreGauges.facts(current), List.of());
         }
-        List<Family> families = CoreGauges.of(figures);
+        List<Family> families = CoreGauges.of(current);
         families.addAll(TreeMemoryMetrics.families(inspection.get()));
         if (!now.isStandalone()) {
             int voters = now.configuration().participants().size();
             families.add(Family.gauge("quorum_size", "number of voters in the ensemble", voters));
         }
-        if (figures.leader() != null) {
+        if (current.leader() != null) {
             families.addAll(CoreGauges.of(meters.disk().proposals()));
         }
-        return new CoreSample(CoreGauges.facts(figures), families);
+        return new CoreSample(CoreGauges.facts(current), families);
     }
 
     private Readings readings(@Nullable CoreSample told) {

@@ -65,7 +65,7 @@ final class StorageThread {
         this.forceTimes = new FsyncLatencies(slowForceMillis);
         this.lane = lane;
         this.checksDigests = lane.options().writesTrailers();
-        lane.takeNotices(); // the startup code has already logged these
+        lane.takeNotices(); // startup has already logged the notices of recovery
         this.reports = reports;
         this.self = self;
         this.thread = new Thread(this::run, "matriarch-" + self + "-disk");

@@ -24,12 +24,12 @@ final class ManyClientsExperiments {
 
     static List<Experiment> all() {
         return List.of(
-                Experiment.headline("crowd", ManyClientsExperiments::crowd),
+                Experiment.headline("crowd", ManyClientsExperiments::manyClients),
                 Experiment.full("memory-sessions", ManyClientsExperiments::sessions),
                 Experiment.full("memory-watches", ManyClientsExperiments::watches));
     }
 
-    private static void crowd(ExperimentContext site) throws IOException {
+    private static void manyClients(ExperimentContext site) throws IOException {
         RequestGenerator join = RequestGenerator.join("/crowd");
         try (EnsembleProcess ensemble = site.start(site.options(3, LoadExperiments.HEAP_MEGABYTES));
                 Swarm writer = new Swarm(ExperimentContext.addresses(ensemble.servers()), 1);

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Serves streams of server-sent events: znode changes, leader changes among candidates, and server elections. */
 final class Streams {
     private static final int MAX_STREAMS = 64;
-    /** Leaves room for idle feeds whose clients may reconnect. */
+    /** The limit on event feeds. It exceeds the limit on open streams, because a feed stays after its client has disconnected. */
     private static final int MAX_FEEDS = 2 * MAX_STREAMS;
 
     private static final String TYPE = "text/event-stream";

@@ -25,7 +25,7 @@ final class CommandSupervisor implements Consumer<CandidacyEvent> {
 
     private static final Duration SAY_AGAIN = Duration.ofMinutes(1);
 
-    /** How long to wait for a reconnect on exit. With a connection, the znode is deleted immediately instead of at session expiry. */
+    /** The time to wait for a reconnect on exit. With a connection, the znode is deleted immediately instead of at session expiry. */
     private static final int RECONNECTION_SECONDS = 3;
 
     /** The command and its command-line options. */

@@ -93,7 +93,7 @@ final class TransferLeaderCommand implements Callable<Integer> {
         while (!FourLetterWord.ask(network, asked, "srvr").contains("\nMode: ")) {
             if (System.nanoTime() - beganNanos > TimeUnit.SECONDS.toNanos(SERVICE_SECONDS)) {
                 throw new IOException(
-                        "the server did not resume serving within " + SERVICE_SECONDS + " s of the transfer");
+                        "the server did not resume serving within " + SERVICE_SECONDS + " s of the leadership transfer");
             }
         }
     }

@@ -57,7 +57,7 @@ final class SessionCloser {
     static void warmUp() throws IOException {
         try (ServerSocket own = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             own.setSoTimeout(TIMEOUT_MILLIS);
-            Thread server = new Thread(() -> answerAll(own), "rehearsal");
+            Thread server = new Thread(() -> answerAll(own), "warm-up");
             server.setDaemon(true);
             server.start();
             LastWill none = new LastWill(0, new byte[16], 1, List.of(), false);

@@ -16,7 +16,7 @@ while read -r word value; do
         command) command=$value ;;
         ended) mark= && command= ;;
         will) answer_will $value ;;
-        will-tls) frames= && echo "a shell speaks no TLS: run matriarch witness --client-configuration FILE" ;;
+        will-tls) frames= && echo "the shell witness does not support TLS: run matriarch witness --client-configuration FILE" ;;
         void) frames= ;;
     esac
 done

@@ -14,7 +14,7 @@ public record FloodSettings(int outstandingRequests, ThrottleRules requests, Han
     /** The zoo.cfg defaults. */
     public static final FloodSettings DEFAULT = new FloodSettings(1000, ThrottleRules.DEFAULT, HandshakeLimits.NONE);
 
-    /** Returns one server's share of the limit. Compat: the limit is divided among the followers, excluding the leader. */
+    /** Returns one server's share of globalOutstandingLimit. Compat: the limit is divided among the followers, excluding the leader. */
     public int outstandingRequests(int voters) {
         return Math.max(1, voters > 2 ? outstandingRequests / (voters - 1) : outstandingRequests);
     }

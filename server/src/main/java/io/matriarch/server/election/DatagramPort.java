@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
 @SuppressWarnings("FutureReturnValueIgnored") // a failed send is equivalent to a lost datagram
 public final class DatagramPort implements ElectionTransport {
     private static final int FIRST_BIND_PAUSE_MILLIS = 1000;
-    /** How long to wait before a server is reported as unresponsive. A running server responds immediately. */
+    /** The time to wait before a server is reported as unresponsive. A running server responds immediately. */
     private static final long RESPONSE_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
 
     private static final Logger LOG = LoggerFactory.getLogger(DatagramPort.class);

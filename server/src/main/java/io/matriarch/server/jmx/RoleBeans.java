@@ -216,8 +216,8 @@ final class RoleBeans {
     }
 
     private @Nullable String lastZxid() {
-        ServerFigures figures = sight.now().figures();
-        Zxid last = figures == null ? null : figures.lastApplied();
+        ServerFigures current = sight.now().figures();
+        Zxid last = current == null ? null : current.lastApplied();
         return last == null ? null : "0x" + Long.toHexString(last.value());
     }
 

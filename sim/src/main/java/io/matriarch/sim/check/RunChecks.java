@@ -27,7 +27,7 @@ public final class RunChecks {
      * @param epochFiles the epoch files of servers 1, 2, … in order
      * @param quorums the initial voters and quorum rule; the logs of other servers do not count
      * @param sessionRules the session settings of all servers
-     * @param hasHeartbeats whether a leader uses short heartbeats to detect that it is isolated
+     * @param hasHeartbeats whether a leader uses fast heartbeats to detect that it is isolated
      */
     public RunChecks(
             List<EpochFiles> epochFiles,

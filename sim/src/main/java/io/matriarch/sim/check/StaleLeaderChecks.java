@@ -15,7 +15,7 @@ final class StaleLeaderChecks {
     private final Map<Integer, Reign> reigns = new TreeMap<>();
     private final boolean hasHeartbeats;
 
-    /** Without short heartbeats, a leader does not know how long its followers wait, so the check is disabled. */
+    /** Without fast heartbeats, a leader does not know its followers' timeouts, so the check for stale leaders is disabled. */
     StaleLeaderChecks(boolean hasHeartbeats) {
         this.hasHeartbeats = hasHeartbeats;
     }

@@ -31,7 +31,7 @@ final class DatagramChecks {
     private final Set<Cast> cast = new HashSet<>();
     /** The last time at which one server told another that it leads. */
     private final Map<Word, Long> leaderWords = new HashMap<>();
-    /** The last time at which one server named each candidate in response to another's poll. */
+    /** For each pair of servers: when one last replied to the other's vote request with a vote for each candidate. */
     private final Map<Word, Map<Long, Long>> answers = new HashMap<>();
 
     private final Map<Integer, Long> lookingSince = new HashMap<>();

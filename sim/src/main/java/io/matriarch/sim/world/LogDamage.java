@@ -30,7 +30,7 @@ final class LogDamage {
     private final SimHost host;
     private final RandomSource random;
 
-    /** Starts with the writeback of the file {@code durable}, which the kernel does within seconds of the last write. */
+    /** First makes the high-water mark (the file named "durable") persistent, as the kernel does within seconds of the last write. */
     LogDamage(SimHost host, RandomSource random) {
         this.host = host;
         this.random = random;

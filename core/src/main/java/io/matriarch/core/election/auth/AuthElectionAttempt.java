@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * It follows another server only after that server itself reports LEADING (ELECTION-9.3).
  */
 final class AuthElectionAttempt implements ElectionAttempt {
-    /** How long to wait for a better vote once a quorum agrees but some voter does not. */
+    /** The time to wait for a better vote once a quorum agrees but some voter does not. */
     private static final int FINAL_WAIT_MILLIS = 100;
 
     private static final long NEVER = Long.MAX_VALUE;

@@ -43,7 +43,7 @@ import java.util.TreeSet;
  * rejoins in the new epoch. If no quorum supports it, the leader uses the epoch up to its last zxid and steps down, as ZooKeeper does.
  */
 public final class EpochRollOver {
-    /** How long to wait for the remaining learners once a quorum has entered the new epoch. */
+    /** The time to wait for the remaining learners once a quorum has entered the new epoch. */
     private static final int LAGGARD_MILLIS = 500;
 
     private enum Phase {

@@ -61,7 +61,7 @@ public final class HandOver {
     private final Successors successors;
     private final Proposer proposer;
     private final RoleExit exit;
-    private final TransferRequest wish;
+    private final TransferRequest transfer;
     private final @Nullable NextLeader announced;
     private final Set<ServerId> prepared = new TreeSet<>();
 
@@ -98,7 +98,7 @@ public final class HandOver {
         this.successors = successors;
         this.proposer = proposer;
         this.exit = exit;
-        this.wish = request;
+        this.transfer = request;
         ServerId next = successors
                 .ableToLead(request.server())
                 .filter(successors::prepares)
@@ -124,7 +124,7 @@ public final class HandOver {
     /** The next leader that this server should connect to; null if none is announced or this server is stopping. */
     @Nullable
     NextLeader announced() {
-        return wish.isLeaving() ? null : announced;
+        return transfer.isLeaving() ? null : announced;
     }
 
     /** Records that {@code server}, which may be this one, is ready to switch to {@code next}. */
@@ -136,7 +136,7 @@ public final class HandOver {
 
     private boolean areAllPrepared() {
         return announced == null
-                || ((wish.isLeaving() || prepared.contains(self))
+                || ((transfer.isLeaving() || prepared.contains(self))
                         && successors
                                 .followingVoters()
                                 .filter(successors::prepares)
@@ -156,7 +156,7 @@ public final class HandOver {
             }
             return;
         }
-        String refusal = successors.refusal(wish.server(), wish.isLeaving());
+        String refusal = successors.refusal(transfer.server(), transfer.isLeaving());
         if (refusal != null) {
             giveUp(refusal);
             return;
@@ -183,7 +183,7 @@ public final class HandOver {
     private void sendGo() {
         Zxid last = history.lastLogged();
         ServerId next = successors
-                .ableToLead(wish.server())
+                .ableToLead(transfer.server())
                 .filter(learner -> !last.isAfter(learner.ackedThrough))
                 .max(Comparator.<ActiveLearner, Boolean>comparing(
                                 learner -> announced != null && learner.link.isOf(announced.sid()))
@@ -196,7 +196,7 @@ public final class HandOver {
         phase = Phase.LEAVING;
         successor = next;
         deadlineNanos = afterAtMost(LEAVE_MILLIS);
-        wish.requester().answered(true, "server " + next + " takes over from server " + self);
+        transfer.requester().answered(true, "server " + next + " takes over from server " + self);
         out.trace(new TraceEvent.LeadHandedOver(next, last));
         successors.sendToAll(next, LeadTransfer.go(next), Successors::follows);
         clientService.handOver(clock.now(), "server " + next + " is the new leader");
@@ -204,7 +204,7 @@ public final class HandOver {
 
     private void leave(ServerId next) {
         phase = Phase.OVER;
-        if (!wish.isLeaving()) {
+        if (!transfer.isLeaving()) {
             epochs.reserveFor(next);
         }
         exit.handOver(next, "hands over to server " + next);
@@ -215,7 +215,7 @@ public final class HandOver {
             proposer.resume(proposer.lastProposed());
         }
         phase = Phase.OVER;
-        wish.requester().answered(false, why);
+        transfer.requester().answered(false, why);
     }
 
     /** Whether the transfer was aborted, so that this server remains the leader. */
