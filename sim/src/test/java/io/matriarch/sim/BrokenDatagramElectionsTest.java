@@ -18,7 +18,7 @@ class BrokenDatagramElectionsTest {
     /** ZOOKEEPER-1082: the longest log wins, though it is of an old epoch, and the others refuse it. */
     @Test
     void a_aVoteWithoutItsEpochIsCaught() {
-        Defect.answers("election.DatagramElection.givesWay", false)
+        Defect.answers("election.DatagramElection.stepsDownForNewerHistory", false)
                 .and(Defect.changes("election.Vote.withEpochInZxid", EpochForgotten.class))
                 .during(() -> DefectAssertions.withinSeeds(20)
                         .by(Invariant.PROGRESS)
@@ -41,13 +41,13 @@ class BrokenDatagramElectionsTest {
     /** ZOOKEEPER-480, ZOOKEEPER-975: the others follow a leader that has died. */
     @Test
     void b_aLeaderFollowedWithoutItsOwnWordIsCaught() {
-        isCaught(Defect.answers("election.auth.VoteExchange.isOwnWord", true), ElectionAlgorithm.DATAGRAMS);
+        isCaught(Defect.answers("election.auth.AuthElectionAttempt.isOwnWord", true), ElectionAlgorithm.DATAGRAMS);
     }
 
     /** ZOOKEEPER-975: it heard all, and they vote for others. */
     @Test
     void c_aLeaderBecauseAllWereHeardIsCaught() {
-        isCaught(Defect.answers("election.auth.VoteExchange.backs", true), ElectionAlgorithm.DATAGRAMS);
+        isCaught(Defect.answers("election.auth.AuthElectionAttempt.backs", true), ElectionAlgorithm.DATAGRAMS);
     }
 
     @Test
@@ -59,6 +59,6 @@ class BrokenDatagramElectionsTest {
 
     @Test
     void k_anAnswerToAnotherQuestionThatCountsIsCaught() {
-        isCaught(Defect.answers("election.poll.Polling.isAwaited", true), ElectionAlgorithm.POLLS);
+        isCaught(Defect.answers("election.poll.PollingAttempt.isAwaited", true), ElectionAlgorithm.POLLS);
     }
 }

@@ -24,7 +24,7 @@ class BrokenElectionsTest {
     void anElectionThatAsksNoWeightsIsCaught() {
         DefectAssertions.withinSeeds(60)
                 .by(Invariant.ELECTABLE)
-                .isCaught(Defect.answers("election.Candidates.isCandidate", true), Bias.WEIGHTED);
+                .isCaught(Defect.answers("election.CandidateFilter.isCandidate", true), Bias.WEIGHTED);
     }
 
     /** ZOOKEEPER-975. */
@@ -40,7 +40,7 @@ class BrokenElectionsTest {
     void anOrderOfVotesWithoutTheEpochIsCaught() {
         DefectAssertions.withinSeeds(150)
                 .by(Invariant.VOTES_RISE)
-                .isCaught(Defect.changes("election.Candidates.beats", ElectionDefects.EpochIgnored.class));
+                .isCaught(Defect.changes("election.CandidateFilter.beats", ElectionDefects.EpochIgnored.class));
     }
 
     /** ZOOKEEPER-3537. */
@@ -49,7 +49,7 @@ class BrokenElectionsTest {
         DefectAssertions.withinSeeds(20)
                 .by(Invariant.LEADER_JOINED)
                 .isCaught(Defect.changes(
-                        "election.FastElectionAttempt.heardSettled", ElectionDefects.PassedOverOnce.class));
+                        "election.FastElectionAttempt.handleSettledVote", ElectionDefects.PassedOverOnce.class));
     }
 
     /** ZOOKEEPER-3479. */
@@ -107,7 +107,7 @@ class BrokenElectionsTest {
     void aPromisedVoteThatIsTakenBackInSilenceIsCaught() {
         DefectAssertions.withinSeeds(60)
                 .by(Invariant.FORSAKEN_TOLD)
-                .isCaught(Defect.skips("election.FastElectionAttempt.tellForsaken"));
+                .isCaught(Defect.skips("election.FastElectionAttempt.notifyAbandonedCandidates"));
     }
 
     /** ZOOKEEPER-1514. */
@@ -143,7 +143,7 @@ class BrokenElectionsTest {
         DefectAssertions.withinSeeds(60)
                 .under(Fault.QUORUM_PORT, Fault.STRAY_TAIL)
                 .by(Invariant.VOTES_RISE, Invariant.VOTE_DURABLE)
-                .isCaught(Defect.changes("election.Candidates.forNobody", ElectionDefects.ForAnyHistory.class));
+                .isCaught(Defect.changes("election.CandidateFilter.forNobody", ElectionDefects.ForAnyHistory.class));
     }
 
     /** 4712, 4541 (ZAB-D7): what is appended after LOOKING began. */

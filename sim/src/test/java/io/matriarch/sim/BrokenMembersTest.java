@@ -32,7 +32,7 @@ class BrokenMembersTest {
                 .by(Invariant.VOTERS_COUNT, Invariant.ELECTABLE)
                 .isCaught(
                         Defect.answers("election.FastElectionAttempt.mayLead", true)
-                                .and(Defect.answers("election.Candidates.isCandidate", true)),
+                                .and(Defect.answers("election.CandidateFilter.isCandidate", true)),
                         Bias.RECONFIGURED);
     }
 
@@ -41,7 +41,7 @@ class BrokenMembersTest {
     void aVoteFromAServerThatDoesNotVoteIsCaught() {
         withStrangers(20)
                 .by(Invariant.VOTERS_COUNT)
-                .isCaught(Defect.answers("election.FastElectionAttempt.isStranger", false), Bias.OBSERVED);
+                .isCaught(Defect.answers("election.FastElectionAttempt.isNonVoter", false), Bias.OBSERVED);
     }
 
     /** ZOOKEEPER-1807. */
@@ -50,7 +50,7 @@ class BrokenMembersTest {
         DefectAssertions.withinSeeds(5)
                 .by(Invariant.TOLD_WHEN_ASKED)
                 .isCaught(
-                        Defect.changes("election.Announcements.toldUnasked", ElectionDefects.ObserversToo.class),
+                        Defect.changes("election.VoteBroadcaster.recipients", ElectionDefects.ObserversToo.class),
                         Bias.OBSERVED);
     }
 
@@ -79,7 +79,7 @@ class BrokenMembersTest {
         withStrangers(20)
                 .by(Invariant.ADOPTED_WHILE_LOOKING)
                 .isCaught(
-                        Defect.changes("peer.ToldConfiguration.adopt", PeerDefects.AdoptsWhereFixed.class),
+                        Defect.changes("peer.NotifiedConfiguration.adopt", PeerDefects.AdoptsWhereFixed.class),
                         Bias.OBSERVED);
     }
 
@@ -89,7 +89,7 @@ class BrokenMembersTest {
         withStrangers(10)
                 .by(Invariant.NO_CRASH)
                 .isCaught(
-                        Defect.changes("peer.ToldConfiguration.adopt", PeerDefects.FailsOnBadText.class),
+                        Defect.changes("peer.NotifiedConfiguration.adopt", PeerDefects.FailsOnBadText.class),
                         Bias.RECONFIGURED);
     }
 

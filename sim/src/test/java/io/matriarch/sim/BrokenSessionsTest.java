@@ -62,7 +62,7 @@ class BrokenSessionsTest {
     void aFreshReadWithoutASyncIsCaught() {
         DefectAssertions.withinSeeds(40)
                 .by(Invariant.FRESH_AFTER_SYNC, Invariant.CLIENT_HISTORY)
-                .isCaught(Defect.answers("request.FreshReads.needsSync", false));
+                .isCaught(Defect.answers("request.LinearizableReads.needsSync", false));
     }
 
     /** ZAB-D20. */

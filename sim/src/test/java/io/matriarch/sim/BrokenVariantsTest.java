@@ -87,7 +87,7 @@ class BrokenVariantsTest {
         DefectAssertions.withinSeeds(10)
                 .by(Invariant.CONFIGURATION_QUORUMS)
                 .isCaught(
-                        Defect.changes("zab.leader.Commitment.isOnQuorum", LeaderDefects.OldQuorumAlone.class),
+                        Defect.changes("zab.leader.CommitTracker.isOnQuorum", LeaderDefects.OldQuorumAlone.class),
                         WorldParts.Bias.RECONFIGURED);
     }
 

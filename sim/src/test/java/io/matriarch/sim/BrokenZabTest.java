@@ -96,7 +96,7 @@ class BrokenZabTest {
         DefectAssertions.withinSeeds(20)
                 .by(Invariant.LEADER_KEPT)
                 .isCaught(
-                        Defect.changes("zab.leader.LinkHeartbeats.patienceMillis", LeaderDefects.Impatient.class),
+                        Defect.changes("zab.leader.LinkHeartbeats.timeoutMillis", LeaderDefects.Impatient.class),
                         Bias.QUIET);
     }
 
@@ -106,8 +106,8 @@ class BrokenZabTest {
         DefectAssertions.withinSeeds(20)
                 .by(Invariant.HANGING_DISK_NOTICED)
                 .isCaught(
-                        Defect.skips("zab.leader.DiskWatch.timePassed")
-                                .and(Defect.answers("zab.leader.DiskWatch.deadlineNanos", Long.MAX_VALUE)),
+                        Defect.skips("zab.leader.DiskStallDetector.timePassed")
+                                .and(Defect.answers("zab.leader.DiskStallDetector.deadlineNanos", Long.MAX_VALUE)),
                         Bias.HANGING);
     }
 
@@ -144,6 +144,6 @@ class BrokenZabTest {
                 .under(Fault.FORSAKEN_LEADER)
                 .by(Invariant.FRESH_AFTER_SYNC, Invariant.CLIENT_HISTORY)
                 .isCaught(
-                        Defect.changes("zab.leader.ConfirmedAnswers.ask", LeaderDefects.Unproved.class), Bias.OBSERVED);
+                        Defect.changes("zab.leader.LeaderConfirmationQueue.ask", LeaderDefects.Unproved.class), Bias.OBSERVED);
     }
 }

@@ -115,7 +115,7 @@ final class OnlineRestore {
     void pieceWritten(long snapshotId) {
         Incoming current = incoming;
         if (current == null || current.snapshotId != snapshotId) {
-            return; // the piece belongs to a regular snapshot
+            return; // this chunk belongs to a periodic snapshot, not to a restore
         }
         if (current.isEndGiven) {
             current.isWritten = true;

@@ -79,7 +79,7 @@ class HierarchicalVerifierTest {
     void weightsThatCanNeverDecideAreRefused() {
         assertThatThrownBy(() -> verifier(2, Map.of(1L, sids(1, 2)), Map.of(1L, 0L, 2L, 0L)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("no quorum");
+                .hasMessageContaining("cannot form a quorum");
     }
 
     /** The law that everything rests on, over random groups and weights. */

@@ -35,7 +35,7 @@ public interface ApacheEnvironment {
     /** Encodes and decodes the message if this run exercises the codecs. Otherwise returns it unchanged. */
     Object coded(Object message);
 
-    /** Returns whether a peer is a Matriarch server, which must not harm this server. */
+    /** Returns whether a peer is a Matriarch server. A packet from one that would break this ZooKeeper server is a violation. */
     boolean isMatriarch(int sid);
 
     /** Exits the process. The simulator restarts it later. */

@@ -25,8 +25,8 @@ class CutOffLeaderTest {
     private static final int ONSET_MILLIS = 30_000;
     private static final int POLL_MILLIS = 10;
 
-    private static final Defect NOBODY_ASKS = Defect.answers("zab.learner.LeaderMachine.isGone", false);
-    private static final Defect NO_ANSWER_COUNTS = Defect.answers("zab.learner.LeaderMachine.isAnswer", false);
+    private static final Defect NOBODY_ASKS = Defect.answers("zab.learner.LeaderHostProbe.isGone", false);
+    private static final Defect NO_ANSWER_COUNTS = Defect.answers("zab.learner.LeaderHostProbe.isAnswer", false);
 
     /** @param load in times of what 18 busy loops a processor do */
     @ParameterizedTest

@@ -72,7 +72,7 @@ class ReconfigurationStopsTest {
 
     @Test
     void committedWithTheChangeItIsLost() {
-        Defect defect = Defect.answers("zab.leader.Commitment.hasMore", false);
+        Defect defect = Defect.answers("zab.leader.CommitTracker.hasMore", false);
         assertThatThrownBy(() -> defect.during(() -> acknowledgedBeforeAllStop(WorldParts.CORRECT)))
                 .isInstanceOf(InvariantViolation.class)
                 .hasMessageContaining("server 2 is at 0x200000000 without 0x1");

@@ -26,7 +26,7 @@ class SlowProcessorsTest {
     private static final int ONSET_MILLIS = 30_000;
 
     private static final Defect UNFORGIVING = Defect.answers("zab.role.TimerLateness.allowanceMillis", 0)
-            .and(Defect.answers("zab.leader.LeaderLease.usualPatienceMillis", 0));
+            .and(Defect.answers("zab.leader.LeaderLease.typicalTimeoutMillis", 0));
 
     /** Who has too much to do. */
     enum Loaded {
