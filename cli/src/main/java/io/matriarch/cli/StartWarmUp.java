@@ -19,11 +19,11 @@ import org.apache.zookeeper.KeeperException;
  * and archives the loaded classes to speed up later starts. Java 25 and later also archive method profiles, so on those versions clients
  * put load on the servers for a while.
  */
-final class StartRehearsal {
+final class StartWarmUp {
     private static final Duration LIMIT = Duration.ofSeconds(10);
     private static final int SERVERS = 3;
 
-    private StartRehearsal() {}
+    private StartWarmUp() {}
 
     /**
      * Runs the training and exits with 0 if it succeeds. The arguments are {@code DIRECTORY [SECONDS]}: the directory for the server files

@@ -10,7 +10,7 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 
 /**
- * Generates a typical load (writes, reads and short sessions) on the servers of a {@link StartRehearsal}. A JVM that archives method
+ * Generates a typical load (writes, reads and short sessions) on the servers of a {@link StartWarmUp}. A JVM that archives method
  * profiles can then compile the hot code immediately on later starts.
  */
 final class WarmUpLoad {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-class StartRehearsalTest {
+class StartWarmUpTest {
     /** One of the servers goes on in it. */
     @TempDir(cleanup = CleanupMode.NEVER)
     Path directory;
@@ -17,7 +17,6 @@ class StartRehearsalTest {
     /** If they did not, bin/matriarch would have no archive of classes, and nobody would see why starts are slow. */
     @Test
     void serversOfTheRehearsalServeClients() throws IOException, InterruptedException {
-        assertThat(StartRehearsal.serveFromZooCfg(directory, Duration.ofMillis(1)))
-                .isTrue();
+        assertThat(StartWarmUp.serveFromZooCfg(directory, Duration.ofMillis(1))).isTrue();
     }
 }

@@ -1,6 +1,6 @@
 package io.matriarch.server;
 
-import io.matriarch.core.request.ThrottleMetrics;
+import io.matriarch.core.request.ThrottleFigures;
 import io.matriarch.server.client.ServerFigures;
 import io.matriarch.server.client.ServerVersion;
 import io.matriarch.server.metrics.Family;
@@ -71,7 +71,7 @@ final class CoreGauges {
         families.add(Family.counter(name, help, value));
     }
 
-    private void throttled(ThrottleMetrics stats) {
+    private void throttled(ThrottleFigures stats) {
         count(
                 "matriarch_paused_connections",
                 "times that reads from a client were paused by globalOutstandingLimit",

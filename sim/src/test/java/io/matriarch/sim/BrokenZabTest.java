@@ -144,6 +144,7 @@ class BrokenZabTest {
                 .under(Fault.FORSAKEN_LEADER)
                 .by(Invariant.FRESH_AFTER_SYNC, Invariant.CLIENT_HISTORY)
                 .isCaught(
-                        Defect.changes("zab.leader.LeaderConfirmationQueue.ask", LeaderDefects.Unproved.class), Bias.OBSERVED);
+                        Defect.changes("zab.leader.LeaderConfirmationQueue.ask", LeaderDefects.Unproved.class),
+                        Bias.OBSERVED);
     }
 }

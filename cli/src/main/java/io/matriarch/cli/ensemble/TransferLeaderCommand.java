@@ -92,8 +92,8 @@ final class TransferLeaderCommand implements Callable<Integer> {
     private static void awaitService(Network network, Address asked, long beganNanos) throws IOException {
         while (!FourLetterWord.ask(network, asked, "srvr").contains("\nMode: ")) {
             if (System.nanoTime() - beganNanos > TimeUnit.SECONDS.toNanos(SERVICE_SECONDS)) {
-                throw new IOException(
-                        "the server did not resume serving within " + SERVICE_SECONDS + " s of the leadership transfer");
+                throw new IOException("the server did not resume serving within " + SERVICE_SECONDS
+                        + " s of the leadership transfer");
             }
         }
     }

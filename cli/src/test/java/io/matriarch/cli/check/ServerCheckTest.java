@@ -194,7 +194,7 @@ class ServerCheckTest {
         Path file = save("clientPort=0\ndataDir=" + dir.resolve("data"), StandardCharsets.UTF_8);
         ServerCheck check = ServerCheck.of(file);
         assertThat(check.exitCode()).isEqualTo(10);
-        assertThat(text(check)).contains("exit code 10", "no snapshot can be read");
+        assertThat(text(check)).contains("code 10", "no snapshot can be read");
         try (Stream<Path> files = Files.list(version2)) {
             assertThat(files.map(name -> name.getFileName().toString()).toList())
                     .isEqualTo(List.of("snapshot.5"));

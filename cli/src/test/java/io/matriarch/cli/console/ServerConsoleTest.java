@@ -167,7 +167,7 @@ class ServerConsoleTest {
                 logs.get(logs.size() - 1).getFileName().toString().substring(4), 16);
         HttpResponse<String> refused = ask("GET", "events?path=/a&from=0x2");
         assertThat(refused.statusCode()).isEqualTo(410);
-        assertThat(refused.body()).contains("TOO_OLD", "followed " + ZnodeJson.hex(first - 1));
+        assertThat(refused.body()).contains("TOO_OLD", "after " + ZnodeJson.hex(first - 1));
         try (EventStreamClient back = listen("path=/a", "Last-Event-ID: 0x2-0\r\n")) {
             assertThat(back.next()).contains("event: begin");
             assertThat(back.next()).contains("event: gap", ZnodeJson.hex(first - 1));

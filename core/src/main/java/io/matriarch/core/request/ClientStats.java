@@ -24,7 +24,7 @@ public record ClientStats(
         double minLatencyMillis,
         double avgLatencyMillis,
         double maxLatencyMillis,
-        ThrottleMetrics throttled) {
+        ThrottleFigures throttled) {
 
     /**
      * The metrics of one connection, for a line of {@code stat} or {@code cons}.

@@ -139,8 +139,8 @@ final class RequestThrottle {
         link.queue.forEach(request -> released(request.sizeBytes));
     }
 
-    ThrottleMetrics metrics() {
-        return new ThrottleMetrics(pauses, waits, refused, stale, largeRefused);
+    ThrottleFigures metrics() {
+        return new ThrottleFigures(pauses, waits, refused, stale, largeRefused);
     }
 
     /** Resets the counters. */

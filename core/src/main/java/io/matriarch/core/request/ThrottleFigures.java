@@ -9,6 +9,6 @@ package io.matriarch.core.request;
  * @param stale the number of waiting requests dropped because the client had disconnected or timed out
  * @param largeRefused the number of requests rejected by the limit for large requests
  */
-public record ThrottleMetrics(long pauses, long waits, long refused, long stale, long largeRefused) {
-    public static final ThrottleMetrics NONE = new ThrottleMetrics(0, 0, 0, 0, 0);
+public record ThrottleFigures(long pauses, long waits, long refused, long stale, long largeRefused) {
+    public static final ThrottleFigures NONE = new ThrottleFigures(0, 0, 0, 0, 0);
 }

@@ -23,7 +23,7 @@ class RequestThrottleTest {
         return new ThrottleRules(inFlight, waitMillis, closesStale, -1, 0);
     }
 
-    private static ThrottleMetrics figures(Server server) {
+    private static ThrottleFigures figures(Server server) {
         return server.clientService.metrics().stats().throttled();
     }
 
@@ -158,6 +158,6 @@ class RequestThrottleTest {
         assertThat(first.heard()).containsExactly("paused");
         assertThat(figures(server).pauses()).isEqualTo(1);
         server.clientService.metrics().reset(false);
-        assertThat(figures(server)).isEqualTo(ThrottleMetrics.NONE);
+        assertThat(figures(server)).isEqualTo(ThrottleFigures.NONE);
     }
 }

@@ -1,6 +1,6 @@
 package io.matriarch.server.client;
 
-import io.matriarch.core.request.ThrottleMetrics;
+import io.matriarch.core.request.ThrottleFigures;
 import io.matriarch.wire.Zxid;
 import org.jspecify.annotations.Nullable;
 
@@ -51,11 +51,11 @@ public record ServerFigures(
             long minLatency,
             double averageLatency,
             long maxLatency,
-            ThrottleMetrics throttled) {
+            ThrottleFigures throttled) {
         /** Creates the statistics of a server that has throttled no requests. */
         public Traffic(
                 long received, long sent, int outstanding, long minLatency, double averageLatency, long maxLatency) {
-            this(received, sent, outstanding, minLatency, averageLatency, maxLatency, ThrottleMetrics.NONE);
+            this(received, sent, outstanding, minLatency, averageLatency, maxLatency, ThrottleFigures.NONE);
         }
     }
 

@@ -51,7 +51,7 @@ public final class ElectionDefects {
                 @Advice.Argument(1) ServerId from,
                 @Advice.Argument(2) ReceivedVote word,
                 @Advice.FieldValue("election") FastLeaderElection election,
-                @Advice.FieldValue("heard") RoundVotes heard,
+                @Advice.FieldValue("roundVotes") RoundVotes heard,
                 @Advice.FieldValue("settledVotes") SettledVotes settledVotes) {
             boolean isFirst = word.round() == election.round() && settledVotes.get(from) == null;
             if (isFirst) {
