@@ -114,7 +114,7 @@ public final class MatriarchServer implements AutoCloseable {
         try {
             DatabaseLoader loader = new DatabaseLoader(config.replication().isDigesting());
             SlowFsyncReporter files =
-                    new SlowFsyncReporter(config.forcesLog() ? disk : new NoFsyncFileSystem(disk), System::nanoTime);
+                    new SlowFsyncReporter(config.fsyncsLog() ? disk : new NoFsyncFileSystem(disk), System::nanoTime);
             LoadTimes times = new LoadTimes(loader);
             StorageLane lane;
             try (ParallelLoader beside = new ParallelLoader(times)) {

@@ -20,7 +20,7 @@ final class StorageSetup {
                 .withCompression(storage.compression())
                 .withCreatesDatabase(storage.createsDatabase())
                 .withAlone(config.isStandalone())
-                .withFsync(config.forcesLog())
+                .withFsync(config.fsyncsLog())
                 .withTrustInLogWithoutSnapshot(storage.trustsLogWithoutSnapshot());
     }
 }

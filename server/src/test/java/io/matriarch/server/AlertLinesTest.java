@@ -210,7 +210,7 @@ class AlertLinesTest {
 
     private void hangADisk() throws Exception {
         List<MemberConfig> members = List.of(ports.voter(1), ports.voter(2), ports.voter(3));
-        start(1, members, config -> config.forcesLog(true), null, slow);
+        start(1, members, config -> config.fsyncsLog(true), null, slow);
         slow.hold();
         start(2, members);
         start(3, members);
@@ -282,7 +282,7 @@ class AlertLinesTest {
         ServerConfig.Builder config = ServerConfig.builder()
                 .dataDir(dir.resolve("server" + started.size()))
                 .limits(20, 10)
-                .forcesLog(false)
+                .fsyncsLog(false)
                 .ensemble(new ServerId(sid), members);
         more.accept(config);
         MatriarchServer server = MatriarchServer.startOn(files, route, config.build());

@@ -74,7 +74,7 @@ class ClientTlsTest {
     private void start(ClientTlsSettings tls, UnaryOperator<ServerConfig.Builder> adjust) throws InterruptedException {
         ServerConfig.Builder config = ServerConfig.builder()
                 .dataDir(dir.resolve("data"))
-                .forcesLog(false)
+                .fsyncsLog(false)
                 .clientTls(tls);
         server = MatriarchServer.start(adjust.apply(config).build(), event -> {
             if (event instanceof TraceEvent.Warning warning) {

@@ -109,7 +109,7 @@ class DatagramElectionTest {
                 .dataDir(dir.resolve(String.valueOf(sid)))
                 .tickMillis(1000)
                 .limits(10, 5)
-                .forcesLog(false)
+                .fsyncsLog(false)
                 .leadership(LeadershipSettings.DEFAULT.withAlgorithm(algorithm))
                 .ensemble(new ServerId(sid), members)
                 .build());

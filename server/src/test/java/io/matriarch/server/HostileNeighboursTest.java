@@ -168,7 +168,7 @@ class HostileNeighboursTest {
                 .tickMillis(500)
                 .limits(120, 120)
                 .connectTimeoutMillis(60_000)
-                .forcesLog(false)
+                .fsyncsLog(false)
                 .electionPortBindRetry(0)
                 .ensemble(new ServerId(index + 1L), members)
                 .build());

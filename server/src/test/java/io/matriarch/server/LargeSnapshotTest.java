@@ -164,7 +164,7 @@ class LargeSnapshotTest {
                 .clientAddress("127.0.0.1", 0)
                 .tickMillis(1000)
                 .limits(60, 30)
-                .forcesLog(false)
+                .fsyncsLog(false)
                 .replication(SNAPSHOTS_ONLY)
                 .ensemble(new ServerId(sid), seen)
                 .build());

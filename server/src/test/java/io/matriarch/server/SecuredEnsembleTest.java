@@ -126,7 +126,7 @@ class SecuredEnsembleTest {
                 .dataDir(dir.resolve(String.valueOf(index + 1)))
                 .tickMillis(1000)
                 .limits(20, 10)
-                .forcesLog(false)
+                .fsyncsLog(false)
                 .ensemble(new ServerId(index + 1L), members);
         if (tls != null) {
             config.quorumTls(tls);

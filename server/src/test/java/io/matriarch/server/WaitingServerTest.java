@@ -102,7 +102,7 @@ class WaitingServerTest {
                 .dataDir(dir.resolve(String.valueOf(started.size())))
                 .tickMillis(1000)
                 .limits(20, 10)
-                .forcesLog(files instanceof BlockingFileSystem)
+                .fsyncsLog(files instanceof BlockingFileSystem)
                 .ensemble(new ServerId(sid), members);
         more.accept(config);
         BlockingQueue<TraceEvent> lines = new LinkedBlockingQueue<>();

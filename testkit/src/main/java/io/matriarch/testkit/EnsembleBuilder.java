@@ -87,9 +87,20 @@ public final class EnsembleBuilder {
      * Connects servers and clients directly instead of through relays, for example for benchmarks. Link faults cannot be injected in this
      * mode.
      */
-    public EnsembleBuilder straightConnections() {
+    public EnsembleBuilder directConnections() {
         isDirect = true;
         return this;
+    }
+
+    /**
+     * The former name of {@link #directConnections()}.
+     *
+     * @deprecated use {@link #directConnections()}
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // its annotation is not a dependency
+    public EnsembleBuilder straightConnections() {
+        return directConnections();
     }
 
     /**
@@ -214,7 +225,7 @@ public final class EnsembleBuilder {
                     .fourLetterWords(List.of("*"))
                     .preAllocBytes(1 << 20)
                     // Data in a temporary directory does not need to survive a machine crash.
-                    .forcesLog(directory != null)
+                    .fsyncsLog(directory != null)
                     .electionPortBindRetry(0));
             ServerId sid = own.sid();
             builder.dataDir(parent.resolve("server" + sid)).clientAddress("127.0.0.1", clientPort);

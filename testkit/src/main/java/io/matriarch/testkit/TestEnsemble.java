@@ -102,7 +102,7 @@ public final class TestEnsemble implements AutoCloseable {
                 .directory(directory)
                 .settings(customizer)
                 .observer(observer)
-                .straightConnections()
+                .directConnections()
                 .build();
     }
 

@@ -98,13 +98,13 @@ public final class TestServer {
     /**
      * Returns the network link between this server and its clients, for injecting faults.
      *
-     * @throws IllegalStateException if the ensemble was built with {@link EnsembleBuilder#straightConnections}
+     * @throws IllegalStateException if the ensemble was built with {@link EnsembleBuilder#directConnections}
      */
     public Link clientLink() {
         Link link = place.clients;
         if (link == null) {
             throw new IllegalStateException(
-                    "cannot inject link faults: the ensemble was built with straightConnections()");
+                    "cannot inject link faults: the ensemble was built with directConnections()");
         }
         return link;
     }

@@ -208,12 +208,11 @@ class FaultsTest {
     }
 
     @Test
-    void straightConnectionsHaveNoLinks() {
-        try (TestEnsemble ensemble =
-                TestEnsemble.builder().straightConnections().start()) {
+    void directConnectionsHaveNoLinks() {
+        try (TestEnsemble ensemble = TestEnsemble.builder().directConnections().start()) {
             assertThatThrownBy(() -> ensemble.server(1).clientLink())
                     .isInstanceOf(IllegalStateException.class)
-                    .hasMessageContaining("straightConnections()");
+                    .hasMessageContaining("directConnections()");
         }
     }
 }

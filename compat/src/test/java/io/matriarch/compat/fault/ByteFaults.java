@@ -145,7 +145,7 @@ class ByteFaults {
                 .directory(directory)
                 .settings(settings -> settings.snapCount(SNAP_COUNT)
                         .preAllocBytes(PRE_ALLOC_BYTES)
-                        .forcesLog(false))
+                        .fsyncsLog(false))
                 .start();
     }
 

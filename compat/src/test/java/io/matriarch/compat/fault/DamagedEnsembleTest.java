@@ -34,7 +34,7 @@ class DamagedEnsembleTest {
         return TestEnsemble.builder()
                 .servers(servers)
                 .directory(directory)
-                .settings(settings -> settings.preAllocBytes(1 << 14).forcesLog(true))
+                .settings(settings -> settings.preAllocBytes(1 << 14).fsyncsLog(true))
                 .start();
     }
 

@@ -76,7 +76,7 @@ final class ConfigValues {
     SessionRules sessionRules = SessionRules.DEFAULT;
     int snapCount = 100_000;
     long preAllocBytes = 65_536L * 1024;
-    boolean forcesLog = true;
+    boolean fsyncsLog = true;
     StorageConfig storage = StorageConfig.DEFAULT;
     ReplicationConfig replication = ReplicationConfig.DEFAULT;
     Set<String> fourLetterWords = Set.of("srvr", "jrnl", "peer");

@@ -124,7 +124,7 @@ final class KeyDescriptions {
         put("preAllocSize", c -> "a log file grows by " + bytes(c.preAllocBytes()) + " at most");
         put(
                 "forceSync",
-                c -> c.forcesLog()
+                c -> c.fsyncsLog()
                         ? "a write is fsynced before it is acknowledged"
                         : "a write is acknowledged without fsync");
         put(

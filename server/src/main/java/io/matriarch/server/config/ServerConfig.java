@@ -143,8 +143,19 @@ public final class ServerConfig {
     }
 
     /** Returns whether writes are fsynced before they are acknowledged. Without fsync, a power failure can lose data. */
+    public boolean fsyncsLog() {
+        return values.fsyncsLog;
+    }
+
+    /**
+     * The former name of {@link #fsyncsLog()}.
+     *
+     * @deprecated use {@link #fsyncsLog()}
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // its annotation is not a dependency
     public boolean forcesLog() {
-        return values.forcesLog;
+        return fsyncsLog();
     }
 
     /** Returns the settings for local sessions, session upgrades and read-only sessions. */
@@ -388,9 +399,20 @@ public final class ServerConfig {
         }
 
         /** Sets whether the transaction log is fsynced. False is faster, but a power failure can then lose acknowledged writes. */
-        public Builder forcesLog(boolean forces) {
-            values.forcesLog = forces;
+        public Builder fsyncsLog(boolean isEnabled) {
+            values.fsyncsLog = isEnabled;
             return this;
+        }
+
+        /**
+         * The former name of {@link #fsyncsLog(boolean)}.
+         *
+         * @deprecated use {@link #fsyncsLog(boolean)}
+         */
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester") // its annotation is not a dependency
+        public Builder forcesLog(boolean isEnabled) {
+            return fsyncsLog(isEnabled);
         }
 
         /** Sets the options for local and read-only sessions. They have no effect on a standalone server. */

@@ -27,7 +27,7 @@ final class StorageReader {
         values.dataLogDir = name.read("dataLogDir");
         values.snapCount = readSnapCount();
         values.preAllocBytes = 1L * KILO * settings.number("preAllocSize", (int) (values.preAllocBytes / KILO));
-        values.forcesLog = readForceSync();
+        values.fsyncsLog = readForceSync();
         StorageConfig standard = StorageConfig.DEFAULT;
         values.storage = new StorageConfig(
                 1L * KILO * settings.number("txnLogSizeLimitInKb", 0),

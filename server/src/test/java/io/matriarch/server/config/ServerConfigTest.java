@@ -57,7 +57,7 @@ class ServerConfigTest {
         assertThat(config.minSessionTimeoutMillis()).isEqualTo(4000);
         assertThat(config.maxSessionTimeoutMillis()).isEqualTo(40_000);
         assertThat(config.maxClientConnections()).isEqualTo(60);
-        assertThat(config.forcesLog()).isTrue();
+        assertThat(config.fsyncsLog()).isTrue();
         assertThat(config.fourLetterWords()).containsExactly("jrnl", "peer", "srvr");
         assertThat(config.configText()).isEmpty();
         assertThat(config.warnings()).isEmpty();
