@@ -15,7 +15,7 @@ import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
-import java.util.Queue;
+import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -33,7 +33,7 @@ public final class Relay {
     private final Target target;
     private final Channel listening;
     /** Connections to the target that {@link #prepare} opened and no client has used yet. Use only on the network thread. */
-    private final Queue<Channel> prepared = new ArrayDeque<>();
+    private final Deque<Channel> prepared = new ArrayDeque<>();
 
     /** The destination of a relay. */
     @FunctionalInterface
@@ -156,7 +156,10 @@ public final class Relay {
             return;
         }
         RelayedConnection passage = RelayedConnection.of(link, channel);
-        @Nullable Channel ready = prepared.poll();
+        // The newest: an older one may belong to an abandoned dial, and the target may have timed it out. Taking the
+        // oldest would
+        // give every later client its predecessor's connection.
+        @Nullable Channel ready = prepared.pollLast();
         if (ready != null) {
             link.removePrepared(ready);
             passage.join(ready);

@@ -62,6 +62,23 @@ class RelayedConnectionTest {
         }
     }
 
+    @Test
+    void anAbandonedDialDoesNotPassItsConnectionToTheNextClient() throws IOException {
+        try (Network network = new Network();
+                ServerSocket target = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            Relay relay = network.relay(network.link("link"), 0, target::getLocalPort);
+            relay.prepare(MOST_MILLIS).toCompletableFuture().join();
+            target.accept().close(); // as a server does when no handshake arrives
+
+            relay.prepare(MOST_MILLIS).toCompletableFuture().join();
+            try (Socket far = target.accept();
+                    Socket near = new Socket(InetAddress.getLoopbackAddress(), relay.port())) {
+                near.getOutputStream().write(7);
+                assertThat(far.getInputStream().read()).isEqualTo(7);
+            }
+        }
+    }
+
     private static boolean isResetWhileWriting(Socket socket) {
         try {
             for (int i = 0; i < MOST_WRITES; i++) {
