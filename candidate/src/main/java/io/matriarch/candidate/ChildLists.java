@@ -150,8 +150,9 @@ final class ChildLists {
                 isTooLarge = failsOnTemporarySession();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-            } catch (IOException | KeeperException | RuntimeException e) {
-                // No verdict, for instance because the server admits no more connections. The list may well fit.
+            } catch (IOException | KeeperException | RuntimeException | Error e) {
+                // No verdict: the server admits no more connections, or the user's factory failed. The list may well
+                // fit.
             }
             if (isTooLarge) {
                 remember(path, count, Integer.MAX_VALUE, 0);
@@ -164,6 +165,9 @@ final class ChildLists {
         private boolean failsOnTemporarySession() throws IOException, KeeperException, InterruptedException {
             for (int i = 0; i < SUSPICIOUS_LOSSES; i++) {
                 ZooKeeper temporary = clients.newClient(event -> {});
+                if (temporary == client) {
+                    return false; // the user's factory reuses its client, which must stay open
+                }
                 try {
                     temporary.exists(path, false); // shows that the connection works
                     try {

@@ -16,6 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.apache.zookeeper.AsyncCallback;
 import org.apache.zookeeper.CreateMode;
@@ -26,6 +27,8 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The recipes at a size where a naive implementation disturbs the session. The assertions count requests, not time. */
 @Timeout(300)
@@ -194,6 +197,26 @@ class LargeDataTest extends TwoSessions {
                     .isTrue();
             assertThat(tree.tree()).hasSize(2502);
             assertThat(events).noneMatch(CandidacyEvent.Disconnected.class::isInstance);
+        }
+    }
+
+    /** The temporary session is only a precaution, so a list that fits must not depend on it. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void factoryThatGivesNoTemporarySession_doesNotAffectALongList(boolean throwsError) throws Exception {
+        fill("/long", 5000, "n");
+        AtomicReference<ZooKeeper> only = new AtomicReference<>();
+        ClientFactory once = (servers, timeout, watcher) -> {
+            if (only.get() == null) {
+                only.set(new ZooKeeper(servers, timeout, watcher));
+            } else if (throwsError) {
+                throw new NoClassDefFoundError("thrown on purpose");
+            }
+            return only.get();
+        };
+        try (ElectionSession session =
+                ElectionSession.builder(server.address()).clientFactory(once).start()) {
+            assertThat(session.lock("/long").tryAcquire(Duration.ofSeconds(20))).isPresent();
         }
     }
 
