@@ -2,6 +2,7 @@ package io.matriarch.candidate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -12,6 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.FutureTask;
+import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.ZooKeeper;
@@ -227,5 +230,17 @@ class WorkQueueTest extends TwoSessions {
             assertThat(two.queue("/work").take(TIMEOUT).orElseThrow().id().substring(id.length()))
                     .isEqualTo("" + i);
         }
+    }
+
+    @Test
+    void idleConsumerThatIsPaused_doesNotBlockTheOthers() throws Exception {
+        // The place of a consumer that is first in line and never reacts.
+        new BlockingRequests(two).create("/work/waiting/0", new byte[0], CreateMode.EPHEMERAL);
+        FutureTask<Optional<WorkQueue.Item>> waiting =
+                new FutureTask<>(() -> one.queue("/work").take(TIMEOUT));
+        new Thread(waiting).start();
+        await().atMost(TIMEOUT).until(() -> server.watchedPaths("/work").contains("/work/waiting/0"));
+        two.queue("/work").add("a", bytes(""));
+        assertThat(waiting.get()).isPresent();
     }
 }
