@@ -49,14 +49,14 @@ class WorkQueueTest extends TwoSessions {
 
     @Test
     void eachIsDoneByOneInstance_inOrder() throws Exception {
-        WorkQueue queue = one.queue("/work");
+        WorkQueue queue = one.queue("/orders");
         List<String> added = new ArrayList<>();
         for (int i = 0; i < 30; i++) {
             added.add("order-" + i);
             queue.add("order-" + i, bytes("x" + i));
         }
         CompletableFuture<List<String>> mine = CompletableFuture.supplyAsync(() -> workOff(queue));
-        List<String> others = workOff(two.queue("/work"));
+        List<String> others = workOff(two.queue("/orders"));
         List<String> all = new ArrayList<>(mine.join());
         assertThat(all).isSubsetOf(added).isSortedAccordingTo((a, b) -> added.indexOf(a) - added.indexOf(b));
         all.addAll(others);
@@ -65,12 +65,12 @@ class WorkQueueTest extends TwoSessions {
 
     @Test
     void whatIsGivenBack_orLeftByAnInstanceThatEnds_goesToAnother() throws Exception {
-        WorkQueue queue = two.queue("/work");
+        WorkQueue queue = two.queue("/orders");
         queue.add("a", bytes("1"));
-        WorkQueue.Item first = one.queue("/work").take(TIMEOUT).orElseThrow();
+        WorkQueue.Item first = one.queue("/orders").take(TIMEOUT).orElseThrow();
         assertThat(queue.take(Duration.ZERO)).isEmpty();
         first.close();
-        WorkQueue.Item second = one.queue("/work").take(TIMEOUT).orElseThrow();
+        WorkQueue.Item second = one.queue("/orders").take(TIMEOUT).orElseThrow();
         assertThat(second.fencingToken()).isGreaterThan(first.fencingToken());
         CompletableFuture<WorkQueue.Item> waiting = CompletableFuture.supplyAsync(() -> {
             try {
@@ -89,7 +89,7 @@ class WorkQueueTest extends TwoSessions {
 
     @Test
     void whatIsTakenBack_isNotDone_unlessItWasBegun() throws Exception {
-        WorkQueue queue = one.queue("/work");
+        WorkQueue queue = one.queue("/orders");
         queue.add("a", bytes(""));
         queue.add("b", bytes(""));
         WorkQueue.Item begun = queue.take(TIMEOUT).orElseThrow();
@@ -102,7 +102,7 @@ class WorkQueueTest extends TwoSessions {
 
     @Test
     void firstThingThatAQueueIsGiven_isNotLostWithItsConnection() throws Exception {
-        WorkQueue queue = one.queue("/work");
+        WorkQueue queue = one.queue("/orders");
         cable.cutAt(OpCode.multi);
         queue.add("a", bytes(""));
         assertThat(workOff(queue)).containsExactly("a");
@@ -111,7 +111,7 @@ class WorkQueueTest extends TwoSessions {
 
     @Test
     void remove_worksBeforeTheFirstTake() throws Exception {
-        WorkQueue queue = one.queue("/work");
+        WorkQueue queue = one.queue("/orders");
         queue.add("a", bytes(""));
         assertThat(queue.remove("a")).isEqualTo(1);
         assertThat(queue.size()).isZero();
@@ -119,7 +119,7 @@ class WorkQueueTest extends TwoSessions {
 
     @Test
     void noId_jumpsTheQueue() throws Exception {
-        WorkQueue queue = one.queue("/work");
+        WorkQueue queue = one.queue("/orders");
         List<String> ids = List.of("first", "second", "dGhpcmQ_", "Zm91cnRo-", "", "7", "--", "größe");
         for (String id : ids) {
             queue.add(id, bytes(""));
@@ -129,7 +129,7 @@ class WorkQueueTest extends TwoSessions {
 
     @Test
     void failingItem_isCounted_andDoesNotStarveTheRest() throws Exception {
-        WorkQueue queue = one.queue("/work");
+        WorkQueue queue = one.queue("/orders");
         queue.add("bad", bytes(""));
         queue.add("good", bytes(""));
         int deliveries = 0;
@@ -140,7 +140,7 @@ class WorkQueueTest extends TwoSessions {
             item.close();
             assertThat(item.done()).as("after close").isFalse();
         }
-        WorkQueue.Item again = two.queue("/work").take(TIMEOUT).orElseThrow();
+        WorkQueue.Item again = two.queue("/orders").take(TIMEOUT).orElseThrow();
         assertThat(again.deliveries()).as("counted across consumers").isEqualTo(deliveries + 1);
         again.retryAfter(Duration.ofHours(1));
         assertThat(queue.take(Duration.ZERO)).isEmpty();
@@ -150,7 +150,7 @@ class WorkQueueTest extends TwoSessions {
 
     @Test
     void take_timesOutWithoutServers() throws Exception {
-        WorkQueue queue = one.queue("/work");
+        WorkQueue queue = one.queue("/orders");
         queue.add("a", bytes(""));
         cable.close();
         assertThat(queue.take(Duration.ofMillis(100))).isEmpty();
@@ -158,23 +158,23 @@ class WorkQueueTest extends TwoSessions {
 
     @Test
     void readOnlyItem_isDelivered() throws Exception {
-        one.queue("/work").add("a", bytes(""));
+        one.queue("/orders").add("a", bytes(""));
         ZooKeeper client = server.client();
         client.setACL(
-                "/work/items/" + client.getChildren("/work/items", false).get(0), ZooDefs.Ids.READ_ACL_UNSAFE, -1);
+                "/orders/items/" + client.getChildren("/orders/items", false).get(0), ZooDefs.Ids.READ_ACL_UNSAFE, -1);
         client.close();
-        assertThat(workOff(two.queue("/work"))).containsExactly("a");
+        assertThat(workOff(two.queue("/orders"))).containsExactly("a");
     }
 
     @Test
     void abandonedReceipt_isSweptAfterAWeek() throws Exception {
         BlockingRequests calls = new BlockingRequests(two);
-        calls.make("/work/receipts/receipt-of-a-crashed-process", new byte[0]);
-        Receipts receipts = new Receipts(two, "/work/receipts");
+        calls.make("/orders/receipts/receipt-of-a-crashed-process", new byte[0]);
+        Receipts receipts = new Receipts(two, "/orders/receipts");
         receipts.sweep(Instant.now().plus(Duration.ofDays(2)));
-        assertThat(calls.children("/work/receipts")).hasSize(1);
+        assertThat(calls.children("/orders/receipts")).hasSize(1);
         receipts.sweep(Instant.now().plus(Duration.ofDays(8)));
-        assertThat(calls.children("/work/receipts")).isEmpty();
+        assertThat(calls.children("/orders/receipts")).isEmpty();
     }
 
     @Test
@@ -187,14 +187,14 @@ class WorkQueueTest extends TwoSessions {
         try (ElectionSession producer =
                 ElectionSession.builder(server.address()).acl(acl).start()) {
             for (int i = 0; i < 5; i++) {
-                producer.queue("/work").add(id + i, large);
+                producer.queue("/orders").add(id + i, large);
             }
         }
         BlockingRequests calls = new BlockingRequests(two);
-        assertThat(calls.children("/work/items/backlog")).hasSize(2);
+        assertThat(calls.children("/orders/items/backlog")).hasSize(2);
         for (int i = 0; i < 5; i++) {
-            WorkQueue.Item item = two.queue("/work").take(TIMEOUT).orElseThrow();
-            String path = "/work/items/" + calls.children("/work/taken").get(0);
+            WorkQueue.Item item = two.queue("/orders").take(TIMEOUT).orElseThrow();
+            String path = "/orders/items/" + calls.children("/orders/taken").get(0);
             assertThat(item.id().substring(id.length())).isEqualTo("" + i);
             assertThat(Arrays.equals(item.content(), large)).isTrue();
             assertThat(calls.copy(List.of(path)).orElseThrow().get(0).acl()).isEqualTo(acl);
@@ -204,18 +204,18 @@ class WorkQueueTest extends TwoSessions {
 
     @Test
     void producerThatMayOnlyCreateItems_stillWorks_andIsWarned() throws Exception {
-        new BlockingRequests(two).make("/work/items", new byte[0]);
+        new BlockingRequests(two).make("/orders/items", new byte[0]);
         ZooKeeper admin = server.client();
-        admin.setACL("/work/items", Arrays.asList(new ACL(ZooDefs.Perms.CREATE, ZooDefs.Ids.ANYONE_ID_UNSAFE)), -1);
-        admin.setACL("/work", ZooDefs.Ids.READ_ACL_UNSAFE, -1);
+        admin.setACL("/orders/items", Arrays.asList(new ACL(ZooDefs.Perms.CREATE, ZooDefs.Ids.ANYONE_ID_UNSAFE)), -1);
+        admin.setACL("/orders", ZooDefs.Ids.READ_ACL_UNSAFE, -1);
         admin.close();
         CompletableFuture<String> warning = new CompletableFuture<>();
         try (ElectionSession producer = ElectionSession.builder(server.address())
                 .troubled(warning::complete)
                 .start()) {
-            producer.queue("/work").add("a", bytes(""));
-            assertThat(warning.get()).contains("/work/receipts");
-            assertThatThrownBy(() -> producer.queue("/work/other").add("a", bytes("")))
+            producer.queue("/orders").add("a", bytes(""));
+            assertThat(warning.get()).contains("/orders/receipts");
+            assertThatThrownBy(() -> producer.queue("/orders/other").add("a", bytes("")))
                     .hasMessageContaining("NOAUTH");
         }
     }
@@ -223,11 +223,11 @@ class WorkQueueTest extends TwoSessions {
     @Test
     void foreignZnodeInTheBacklog_andAHeadOfClaimedItems_blockNothing() throws Exception {
         String id = "x".repeat(50_000);
-        WorkQueue queue = one.queue("/work");
-        new BlockingRequests(two).make("/work/items/backlog/0000000000/foreign", new byte[0]);
+        WorkQueue queue = one.queue("/orders");
+        new BlockingRequests(two).make("/orders/items/backlog/0000000000/foreign", new byte[0]);
         for (int i = 0; i < 6; i++) {
             queue.add(id + i, bytes(""));
-            assertThat(two.queue("/work").take(TIMEOUT).orElseThrow().id().substring(id.length()))
+            assertThat(two.queue("/orders").take(TIMEOUT).orElseThrow().id().substring(id.length()))
                     .isEqualTo("" + i);
         }
     }
@@ -235,12 +235,12 @@ class WorkQueueTest extends TwoSessions {
     @Test
     void idleConsumerThatIsPaused_doesNotBlockTheOthers() throws Exception {
         // The place of a consumer that is first in line and never reacts.
-        new BlockingRequests(two).create("/work/waiting/0", new byte[0], CreateMode.EPHEMERAL);
+        new BlockingRequests(two).create("/orders/waiting/0", new byte[0], CreateMode.EPHEMERAL);
         FutureTask<Optional<WorkQueue.Item>> waiting =
-                new FutureTask<>(() -> one.queue("/work").take(TIMEOUT));
+                new FutureTask<>(() -> one.queue("/orders").take(TIMEOUT));
         new Thread(waiting).start();
-        await().atMost(TIMEOUT).until(() -> server.watchedPaths("/work").contains("/work/waiting/0"));
-        two.queue("/work").add("a", bytes(""));
+        await().atMost(TIMEOUT).until(() -> server.watchedPaths("/orders").contains("/orders/waiting/0"));
+        two.queue("/orders").add("a", bytes(""));
         assertThat(waiting.get()).isPresent();
     }
 }
