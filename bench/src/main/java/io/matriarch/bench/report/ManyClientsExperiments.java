@@ -30,11 +30,11 @@ final class ManyClientsExperiments {
     }
 
     private static void manyClients(ExperimentContext site) throws IOException {
-        RequestGenerator join = RequestGenerator.join("/crowd");
+        RequestGenerator join = RequestGenerator.join("/clients");
         try (EnsembleProcess ensemble = site.start(site.options(3, LoadExperiments.HEAP_MEGABYTES));
                 Swarm writer = new Swarm(ExperimentContext.addresses(ensemble.servers()), 1);
                 Swarm clients = new Swarm(ExperimentContext.addresses(ensemble.servers()), site.size(CLIENTS))) {
-            writer.serve(RequestGenerator.create("/crowd", 0), 1, ExperimentContext.BOUND);
+            writer.serve(RequestGenerator.create("/clients", 0), 1, ExperimentContext.BOUND);
             double before = ExperimentContext.cpuMicros(ensemble);
             double opened = clients.serve(join, 2, ExperimentContext.BOUND);
             site.add(
@@ -62,9 +62,9 @@ final class ManyClientsExperiments {
      * @return the milliseconds from the write until the last notification
      */
     static double notifyWatchers(Swarm clients, Swarm writer, int change) throws IOException {
-        clients.serve(RequestGenerator.watch("/crowd"), 1, ExperimentContext.BOUND);
+        clients.serve(RequestGenerator.watch("/clients"), 1, ExperimentContext.BOUND);
         long startNanos = System.nanoTime();
-        writer.serve(RequestGenerator.write("/crowd", 0), 1, ExperimentContext.BOUND);
+        writer.serve(RequestGenerator.write("/clients", 0), 1, ExperimentContext.BOUND);
         clients.awaitNotifications(change, ExperimentContext.BOUND);
         return (System.nanoTime() - startNanos) / 1e6;
     }
@@ -127,8 +127,8 @@ final class ManyClientsExperiments {
         try (EnsembleProcess ensemble = site.start(site.options(3, LoadExperiments.HEAP_MEGABYTES));
                 Swarm writer = new Swarm(ExperimentContext.addresses(ensemble.servers()), 1);
                 Swarm clients = new Swarm(ExperimentContext.addresses(ensemble.servers()), watchers)) {
-            writer.serve(RequestGenerator.create("/crowd", 0), 1, ExperimentContext.BOUND);
-            writer.load(RequestGenerator.write("/crowd", 0), 1, site.time(2), Duration.ZERO);
+            writer.serve(RequestGenerator.create("/clients", 0), 1, ExperimentContext.BOUND);
+            writer.load(RequestGenerator.write("/clients", 0), 1, site.time(2), Duration.ZERO);
             for (int change = 1; change <= CHANGES; change++) {
                 site.add(ReportMetric.CURVE_WATCHES, watchers, notifyWatchers(clients, writer, change), 0);
             }

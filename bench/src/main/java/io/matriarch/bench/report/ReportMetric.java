@@ -25,9 +25,9 @@ enum ReportMetric {
     RESTART_1M(Section.FAULTS, "restart of a server with 1,000,000 znodes until the first write", "ms"),
     RESTART_REAL(Section.FAULTS, "restart with 1,000,000 realistic znodes (115-character paths, 46 B data)", "ms"),
     SNAPSHOT_PAUSE(Section.FAULTS, "maximum write latency during a snapshot of 1,000,000 znodes", "ms"),
-    CROWD_OPENED(Section.CROWDS, "open 5,000 sessions, each with an ephemeral znode and a watch", "ms"),
-    CROWD_BACK(Section.CROWDS, "resume 5,000 sessions after killing and restarting all servers", "ms"),
-    FAN_OUT(Section.CROWDS, "notify 5,000 watchers of one change", "ms"),
+    CROWD_OPENED(Section.MANY_CLIENTS, "open 5,000 sessions, each with an ephemeral znode and a watch", "ms"),
+    CROWD_BACK(Section.MANY_CLIENTS, "resume 5,000 sessions after killing and restarting all servers", "ms"),
+    FAN_OUT(Section.MANY_CLIENTS, "notify 5,000 watchers of one change", "ms"),
     ZNODE_BYTES(Section.MEMORY, "heap per 100 B znode, 200,000 znodes", "B"),
     ZNODE_BYTES_1M(Section.MEMORY, "heap per 100 B znode, 1,000,000 znodes", "B"),
     ZNODE_BYTES_REAL(Section.MEMORY, "heap per znode in a realistic tree", "B"),
@@ -48,7 +48,7 @@ enum ReportMetric {
         WARM("Warmed-up servers"),
         FRESH("Linearizable reads"),
         FAULTS("Startup, failover and snapshots"),
-        CROWDS("Many clients"),
+        MANY_CLIENTS("Many clients"),
         MEMORY("Memory"),
         CURVES("Scaling");
 

@@ -31,7 +31,7 @@ public final class ContainerLifetime {
 
     private ContainerLifetime() {}
 
-    /** Returns the reason why the container stops when this process dies, or nothing if it keeps running or there is no container. */
+    /** Returns the reason why the container stops when this process dies, or empty if it keeps running or none exists. */
     public static Optional<String> whyItEndsWithThisProcess() {
         return whyItEndsWith(ProcessHandle.current().pid(), Path.of("/proc"));
     }
