@@ -7,6 +7,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.proto.WatcherEvent;
 import org.apache.zookeeper.server.watch.PathParentIterator;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +41,10 @@ final class FailoverWarmUp {
                     // A different release of the client. Its classes are loaded on first use.
                 }
                 new FailoverWarmUp().play();
+                ZooKeeper client = session.keeper().present();
+                if (client != null) {
+                    WatchScope.onSessionThread(session, path -> {}).warmUp(client);
+                }
             }));
         }
     }

@@ -18,6 +18,8 @@ final class LeaseRenewals {
     private final SessionThread thread;
     private final List<Renewal> waiting = new ArrayList<>();
 
+    private final Runnable flush = this::flush;
+
     private record Renewal(ZooKeeper client, String path, Consumer<Code> then) {}
 
     LeaseRenewals(SessionThread thread) {
@@ -27,7 +29,7 @@ final class LeaseRenewals {
     /** Checks in a committed transaction that {@code path} exists. {@code then} runs on the client's event thread. */
     void confirm(ZooKeeper client, String path, Consumer<Code> then) {
         if (waiting.isEmpty()) {
-            thread.run(this::flush);
+            thread.run(flush);
         }
         waiting.add(new Renewal(client, path, then));
     }
@@ -50,7 +52,10 @@ final class LeaseRenewals {
 
     private static void send(List<Renewal> batch) {
         List<Op> checks = new ArrayList<>();
-        batch.forEach(renewal -> checks.add(Op.check(renewal.path, -1)));
+        // No lambdas here: linking one takes a millisecond, and the first confirmation can be part of a failover.
+        for (Renewal renewal : batch) {
+            checks.add(Op.check(renewal.path, -1));
+        }
         batch.get(0)
                 .client
                 .multi(checks, (code, path, context, results) -> answered(batch, ResultCodes.codeOf(code)), null);
@@ -58,7 +63,9 @@ final class LeaseRenewals {
 
     private static void answered(List<Renewal> batch, Code code) {
         if (code == Code.OK || BlockingRequests.isUnanswered(code) || batch.size() == 1) {
-            batch.forEach(renewal -> renewal.then.accept(code));
+            for (Renewal renewal : batch) {
+                renewal.then.accept(code);
+            }
         } else {
             // One failed check aborts the transaction, and says nothing about the other leases.
             batch.forEach(renewal -> send(List.of(renewal)));

@@ -5,10 +5,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.WatchedEvent;
+import org.apache.zookeeper.Watcher;
+import org.apache.zookeeper.Watcher.Event.EventType;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
@@ -115,6 +119,18 @@ final class WatchScope implements AutoCloseable {
             watch.answered(code == Code.OK || (watchesMissingZnode && code == Code.NONODE));
         }
         return code;
+    }
+
+    /** Runs the code that handles a watch event, without sending a request. Closes this scope. */
+    void warmUp(ZooKeeper client) {
+        String path = "/" + UUID.randomUUID();
+        send(client, Watches.Kind.DATA, path, watch -> {
+            if (watch != null) {
+                watch.answered(false);
+                watch.process(new WatchedEvent(EventType.NodeDeleted, Watcher.Event.KeeperState.SyncConnected, path));
+            }
+        });
+        close();
     }
 
     void release(String path) {
