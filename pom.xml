@@ -23,7 +23,7 @@
     <url>${matriarch.repository}</url>
   </scm>
 
-  <!-- Ground floor first: a module may use only those above it. -->
+  <!-- In dependency order. -->
   <modules>
     <module>wire</module>
     <module>core</module>
@@ -41,7 +41,7 @@
     <module>dist</module>
     <module>dist/debian</module>
     <module>dist/kubernetes</module>
-    <!-- What users get where it differs from what the modules above use of each other. -->
+    <!-- The published artifacts that differ from the modules above. -->
     <module>publish/server</module>
     <module>publish/testkit</module>
     <module>publish/bom</module>
@@ -51,32 +51,36 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- Seconds for the unit tests of one module: some hang where no thread can be interrupted. -->
+    <!-- Time limit in seconds for the unit tests of one module, because some hangs cannot be interrupted. -->
     <surefire.timeout>1200</surefire.timeout>
     <!-- For agents of other plugins; empty unless -Pcoverage. -->
     <argLine/>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- For those who look at a published pom. There is no public address yet: whoever publishes gives one, -Dmatriarch.url=... -->
+    <!-- Metadata of the published POMs. The project has no public address, so the publisher sets one with -Dmatriarch.url. -->
     <matriarch.url>pkg:maven/io.matriarch/matriarch</matriarch.url>
     <matriarch.repository>.</matriarch.repository>
 
-    <netty.version>4.2.18.Final</netty.version>
-    <jctools.version>4.0.7</jctools.version>
+    <netty.version>4.2.22.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
-    <jline.version>3.30.6</jline.version>
+    <jline.version>3.30.17</jline.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.5.18</logback.version>
+    <logback.version>1.5.38</logback.version>
     <jackson.version>2.22.4</jackson.version>
-    <zookeeper.version>3.9.5</zookeeper.version>
-    <kerby.version>2.1.0</kerby.version>
+    <!-- The client that Matriarch's libraries and tools use. -->
+    <zookeeper.version>3.9.7</zookeeper.version>
+    <!-- The server that benchmarks and differential tests compare with. -Pmatrix tests the other releases. -->
+    <zookeeper.reference.version>3.9.5</zookeeper.reference.version>
+    <snappy.version>1.1.10.12</snappy.version>
+    <dropwizard.version>4.2.40</dropwizard.version>
+    <kerby.version>2.1.2</kerby.version>
     <curator.version>5.9.0</curator.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <asm.version>9.9.1</asm.version>
     <jmh.version>1.37</jmh.version>
     <junit.version>5.13.4</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <bytebuddy.version>1.18.3</bytebuddy.version>
+    <bytebuddy.version>1.18.17</bytebuddy.version>
     <archunit.version>1.4.2</archunit.version>
     <awaitility.version>4.3.0</awaitility.version>
     <errorprone.version>2.42.0</errorprone.version>
@@ -102,7 +106,6 @@
       <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
-      <dependency><groupId>org.jctools</groupId><artifactId>jctools-core</artifactId><version>${jctools.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>org.jline</groupId><artifactId>jline-reader</artifactId><version>${jline.version}</version></dependency>
       <dependency><groupId>org.jline</groupId><artifactId>jline-terminal-jni</artifactId><version>${jline.version}</version></dependency>
@@ -154,7 +157,7 @@
           <configuration>
             <showWarnings>true</showWarnings>
             <parameters>true</parameters>
-            <!-- Joining strings by invokedynamic makes a starting server write classes. -->
+            <!-- String concatenation by invokedynamic generates classes at run time, which slows startup. -->
             <compilerArgs><arg>-XDstringConcat=inline</arg></compilerArgs>
           </configuration>
         </plugin>
@@ -168,7 +171,7 @@
           </configuration>
         </plugin>
         <plugin>
-          <!-- For publish/server and publish/testkit, which must agree on the names. Those of Netty's own files have to follow its packages. -->
+          <!-- Shared by publish/server and publish/testkit, which must relocate alike. Netty's native library names must follow its packages. -->
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-shade-plugin</artifactId>
           <version>3.6.2</version>
@@ -198,7 +201,7 @@
           </executions>
         </plugin>
         <plugin>
-          <!-- What is installed has its versions written out and needs neither this file nor what builds it. -->
+          <!-- Installed POMs have resolved versions and no parent. -->
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>flatten-maven-plugin</artifactId>
           <version>1.8.0</version>
@@ -242,7 +245,7 @@
 
   <profiles>
     <profile>
-      <!-- Sources and Javadoc beside the jars: mvn install -Ppublish -DskipTests -pl publish/bom,publish/testkit,spring-boot -am -->
+      <!-- Also builds source and Javadoc jars: mvn install -Ppublish -DskipTests -pl publish/bom,publish/testkit,spring-boot -am -->
       <id>publish</id>
       <build>
         <plugins>
@@ -268,14 +271,14 @@
       </build>
     </profile>
     <profile>
-      <!-- The gates of every build but the launcher's, which must also work with a newer compiler that knows new warnings. -->
+      <!-- Format and lint checks. The launcher's build skips them, because it must work with newer compilers that add warnings. -->
       <id>gates</id>
       <activation><property><name>!matriarch.quick</name></property></activation>
       <build>
         <plugins>
           <plugin><groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId></plugin>
           <plugin>
-            <!-- The compiler passes over classes that are up to date, so those of the launcher's build or an IDE's would never be checked. -->
+            <!-- Deletes classes that the launcher's build or an IDE compiled without the checks, which the compiler would otherwise skip. -->
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-antrun-plugin</artifactId>
             <executions>
@@ -322,7 +325,7 @@
       </build>
     </profile>
     <profile>
-      <!-- A report, not a gate: each module's target/site/jacoco/index.html. -->
+      <!-- Writes a coverage report to each module's target/site/jacoco/index.html. -->
       <id>coverage</id>
       <build>
         <plugins>

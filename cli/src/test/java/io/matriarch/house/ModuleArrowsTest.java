@@ -64,7 +64,6 @@ class ModuleArrowsTest {
                 "io.matriarch.core..",
                 "io.matriarch.storage..",
                 "io.netty..",
-                "org.jctools..",
                 "org.slf4j..");
     }
 

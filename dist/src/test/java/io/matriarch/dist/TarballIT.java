@@ -59,7 +59,7 @@ class TarballIT {
                     .toList();
             assertThat(families).hasSizeGreaterThan(10).allMatch(named::contains);
         }
-        assertThat(installation.file("licenses/EPL-1.0.txt")).exists();
+        assertThat(installation.file("licenses/EPL-2.0.md")).exists();
     }
 
     @Test

@@ -14,6 +14,7 @@ final class IgnoredZooKeeperKeys {
             serializeLastProcessedZxid.enabled = snapshots always include their last zxid
             forceSnapshotSync = a learner receives a snapshot only if it cannot be synchronized from the log
             ssl.sslProvider = Matriarch always uses the JVM's TLS provider
+            multiRead.maxOps multiRead.maxResponseBytes = a multiRead is limited by its request size and by a reply of at most 64 MiB
             serverCnxnFactory = one connection implementation serves both TLS and plaintext clients
             netty.* nio.* commitProcessor.* intBufferStartingSizeBytes = Matriarch sizes its threads and buffers automatically
             quorum.cnxn.* learner.* leader.closeSocketAsync = connections between servers do not use dedicated threads

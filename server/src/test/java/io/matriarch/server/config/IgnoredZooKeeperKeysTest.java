@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Keys of Apache's server are never taken for slips of the pen. */
 class IgnoredZooKeeperKeysTest {
-    /** Every system property that release 3.9.5 reads, without its prefix. */
+    /** Every system property that release 3.9.7 reads, without its prefix. */
     private static final String KEYS = """
             4lw.commands.whitelist DigestAuthenticationProvider.digestAlg DigestAuthenticationProvider.enabled
             DigestAuthenticationProvider.superDigest IPAuthenticationProvider.usexforwardedfor
@@ -36,6 +36,7 @@ class IgnoredZooKeeperKeysTest {
             forward_learner_requests_to_commit_processor_disabled fsync.warningthresholdms globalOutstandingLimit
             intBufferStartingSizeBytes jaasLoginRenew jmx.log4j.disable jmx.log4j.mbean jute.maxbuffer
             jute.maxbuffer.extrasize jvm.pause.monitor kerberos.canonicalizeHostNames kerberos.minReLoginTimeMs
+            kerberos.shutdownTimeoutMs multiRead.maxOps multiRead.maxResponseBytes
             kerberos.removeHostFromPrincipal kerberos.removeRealmFromPrincipal kinit largeRequestMaxBytes
             largeRequestThreshold leader.ackLoggingFrequency leader.closeSocketAsync leader.maxConcurrentDiffSyncs
             leader.maxConcurrentSnapSyncs leader.maxTimeToWaitForEpoch leaderConnectDelayDuringRetryMs leaderServes
