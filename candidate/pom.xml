@@ -14,17 +14,19 @@
     <dependency>
       <groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId>
       <exclusions>
-        <!-- TLS runs on the JDK's; OpenSSL is for those who ask for it. The client's socket for TLS names epoll's classes, which
-             netty-transport-native-epoll brings in the version that fits, also where native transports are not used. -->
+        <!--
+          TLS uses the JDK's provider; applications that want OpenSSL add it. The client's TLS socket refers to the epoll classes even
+          without a native transport, and netty-transport-native-epoll brings the matching version.
+        -->
         <exclusion><groupId>io.netty</groupId><artifactId>netty-tcnative-boringssl-static</artifactId></exclusion>
       </exclusions>
     </dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
-    <!-- For CandidacyMetrics; whoever uses that has it. -->
+    <!-- For CandidacyMetrics. Applications that use it already have Micrometer. -->
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><version>1.16.9</version><optional>true</optional></dependency>
     <!-- For ServiceDirectory. -->
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><optional>true</optional></dependency>
-    <!-- The tests run against Apache's own server, which is in the client's jar and wants these. -->
+    <!-- Needed by the ZooKeeper server that the tests run, which is in the client's jar. -->
     <dependency><groupId>io.dropwizard.metrics</groupId><artifactId>metrics-core</artifactId><version>${dropwizard.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>${snappy.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>

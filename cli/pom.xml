@@ -22,7 +22,7 @@
     <dependency><groupId>org.jline</groupId><artifactId>jline-reader</artifactId></dependency>
     <dependency><groupId>org.jline</groupId><artifactId>jline-terminal-jni</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
-    <!-- Only for the build, which runs it on the one jar. -->
+    <!-- Used only during the build, to process the merged jar. -->
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-lambdas</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
   </dependencies>
@@ -30,7 +30,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- bin/matriarch runs from target/lib, so that a start asks neither Maven nor the local repository. -->
+        <!-- Copies the libraries to target/lib, so that bin/matriarch needs neither Maven nor the local repository. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
@@ -48,14 +48,14 @@
       </plugin>
       <plugin>
         <!--
-          bin/matriarch runs from one jar: to open forty takes a tenth of a server's start. What src/main/launcher holds comes first,
-          and so wins over files of the same name. Nothing is built again while the stamp is newer than all sources.
+          bin/matriarch runs from one merged jar, because opening forty takes a tenth of a server's startup time. Files in
+          src/main/launcher override files of the same name. The launcher skips the build while the stamp is newer than all sources.
         -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
-            <!-- A library whose name or version has changed would stay beside its successor, and come first. -->
+            <!-- Otherwise the old jar of a renamed or upgraded library would remain and shadow the new one. -->
             <id>launcher-class-path-anew</id>
             <phase>prepare-package</phase>
             <goals><goal>run</goal></goals>
@@ -73,7 +73,7 @@
                   <zipfileset src="${project.build.directory}/${project.build.finalName}.jar"/>
                   <zipgroupfileset dir="${project.build.directory}/lib" includes="*.jar" excludes="netty-tcnative-boringssl-static-*"/>
                 </jar>
-                <!-- Servers may be running from the last one, which must stay whole until they end. -->
+                <!-- Replace the jar by renaming, because servers may be running from the previous one. -->
                 <java classname="io.matriarch.lambdas.LambdaJar" classpathref="maven.compile.classpath" failonerror="true">
                   <arg file="${project.build.directory}/launcher/merged.jar"/>
                   <arg file="${project.build.directory}/launcher/new.jar"/>
@@ -88,7 +88,7 @@
       </plugin>
     </plugins>
     <resources>
-      <!-- Only this one names properties of the build; a shell script has its own. -->
+      <!-- Only this file is filtered, because shell scripts use the same syntax for their own variables. -->
       <resource>
         <directory>src/main/resources</directory>
         <filtering>true</filtering>

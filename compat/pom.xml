@@ -8,18 +8,18 @@
   </parent>
   <artifactId>matriarch-compat</artifactId>
   <name>Matriarch :: compat</name>
-  <description>Real clients and real Apache servers beside ours; tests only</description>
+  <description>End-to-end tests with unmodified clients and ZooKeeper servers</description>
 
   <dependencies>
-    <!-- The server processes come from bin/matriarch, which runs what cli has packed. -->
+    <!-- The tests start servers with bin/matriarch, which runs the jar of cli. -->
     <dependency>
-      <!-- Only so that it is packed before; nothing of it belongs on the class path of the clients here. -->
+      <!-- Declared only for the build order. Its classes must not be on the class path of the test clients. -->
       <groupId>io.matriarch</groupId><artifactId>matriarch-cli</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
-    <!-- Starts ours and Apache's server processes, for measurements there and for tests here. -->
+    <!-- The harness that starts Matriarch and ZooKeeper server processes. -->
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-bench</artifactId><scope>test</scope></dependency>
-    <!-- Frames that no client library would send, and the judge of histories. -->
+    <!-- For raw frames that no client library sends, and for the history checker. -->
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-wire</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-candidate</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-sim</artifactId><scope>test</scope></dependency>
@@ -33,7 +33,7 @@
   </dependencies>
   <build>
     <plugins>
-      <!-- Apache's server with its admin port and its page for Prometheus, whose provider has no later release than this. -->
+      <!-- A ZooKeeper server with its admin port and Prometheus provider, in the provider's latest release. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -86,12 +86,12 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Most of a test here is waiting for processes, so two run side by side, with ports of their own (FreePorts). -->
+        <!-- These tests mostly wait for processes, so two JVMs run in parallel, each with its own ports (FreePorts). -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <forkCount>2</forkCount>
-          <!-- The 1 before it: Maven drops an expression of Surefire's that stands alone, and both got the same ports. -->
+          <!-- The prefix 1 is needed because Maven drops a Surefire expression that stands alone. -->
           <systemPropertyVariables><matriarch.fork>1${surefire.forkNumber}</matriarch.fork></systemPropertyVariables>
         </configuration>
       </plugin>
@@ -99,7 +99,7 @@
   </build>
   <profiles>
     <profile>
-      <!-- Minutes of harm to servers: classes …Faults. -->
+      <!-- Fault tests on real servers: the classes named *Faults. -->
       <id>faults</id>
       <build>
         <plugins>
@@ -117,11 +117,11 @@
       </build>
     </profile>
     <profile>
-      <!-- Every release of Apache's beside ours: minutes, and a hundred jars that the ordinary build has no use for. -->
+      <!-- Tests with each supported ZooKeeper release: the classes named *Matrix. -->
       <id>matrix</id>
       <build>
         <plugins>
-          <!-- Each release with what its own pom names, in a directory of its own: target/apache/VERSION. -->
+          <!-- Copies each release and its libraries to target/apache/VERSION. -->
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-dependency-plugin</artifactId>

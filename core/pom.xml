@@ -8,7 +8,7 @@
   </parent>
   <artifactId>matriarch-core</artifactId>
   <name>Matriarch :: core</name>
-  <description>Elections, Zab, requests, sessions, the tree: deterministic, no input or output of its own</description>
+  <description>Elections, Zab, requests, sessions, the tree: deterministic, without I/O</description>
 
   <dependencies>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-wire</artifactId></dependency>

@@ -8,7 +8,7 @@
   </parent>
   <artifactId>matriarch-lambdas</artifactId>
   <name>Matriarch :: lambdas</name>
-  <description>A step of the build: makes the classes of lambdas before they are needed, for the jar that the launchers run</description>
+  <description>A build step that converts lambdas to classes in the launchers' jar</description>
 
   <dependencies>
     <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-commons</artifactId><version>${asm.version}</version></dependency>

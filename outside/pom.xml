@@ -25,7 +25,7 @@
         <artifactId>maven-invoker-plugin</artifactId>
         <version>3.9.1</version>
         <configuration>
-          <!-- The artifacts of this build go to a repository that nobody else sees; the rest comes from the one of this build. -->
+          <!-- Installs this build's artifacts into a private repository. Other artifacts come from the build's local repository. -->
           <localRepositoryPath>${project.build.directory}/repository</localRepositoryPath>
           <settingsFile>settings.xml</settingsFile>
           <mavenOpts>-Daether.offline.protocols=file -XX:TieredStopAtLevel=1</mavenOpts>

@@ -6,10 +6,10 @@
     <artifactId>matriarch</artifactId>
     <version>0.1.0-SNAPSHOT</version>
   </parent>
-  <!-- What users get as matriarch-server is made of this in publish/server. -->
+  <!-- publish/server builds the published matriarch-server artifact from this module. -->
   <artifactId>matriarch-server-classes</artifactId>
   <name>Matriarch :: server</name>
-  <description>The shell around the core: sockets, files, clock, configuration</description>
+  <description>The host of the core: sockets, files, clock and configuration</description>
 
   <dependencies>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-wire</artifactId></dependency>

@@ -10,7 +10,7 @@
   <name>Matriarch :: Spring Boot starter</name>
   <description>Leader election and scheduled jobs for Spring Boot applications</description>
 
-  <!-- Compiled against the former major version. The same classes are tested on both. -->
+  <!-- Compiled against the previous major version of Spring Boot. The same classes are tested on both. -->
   <properties>
     <spring-boot.former>3.5.16</spring-boot.former>
     <spring-boot.current>4.2.0</spring-boot.current>

@@ -6,14 +6,14 @@
     <artifactId>matriarch</artifactId>
     <version>0.1.0-SNAPSHOT</version>
   </parent>
-  <!-- What users get as matriarch-testkit is made of this in publish/testkit. -->
+  <!-- publish/testkit builds the published matriarch-testkit artifact from this module. -->
   <artifactId>matriarch-testkit-classes</artifactId>
   <name>Matriarch :: testkit</name>
   <description>Servers and ensembles inside a JUnit test</description>
 
   <dependencies>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-server-classes</artifactId></dependency>
-    <!-- For the package junit only; whoever wants that has JUnit already. -->
+    <!-- Only for the junit package, whose users already have JUnit. -->
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><scope>compile</scope><optional>true</optional></dependency>
 
     <dependency><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><scope>test</scope></dependency>

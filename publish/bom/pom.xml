@@ -10,7 +10,7 @@
   <artifactId>matriarch-bom</artifactId>
   <packaging>pom</packaging>
   <name>Matriarch :: versions</name>
-  <description>The versions of Matriarch's libraries that belong together, to import</description>
+  <description>Bill of materials for Matriarch's libraries</description>
 
   <dependencyManagement>
     <dependencies>
@@ -18,7 +18,7 @@
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-spring-boot-starter</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-server</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-testkit</artifactId><version>${project.version}</version></dependency>
-      <!-- What these bring. -->
+      <!-- Their transitive dependencies. -->
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-storage</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-wire</artifactId><version>${project.version}</version></dependency>

@@ -9,18 +9,18 @@
   </parent>
   <artifactId>matriarch-server</artifactId>
   <name>Matriarch :: server, as published</name>
-  <description>A Matriarch server inside your process, with its Netty under names of its own</description>
+  <description>An embeddable Matriarch server, with a relocated Netty</description>
 
   <!--
-    ZooKeeper's client and Spring Boot 3 bring Netty 4.1, the server wants 4.2, and one class path holds one of them. So the classes of
-    the module server are published with their Netty inside, renamed. The other modules here use them as they are compiled.
+    ZooKeeper's client and Spring Boot 3 use Netty 4.1, but the server needs 4.2. The published server therefore contains a relocated
+    Netty. The other modules of this build use the unshaded classes.
   -->
   <dependencies>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-server-classes</artifactId></dependency>
   </dependencies>
 
   <properties>
-    <!-- Those of the module server are packed below. -->
+    <!-- The classes of the server module are shaded into this jar. -->
     <maven.source.skip>true</maven.source.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
@@ -53,7 +53,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- After the shade plugin, which writes a pom without what it has packed into the jar. -->
+        <!-- Runs after the shade plugin, which removes the shaded dependencies from the POM. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
         <executions><execution><id>flatten</id><phase>pre-integration-test</phase></execution></executions>

@@ -11,7 +11,7 @@
   <name>Matriarch :: testkit, as published</name>
   <description>Servers and ensembles inside a JUnit test</description>
 
-  <!-- The classes of the module testkit, which use the Netty that matriarch-server carries: see there. -->
+  <!-- The testkit classes, rewritten to use the relocated Netty in matriarch-server. -->
   <dependencies>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-server</artifactId></dependency>
     <dependency>
@@ -21,7 +21,7 @@
   </dependencies>
 
   <properties>
-    <!-- Those of the module testkit are packed below. -->
+    <!-- The classes of the testkit module are shaded into this jar. -->
     <maven.source.skip>true</maven.source.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
@@ -48,7 +48,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- After the shade plugin, which writes a pom without what it has packed into the jar. -->
+        <!-- Runs after the shade plugin, which removes the shaded dependencies from the POM. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
         <executions><execution><id>flatten</id><phase>pre-integration-test</phase></execution></executions>

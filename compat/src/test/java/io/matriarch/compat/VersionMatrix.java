@@ -61,8 +61,8 @@ class VersionMatrix {
                 "3.5.10 3.6.4 ours",
                 "3.7.2 ours 3.8.4",
                 "3.8.4 3.9.5 ours",
-"3.8.7 3.9.7 ours",
-"3.9.7 ours 3.10.0",
+                "3.8.7 3.9.7 ours",
+                "3.9.7 ours 3.10.0",
                 "3.5.10 ours 3.9.5",
                 "ours 3.5.10 ours 3.9.5 ours",
                 "3.6.4 ours 3.7.2 3.8.4 ours");
