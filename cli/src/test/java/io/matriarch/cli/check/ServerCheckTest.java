@@ -159,7 +159,7 @@ class ServerCheckTest {
                 "dataLogDir=\"/var/log/zk\"",
                 "initLimit = 10 # ticks",
                 "tickTime=0",
-                "ssl.quorum.keyStore.password=hunter22\nsslQuorum=true"
+                "ssl.keyStore.password=hunter22\nsecureClientPort=2281"
             })
     void aKeyThatIsRefused_isTheOneThatStopsTheServer(String setting) throws IOException {
         int port = freePort();
@@ -177,7 +177,7 @@ class ServerCheckTest {
         assertThat(check.exitCode()).isEqualTo(refusal.exitCode());
         assertThat(check.obstacles()).hasSameSizeAs(refusal.problems());
         String key = setting.replaceAll("[ =].*", "").strip();
-        if (!setting.contains("sslQuorum")) {
+        if (!setting.contains("secureClientPort")) {
             assertThat(check.settings(Effect.REFUSED)).singleElement().satisfies(line -> assertThat(line.key())
                     .isEqualTo(key));
         }

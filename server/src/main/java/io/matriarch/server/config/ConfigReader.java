@@ -101,8 +101,10 @@ final class ConfigReader {
             new StorageReader(settings, values).read();
             new ReplicationReader(settings, values).read();
             new ClientReader(settings, values).read();
-            new QuorumLinkReader(settings, values).read();
+            QuorumLinkReader links = new QuorumLinkReader(settings, values);
+            links.read();
             new EnsembleReader(settings, values, hosts).read();
+            links.readSecurity();
             new ZnodeReader(settings, values).read();
             new AuthenticationReader(settings, values).read();
             new ReconfigReader(settings, values).read();

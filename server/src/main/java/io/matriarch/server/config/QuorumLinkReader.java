@@ -1,9 +1,17 @@
 package io.matriarch.server.config;
 
 import io.matriarch.core.election.ElectionAlgorithm;
+import java.util.List;
 
 /** Reads the keys for connections between servers: the election algorithm, timeouts, listen addresses, TLS and SASL. */
 final class QuorumLinkReader {
+    private static final List<String> SECURITY_SWITCHES = List.of(
+            "sslQuorum",
+            "portUnification",
+            "quorum.auth.enableSasl",
+            "quorum.auth.learnerRequireSasl",
+            "quorum.auth.serverRequireSasl");
+
     private final Settings settings;
     private final ConfigValues values;
 
@@ -18,9 +26,21 @@ final class QuorumLinkReader {
         values.connectTimeoutMillis = settings.number("cnxTimeout", values.connectTimeoutMillis);
         values.openingTimeoutMillis = settings.number("quorumCnxnTimeoutMs", -1);
         values.listensOnAllAddresses = settings.strictBoolean("quorumListenOnAllIPs", false);
-        values.quorumTls = TlsReader.readForServers(settings);
-        values.quorumSasl = new QuorumSaslReader(settings).read();
         readAlgorithm();
+    }
+
+    /** Must run after the membership is read. Compat: a standalone server needs neither quorum key stores nor quorum JAAS sections. */
+    void readSecurity() {
+        if (!values.members.isEmpty() || settings.memberSettings().size() > 1) {
+            values.quorumTls = TlsReader.readForServers(settings);
+            values.quorumSasl = new QuorumSaslReader(settings).read();
+            return;
+        }
+        for (String key : SECURITY_SWITCHES) {
+            if (!settings.textOr(key, "false").strip().equalsIgnoreCase("false")) {
+                settings.warn(key, "has no effect on a standalone server, which has no connections to other servers");
+            }
+        }
     }
 
     private void readAlgorithm() {

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** What zoo.cfg says about TLS and SASL between servers (SURFACE-8.4 and SURFACE-9): nothing of it is ever ignored. */
 class QuorumSecurityConfigTest {
     private static final String STANDALONE = "dataDir=%s\nclientPort=2181\n";
+    private static final String MEMBERS = "initLimit=10\nsyncLimit=5\nserver.1=127.0.0.1:2888:3888\n"
+            + "server.2=127.0.0.2:2888:3888\nserver.3=127.0.0.3:2888:3888\n";
     private static final String DIGEST = "org.apache.zookeeper.server.auth.DigestLoginModule";
 
     private static final String KERBEROS = "com.sun.security.auth.module.Krb5LoginModule";
@@ -214,17 +216,31 @@ class QuorumSecurityConfigTest {
     /** ELECTION-9: whoever can send a datagram has a vote. */
     @Test
     void whatProtectsServersDoesNotGoWithVotesInDatagrams() throws IOException {
-        String members = "initLimit=10\nsyncLimit=5\nserver.1=127.0.0.1:2888:3888\nserver.2=127.0.0.2:2888:3888\n"
-                + "server.3=127.0.0.3:2888:3888\n";
-        Files.writeString(dir.resolve("myid"), "1");
         for (int algorithm = 0; algorithm <= 2; algorithm++) {
-            String on = members + "electionAlg=" + algorithm + "\n";
+            String on = "electionAlg=" + algorithm + "\n";
             assertThat(read(on).quorumSasl()).isEmpty();
             assertRefused(on + "quorum.auth.enableSasl=true\n", "UDP votes are not authenticated");
             assertRefused(on + "sslQuorum=true\n" + stores(), "UDP votes are not encrypted");
         }
-        assertThat(read(members + "electionAlg=3\nsslQuorum=true\n" + stores()).quorumTls())
+        assertThat(read("electionAlg=3\nsslQuorum=true\n" + stores()).quorumTls())
                 .isPresent();
+    }
+
+    @Test
+    void standaloneServerOnlyWarnsAboutQuorumSecurity() throws IOException {
+        String lines = "sslQuorum=true\nportUnification=yes\nssl.quorum.keyStore.location=not-mounted.jks\n"
+                + "quorum.auth.enableSasl=true\nquorum.auth.serverRequireSasl=true\nquorum.auth.learnerRequireSasl=false\n";
+        sections.clear();
+        for (String members : List.of("", "server.1=127.0.0.1:2888:3888\n")) {
+            ServerConfig config = read(members, lines);
+            assertThat(config.quorumTls()).isEmpty();
+            assertThat(config.quorumSasl()).isEmpty();
+            assertThat(config.warnings())
+                    .filteredOn(line -> line.contains("no effect on a standalone"))
+                    .hasSize(4);
+        }
+        String single = "initLimit=10\nsyncLimit=5\nserver.1=127.0.0.1:2888:3888\nstandaloneEnabled=false\n";
+        assertThatThrownBy(() -> read(single, lines)).hasMessageContaining("not-mounted.jks");
     }
 
     private void section(String name, String module, Map<String, String> options) {
@@ -245,8 +261,13 @@ class QuorumSecurityConfigTest {
     }
 
     private ServerConfig read(String text) throws IOException {
+        return read(MEMBERS, text);
+    }
+
+    private ServerConfig read(String members, String text) throws IOException {
+        Files.writeString(dir.resolve("myid"), "1");
         Path file = dir.resolve("zoo.cfg");
-        Files.writeString(file, STANDALONE.formatted(dir) + text);
+        Files.writeString(file, STANDALONE.formatted(dir) + members + text);
         return new ConfigReader(file, key -> null).read();
     }
 }
