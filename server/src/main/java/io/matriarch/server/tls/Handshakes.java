@@ -194,7 +194,7 @@ final class Handshakes {
         }
         X509Certificate shown = chain.get(0);
         String objection = other.objection().apply(shown);
-        boolean asksDns = objection != null && other.isCaller() && config.allowsReverseLookup();
+        boolean asksDns = objection != null && other.isUnnamed() && config.allowsReverseLookup();
         RevocationCheck revocation = context.revocation();
         if (!asksDns && (revocation == null || objection != null)) {
             conclude(channel, passage, objection);

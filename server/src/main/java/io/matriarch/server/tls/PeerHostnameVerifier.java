@@ -6,6 +6,7 @@ import io.matriarch.server.config.QuorumTls;
 import io.matriarch.server.link.AddressBook;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.HostPort;
+import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +59,11 @@ final class PeerHostnameVerifier {
                 + ", which matches neither a configured member nor that address; issue a certificate with the host"
                 + " of a server line as a subject alternative name, or set"
                 + " ssl.quorum.clientHostnameVerification=false";
+    }
+
+    /** Returns whether {@code host} is an IP address literal. */
+    static boolean isAddress(String host) {
+        return NetUtil.createByteArrayFromIpAddressString(host) != null;
     }
 
     /** Returns whether the certificate matches the reverse DNS name of the remote address. May block. */

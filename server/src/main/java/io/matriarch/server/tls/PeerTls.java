@@ -74,7 +74,7 @@ public final class PeerTls implements Gate {
         }
         RemoteEndpoint server = new RemoteEndpoint(
                 address.toString(),
-                false,
+                PeerHostnameVerifier.isAddress(address.host()),
                 "set portUnification=true on that server before you set sslQuorum=true on this server",
                 shown -> names.verifyOutgoing(shown, address, (InetSocketAddress) channel.remoteAddress()));
         handshakes.begin(channel, address.host(), address.port(), server, passage);

@@ -2,6 +2,7 @@ package io.matriarch.server.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
@@ -196,6 +197,35 @@ class PeerTlsTest {
                     + " is for elsewhere.example, 192.0.2.9, not for the configured host localhost (127.0.0.1); issue";
             assertThat(events.next(Event.LinkDown.class).reason()).startsWith(why);
             assertThat(events.nextTrace().toString()).contains(why);
+        }
+    }
+
+    @Test
+    void serverLineWithAnAddress_isVerifiedByReverseLookup() throws Exception {
+        String name = InetAddress.getLoopbackAddress().getCanonicalHostName();
+        assumeTrue(!name.equals("127.0.0.1"), "127.0.0.1 has no reverse DNS name");
+        KeyStoreFile named = name.equals("localhost") ? good : certificates.key("reverse", "dns:" + name);
+        QuorumPort quorum = port(new QuorumTls(
+                true,
+                false,
+                good,
+                certificates.trusting("reverse-trust", good, named),
+                List.of("TLSv1.3"),
+                List.of(),
+                QuorumTls.ClientAuth.NEED,
+                true,
+                true,
+                true,
+                QuorumTls.Revocation.UNCHECKED,
+                300,
+                false));
+        try (SSLServerSocket leader = leader(named)) {
+            connect(quorum, -1, "127.0.0.1", leader.getLocalPort());
+            try (Socket learner = leader.accept()) {
+                sayPacket(learner);
+                events.next(Event.LeaderLinkUp.class);
+                assertThat(events.next(Event.PacketReceived.class).packet()).isEqualTo(PACKET);
+            }
         }
     }
 
