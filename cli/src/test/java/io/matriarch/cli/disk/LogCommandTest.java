@@ -43,8 +43,10 @@ class LogCommandTest {
         Outcome outcome = log("--summary", dir);
         assertThat(outcome.exit()).isZero();
         assertThat(outcome.out()).noneMatch(line -> line.startsWith("WRONG") || line.startsWith("note"));
-        assertThat(outcome.out()).filteredOn(line -> line.contains("records")).allSatisfy(line -> assertThat(line)
-                .doesNotContain(" 0 digests"));
+        assertThat(outcome.out())
+                .filteredOn(line -> line.contains("records"))
+                .isNotEmpty()
+                .allSatisfy(line -> assertThat(line).doesNotContain(" 0 digests"));
     }
 
     @Test

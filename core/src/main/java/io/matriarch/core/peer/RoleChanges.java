@@ -90,12 +90,31 @@ final class RoleChanges {
         if (!isLegal(role.getClass(), next.getClass()) || !isOpen(to)) {
             throw new IllegalStateException("server " + zab.self() + " cannot go from " + from + " to " + to);
         }
+        requireAbleToJoin(next);
         role.leave(reason);
         zab.out().trace(new TraceEvent.RoleChanged(from, to, reason));
         if (!(next instanceof DesignatedLeader)) {
             preparation.abandon(reason);
         }
         enter(next);
+    }
+
+    /** The preconditions of leading and following: the history is loaded, and the role agrees with the identity of the leader. */
+    private void requireAbleToJoin(Role next) {
+        if (!(next instanceof Leading || next instanceof Following)) {
+            return;
+        }
+        String problem = null;
+        if (zab.history().isReloading()) {
+            problem = "its database is being reloaded";
+        } else if (next instanceof Leading && zab.history().damage() != null) {
+            problem = "its history is damaged";
+        } else if (next instanceof Following && zab.self().equals(next.leader())) {
+            problem = "it is the leader itself";
+        }
+        if (problem != null) {
+            throw new IllegalStateException("server " + zab.self() + " cannot enter " + next.state() + ": " + problem);
+        }
     }
 
     private void enter(Role next) {

@@ -123,7 +123,7 @@ class UnreachableLeaderTest {
         ElectionFixture three = threeWithoutPort().forget();
         three.looks(1, vote(1, 8, 1), 1).looks(2, vote(2, 8, 1), 1).afterMillis(10_000);
         assertThat(three.decidedFor()).isNull();
-        assertThat(three.saidTo(1)).allMatch(said -> said.startsWith("LOOKING (" + MIN));
+        assertThat(three.saidTo(1)).isNotEmpty().allMatch(said -> said.startsWith("LOOKING (" + MIN));
     }
 
     @Test
@@ -169,7 +169,7 @@ class UnreachableLeaderTest {
         three.election.reachability().wasNotJoined(three.now(), 4_000);
         three.looking(THREE);
         three.looks(1, Vote.ofNonVoter(ONE.zxid(), 1), 1).afterMillis(3_999);
-        assertThat(three.saidTo(1)).allMatch(said -> said.startsWith("LOOKING (" + MIN));
+        assertThat(three.saidTo(1)).isNotEmpty().allMatch(said -> said.startsWith("LOOKING (" + MIN));
         three.afterMillis(1);
         assertThat(three.saidTo(1)).endsWith("LOOKING (3, 9, 1) round 1");
     }

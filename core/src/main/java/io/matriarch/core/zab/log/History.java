@@ -187,6 +187,7 @@ public final class History {
 
     /** Appends a proposal. The gate reports when it is durable. If the disk is behind, the proposal stays in memory only. */
     public void append(Proposal proposal) {
+        requireLogged("append after", lastLogged);
         if (!proposal.zxid().isAfter(lastLogged)) {
             throw new IllegalStateException("cannot append " + proposal.zxid() + " after " + lastLogged);
         }
@@ -214,6 +215,7 @@ public final class History {
 
     /** Commits and applies all pending transactions up to {@code zxid}, in order. Returns their number. */
     public int commitThrough(Now now, Zxid zxid) {
+        requireLogged("commit through", zxid);
         int count = 0;
         while (!pending.isEmpty() && !pending.peekFirst().zxid().isAfter(zxid)) {
             Proposal next = pending.removeFirst();
@@ -275,12 +277,23 @@ public final class History {
      * @throws IllegalStateException if that would remove an entry that this process saw committed
      */
     public boolean truncate(Zxid to) {
+        requireLogged("truncate the log to", to);
         if (!canTruncate(to)) {
             throw new IllegalStateException("asked to truncate the log to " + to + " below the snapshot " + base);
         }
         gate.truncate(to);
         forgetAbove(to);
         return lastInTree.isAfter(to);
+    }
+
+    /** The common precondition of changes to the history: no reload is in progress, and the log reaches {@code zxid}. */
+    private void requireLogged(String action, Zxid zxid) {
+        if (isReloading) {
+            throw new IllegalStateException("cannot " + action + " " + zxid + " while the database is being reloaded");
+        }
+        if (zxid.isAfter(lastLogged)) {
+            throw new IllegalStateException("cannot " + action + " " + zxid + ": the log ends at " + lastLogged);
+        }
     }
 
     /** The in-memory part of {@link #truncate}. */

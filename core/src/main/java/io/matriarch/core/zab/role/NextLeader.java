@@ -1,10 +1,9 @@
 package io.matriarch.core.zab.role;
 
-import io.matriarch.core.zab.leader.HandOver;
 import io.matriarch.wire.ServerId;
 
 /**
- * The successor that the current leader has announced ({@link HandOver}).
+ * The successor that the current leader has announced for a leadership transfer.
  *
  * @param untilNanos the time at which the announcement expires if no transfer has happened
  */
