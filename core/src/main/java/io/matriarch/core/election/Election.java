@@ -29,7 +29,7 @@ public interface Election {
     /** The election round (electionEpoch). Its exact meaning depends on the algorithm. */
     long round();
 
-    /** What this server knows about which candidates can be joined. */
+    /** Tracks which candidates are reachable. */
     Reachability reachability();
 
     /**

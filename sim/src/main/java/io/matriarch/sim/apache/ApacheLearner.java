@@ -263,7 +263,7 @@ final class ApacheLearner implements StreamEnd, VirtualNetwork.Dialler, Inbound.
         epoch = new Zxid(packet.zxid()).epoch();
         long accepted = server.disk().acceptedEpoch();
         if (packet.type() != PacketType.LEADERINFO) {
-            harmed("is told " + PacketType.name(packet.type()) + " instead of LEADERINFO");
+            harmed("receives " + PacketType.name(packet.type()) + " instead of LEADERINFO");
         } else if (epoch < accepted) {
             leave("leader " + leader + " has epoch " + epoch + ", " + accepted + " is promised");
         } else if (epoch == accepted) {

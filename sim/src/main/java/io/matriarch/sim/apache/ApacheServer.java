@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <li>currentEpoch is raised after the first NEWLEADER is sent (ZAB-R2), and a crash can occur between writing a snapshot and currentEpoch
  * (ZAB-16).
  * <li>A deposed leader responds to sync. The model waits for a round of pings, as ZAB-R27 requires.
- * <li>An ack still counts after a ZooKeeper follower reconnected and was told to truncate the acknowledged proposal. A Matriarch follower
+ * <li>An ack still counts after a ZooKeeper follower reconnected and received a TRUNC for the acknowledged proposal. A Matriarch follower
  * keeps the proposal, so its ack does count.
  * <li>A log tail of the current epoch survives under a snapshot of the same epoch. It is sent and logged again and then replayed twice,
  * possibly only in part after a crash.

@@ -111,7 +111,7 @@ final class LearnerBroadcast {
             case PacketType.COMMIT -> {
                 if (!server.isObserver()) {
                     if (activation.isNews(pending.peekFirst())) {
-                        learner.harmed("is told to commit configuration " + new Zxid(packet.zxid())
+                        learner.harmed("receives a commit of configuration " + new Zxid(packet.zxid())
                                 + ", and not to activate it");
                         return;
                     }
@@ -121,8 +121,8 @@ final class LearnerBroadcast {
             case PacketType.COMMITANDACTIVATE -> {
                 LogEntry head = pending.peekFirst();
                 if (head == null || head.zxid().value() != packet.zxid()) {
-                    learner.harmed(
-                            "is told to activate configuration " + new Zxid(packet.zxid()) + ", which is not next");
+                    learner.harmed("receives an activation of configuration " + new Zxid(packet.zxid())
+                            + ", which is not next");
                     return;
                 }
                 activate(packet, head);

@@ -176,7 +176,7 @@ final class LearnerSynchronization {
             notLogged.removeFirst();
             take(head);
         } else {
-            learner.harmed("is told to commit " + new Zxid(packet.zxid()) + " while " + head.zxid() + " is next");
+            learner.harmed("receives a commit of " + new Zxid(packet.zxid()) + " while " + head.zxid() + " is next");
         }
     }
 

@@ -164,11 +164,11 @@ final class SyntheticClient {
         }
         Open head = open.pollFirst();
         if (head == null || head.opcode == OpCode.SYNC || head.cxid != header.cxid()) {
-            return "is told to commit " + entry.zxid() + " ahead of what its client asked for earlier";
+            return "receives a commit of " + entry.zxid() + " before an earlier request of its client";
         }
         isEnded |= header.type() == OpCode.CLOSE_SESSION;
         int err = txn.body() instanceof ErrorTxn error ? error.err() : ErrorCode.OK;
-        return isDue(head.opcode, err) ? null : "is told that " + head + " of its client has the outcome " + err;
+        return isDue(head.opcode, err) ? null : "receives error " + err + " for the request " + head + " of its client";
     }
 
     private boolean isDue(int opcode, int err) {
@@ -194,7 +194,7 @@ final class SyntheticClient {
     String revalidated(RevalidationResponse answer) {
         boolean isOurs = answer.sessionId() == sessionId;
         return isOurs && answer.valid() && status == Status.UNKNOWN
-                ? "is told that a session lives of which it alone knows"
+                ? "receives a revalidation of a session that is local to this server"
                 : null;
     }
 }

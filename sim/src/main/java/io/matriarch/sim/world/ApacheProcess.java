@@ -176,7 +176,7 @@ final class ApacheProcess implements HostedServer, ApacheEnvironment {
     @Override
     public void notified(int from, Notification notification) {
         deliver(() -> {
-            trace(() -> "hears from s" + from + ": " + TraceText.of(notification));
+            trace(() -> "receives from s" + from + ": " + TraceText.of(notification));
             server.heard(from, notification);
         });
     }

@@ -26,7 +26,7 @@ final class TraceText {
 
     static String of(Event event) {
         if (event instanceof Event.NotificationReceived received) {
-            return "hears from s" + received.from() + ": " + of(received.notification());
+            return "receives from s" + received.from() + ": " + of(received.notification());
         } else if (event instanceof Event.PacketReceived received) {
             return "receives on " + received.link() + ": " + of(received.packet());
         } else if (event instanceof Event.SnapshotPieceReceived received) {
@@ -44,13 +44,13 @@ final class TraceText {
 
     static String of(Effect effect) {
         if (effect instanceof Effect.SendNotification send) {
-            return "tells s" + send.to() + ": " + of(send.notification());
+            return "sends to s" + send.to() + ": " + of(send.notification());
         } else if (effect instanceof Effect.SendPacket send) {
             return "sends on " + send.link() + ": " + of(send.packet());
         } else if (effect instanceof Effect.SendSnapshotPiece send) {
             return "sends on " + send.link() + ": " + of(send.piece());
         } else if (effect instanceof Effect.SendReply send) {
-            return "answers " + send.link() + ": " + send.reply();
+            return "replies on " + send.link() + ": " + send.reply();
         } else if (effect instanceof Effect.Append append) {
             return "#" + append.ticket() + " appends " + append.entry().zxid() + " "
                     + txn(append.entry().payload());

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * uses a {@link HandOver}, not an election.
  */
 public final class PreferredLeader {
-    /** How long a preferred server must have been up to date, so that a flapping server does not repeatedly take over. */
+    /** The time for which a preferred server must have been up to date, so that a flapping server does not repeatedly take over. */
     public static final int STABLE_TICKS = 10;
     /** The backoff after a failed transfer. */
     private static final int PAUSE_TICKS = 60;
