@@ -9,6 +9,7 @@ import io.matriarch.cli.disk.SnapshotCommand;
 import io.matriarch.cli.elect.ElectCommand;
 import io.matriarch.cli.elect.LeaderCommand;
 import io.matriarch.cli.ensemble.EnsembleCommand;
+import io.matriarch.cli.ensemble.EnsembleDiscovery;
 import io.matriarch.cli.explain.ExplainCommand;
 import io.matriarch.cli.shell.ShellCommand;
 import io.matriarch.cli.terminal.Columns;
@@ -84,7 +85,7 @@ public final class Main implements Callable<Integer> {
 
     static CommandLine commandLine() {
         // Each start needs the classes of only one command, so picocli creates the commands by reflection.
-        CommandLine commandLine = new CommandLine(new Main());
+        CommandLine commandLine = new CommandLine(new Main(), Main::create);
         // Options after the name of elect's COMMAND belong to that command.
         commandLine.getSubcommands().get("elect").setStopAtPositional(true);
         commandLine.getSubcommands().values().forEach(sub -> sub.getCommandSpec()
@@ -94,6 +95,13 @@ public final class Main implements Callable<Integer> {
                 .setAbbreviatedOptionsAllowed(true)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler(Main::printUsageError);
+    }
+
+    /** Creates the commands for picocli. The discovery is passed to explain here, because its package depends on explain's. */
+    private static <K> K create(Class<K> type) throws Exception {
+        return type == ExplainCommand.class
+                ? type.cast(new ExplainCommand(EnsembleDiscovery::otherMatriarchMembers))
+                : CommandLine.defaultFactory().create(type);
     }
 
     @Override

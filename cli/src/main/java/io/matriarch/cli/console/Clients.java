@@ -12,12 +12,13 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Lists connected clients, busiest first. Connections come from {@code cons} and ephemeral znodes from {@code dump}. */
+/** Lists connected clients, busiest first and the console itself last. The data comes from {@code cons} and {@code dump}. */
 final class Clients {
     /** Matches a line of {@code cons}: {@code /10.0.0.7:4122[1](queued=0,recved=12,sent=12,sid=0x1000a,…,to=30000,…)}. */
     private static final Pattern LINE = Pattern.compile("^ *\\S*?/(\\S+)\\[\\d+]\\((.*)\\)$");
@@ -30,6 +31,7 @@ final class Clients {
     private static final int MAX_WATCHES = 1000;
 
     private final EnsembleMonitor observation;
+    private final SessionPool ownSessions;
     private final @Nullable PageServer server;
     private final JsonMapper mapper = new JsonMapper();
     private final CachedValue<List<Client>> clients = new CachedValue<>(2_000, this::read);
@@ -50,8 +52,9 @@ final class Clients {
     }
 
     /** Creates the list. {@code server} is the server that hosts the console, or null for a standalone console. */
-    Clients(EnsembleMonitor observation, @Nullable PageServer server) {
+    Clients(EnsembleMonitor observation, SessionPool ownSessions, @Nullable PageServer server) {
         this.observation = observation;
+        this.ownSessions = ownSessions;
         this.server = server;
     }
 
@@ -125,10 +128,15 @@ final class Clients {
      * @param isWatching whether to include the watches of the first few matches
      */
     ObjectNode json(String find, boolean isWatching) throws ApiException {
-        List<Client> all = clients.get();
+        List<Client> all = new ArrayList<>(clients.get());
+        Set<String> own = ownSessions.sessionIds();
+        all.sort(Comparator.comparing(client -> own.contains(client.session())));
         Map<String, List<String>> owned = ephemerals;
         ObjectNode root = mapper.createObjectNode();
         root.put("total", all.size());
+        root.put(
+                "consoleSessions",
+                all.stream().filter(client -> own.contains(client.session())).count());
         ArrayNode list = root.putArray("sessions");
         int matching = 0;
         for (Client client : all) {
@@ -138,7 +146,7 @@ final class Clients {
                     || paths.stream().anyMatch(path -> path.contains(find));
             matching += isWanted ? 1 : 0;
             if (isWanted && matching <= MAX_LISTED) {
-                one(list.addObject(), client, paths);
+                one(list.addObject().put("console", own.contains(client.session())), client, paths);
                 if (isWatching && matching <= MAX_WATCHING) {
                     watches((ObjectNode) list.get(matching - 1), client);
                 }

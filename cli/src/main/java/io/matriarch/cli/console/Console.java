@@ -72,12 +72,13 @@ public final class Console implements HttpHandler, AutoCloseable {
         this.guard = guard;
         this.prefix = prefix;
         this.observation = new EnsembleMonitor(network, servers, name);
-        this.callers = new SessionPool(servers, network.access());
+        // On an admin port, sessions stay on the server that hosts the console.
+        this.callers = new SessionPool(server == null ? observation::addresses : () -> servers, network.access());
         this.streams = new Streams(callers, observation, workers, server == null ? null : new ChangeLog(server));
         this.api = new Api(
                 observation,
                 callers,
-                new Clients(observation, server),
+                new Clients(observation, callers, server),
                 candidates,
                 streams,
                 mayWrite,

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.cli.contact.Address;
 import io.matriarch.cli.contact.FourLetterWord;
 import io.matriarch.cli.contact.Network;
+import io.matriarch.cli.ensemble.EnsembleDiscovery;
 import io.matriarch.cli.ensemble.EnsembleOverview;
 import io.matriarch.cli.explain.ElectionHistory;
 import java.io.IOException;
@@ -26,8 +27,8 @@ final class EnsembleMonitor {
     private final CachedValue<EnsembleOverview> outlook;
     private final CachedValue<ElectionHistory> chronicle;
     private final LoadHistory hour = new LoadHistory();
-    /** The ids of the configured servers, remembered so that a server can still be identified after it fails. */
-    private final Map<Address, @Nullable Long> ids = new LinkedHashMap<>();
+    private final EnsembleDiscovery discovery;
+    private volatile List<Address> addresses;
 
     private String standing = "";
     private List<String> journals = List.of();
@@ -38,16 +39,24 @@ final class EnsembleMonitor {
     EnsembleMonitor(Network network, List<Address> servers, String name) {
         this.name = name;
         this.network = network;
-        servers.forEach(server -> ids.put(server, null));
+        Map<Address, @Nullable Long> given = new LinkedHashMap<>();
+        servers.forEach(server -> given.put(server, null));
+        this.discovery = new EnsembleDiscovery(network, given);
+        this.addresses = discovery.addresses();
         this.outlook = new CachedValue<>(OUTLOOK_MILLIS, this::look);
         this.chronicle = new CachedValue<>(OUTLOOK_MILLIS, this::read);
     }
 
     /** Called by one thread at a time. */
     private EnsembleOverview look() {
-        EnsembleOverview now = EnsembleOverview.of(network, ids);
-        ids.replaceAll(now::idAt);
+        EnsembleOverview now = discovery.overview();
+        addresses = discovery.addresses();
         return now;
+    }
+
+    /** Returns the given and the discovered client addresses, as of the last poll. Does not block. */
+    List<Address> addresses() {
+        return addresses;
     }
 
     EnsembleOverview outlook() throws ApiException {

@@ -8,8 +8,10 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
@@ -25,13 +27,14 @@ final class SessionPool implements AutoCloseable {
     private static final int CONNECT_MILLIS = 3_000;
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-    private final String servers;
+    private final Supplier<List<Address>> servers;
     private final ClientAccess access;
     private final Map<List<Credentials>, Session> sessions = new HashMap<>();
     private volatile Runnable releaseIdle = () -> {};
 
-    SessionPool(List<Address> servers, ClientAccess access) {
-        this.servers = servers.stream().map(Address::toString).collect(Collectors.joining(","));
+    /** Creates the pool. {@code servers} returns the current client addresses and must not block. */
+    SessionPool(Supplier<List<Address>> servers, ClientAccess access) {
+        this.servers = servers;
         this.access = access;
         ZKClientConfig settings = access.settings();
         // A list of 50,000 children exceeds the client's default limit.
@@ -43,16 +46,31 @@ final class SessionPool implements AutoCloseable {
     final class Session implements AutoCloseable {
         private final ZooKeeper client;
         private final CountDownLatch connected;
+        private String connectString;
         private int users;
         private long usedNanos = System.nanoTime();
 
-        private Session(ZooKeeper client, CountDownLatch connected) {
+        private Session(ZooKeeper client, String connectString, CountDownLatch connected) {
+            this.connectString = connectString;
             this.client = client;
             this.connected = connected;
         }
 
         ZooKeeper client() {
             return client;
+        }
+
+        /** Gives a disconnected client the members that were discovered since. Updating a connected client could disconnect it. */
+        private void updateServers() {
+            String current = connectString();
+            if (!current.equals(connectString) && !client.getState().isConnected()) {
+                try {
+                    client.updateServerList(current);
+                    connectString = current;
+                } catch (IOException e) {
+                    // The next use of the session retries.
+                }
+            }
         }
 
         /** Releases one reference. The pool closes the session later. */
@@ -98,6 +116,7 @@ final class SessionPool implements AutoCloseable {
             }
             session = known;
             session.users++;
+            session.updateServers();
         }
         if (!session.connected.await(CONNECT_MILLIS, TimeUnit.MILLISECONDS)) {
             session.close();
@@ -109,11 +128,25 @@ final class SessionPool implements AutoCloseable {
         return session;
     }
 
+    /** Returns the ids of the pool's sessions, formatted as in the output of {@code cons}. */
+    Set<String> sessionIds() {
+        synchronized (sessions) {
+            return sessions.values().stream()
+                    .map(session -> "0x" + Long.toHexString(session.client.getSessionId()))
+                    .collect(Collectors.toSet());
+        }
+    }
+
+    private String connectString() {
+        return servers.get().stream().map(Address::toString).collect(Collectors.joining(","));
+    }
+
     private Session open(List<Credentials> caller) throws ApiException {
         CountDownLatch connected = new CountDownLatch(1);
+        String connectString = connectString();
         try {
             ZooKeeper client = new ZooKeeper(
-                    servers,
+                    connectString,
                     SESSION_MILLIS,
                     event -> {
                         if (event.getState() == Watcher.Event.KeeperState.SyncConnected
@@ -124,7 +157,7 @@ final class SessionPool implements AutoCloseable {
                     true,
                     access.settings());
             new ClientAccess(access.settings(), caller).authenticate(client);
-            return new Session(client, connected);
+            return new Session(client, connectString, connected);
         } catch (IOException | IllegalArgumentException e) {
             throw new ApiException(503, "NO_SERVER", "cannot open a session: " + e.getMessage());
         }

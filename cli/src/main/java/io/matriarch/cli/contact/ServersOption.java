@@ -21,7 +21,7 @@ public class ServersOption {
             names = "--servers",
             paramLabel = "HOST:PORT",
             split = ",",
-            description = "Client addresses of the servers. List all servers if possible.")
+            description = "Client addresses of the servers. Other members are discovered where possible.")
     private List<String> servers = List.of();
 
     @Option(

@@ -29,7 +29,9 @@ final class EnsembleAddressOptions extends ServersOption {
     Map<Address, @Nullable Long> addresses() throws CannotVerifyException {
         Map<Address, @Nullable Long> addresses = new LinkedHashMap<>();
         if (configFile != null) {
-            EnsembleMembers.readClients(configFile).forEach((sid, address) -> addresses.put(address, sid));
+            // Members on one host cannot all use the file's clientPort, so such an address identifies none of them.
+            EnsembleMembers.readClients(configFile)
+                    .forEach((sid, address) -> addresses.put(address, addresses.containsKey(address) ? null : sid));
         }
         named().forEach(address -> addresses.putIfAbsent(address, null));
         if (addresses.isEmpty()) {

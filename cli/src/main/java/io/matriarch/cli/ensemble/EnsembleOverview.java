@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class EnsembleOverview {
     private final EnsembleReport ensemble;
 
-    private EnsembleOverview(EnsembleReport ensemble) {
+    EnsembleOverview(EnsembleReport ensemble) {
         this.ensemble = ensemble;
     }
 
@@ -32,15 +32,6 @@ public final class EnsembleOverview {
      */
     public static EnsembleOverview of(Network network, Map<Address, @Nullable Long> servers) {
         return new EnsembleOverview(EnsembleReport.of(network, servers));
-    }
-
-    /** Returns the id of the server at {@code address}, or {@code before} if the id is unknown because the server did not respond. */
-    public @Nullable Long idAt(Address address, @Nullable Long before) {
-        return ensemble.servers().stream()
-                .filter(server -> server.address().equals(address) && server.sid() != null)
-                .findFirst()
-                .map(ServerReport::sid)
-                .orElse(before);
     }
 
     /** Returns the addresses of the servers that responded. */
@@ -152,22 +143,21 @@ public final class EnsembleOverview {
     /** Returns the members, the quorum size, and the effect on the quorum of removing or promoting each member. */
     public ObjectNode members() {
         FaultTolerance now = seats();
-        String spare = HealthSummary.capital(HealthSummary.spare(now));
-        ObjectNode root = verdict(new HealthSummary(
-                now.mayFail() < 0 ? "Writes are not possible." : spare + ".",
-                "A write needs " + HealthSummary.number(now.needed()) + " of " + HealthSummary.number(now.voters())
-                        + " voters.",
-                now.mayFail() < 0 ? "bad" : now.mayFail() < now.voters() - now.needed() ? "warn" : null));
+        ObjectNode root = verdict(HealthSummary.ofMembers(ensemble, now));
         seats(root.putObject("seats"), now);
         Configuration members = ensemble.configuration();
         QuorumGroups groups = members == null ? null : members.groups();
         root.put("version", members == null ? null : "0x" + Long.toHexString(members.version()));
         root.put("rule", groups == null ? "majority" : "groups");
+        root.put("hasQuorum", isLed());
+        root.put("notAskedCount", ensemble.unaskedCount());
+        root.put("whyNoRestart", whyNoRestart());
         ArrayNode all = root.putArray("members");
         for (ServerReport server : ensemble.servers()) {
             ObjectNode one = all.addObject();
             one.put("sid", server.sid());
             one.put("address", server.address().toString());
+            one.put("member", ensemble.isMember(server));
             one.put("voter", ensemble.isVoter(server));
             one.put("leads", server.equals(ensemble.leader()));
             one.put("answers", server.failure() == null);
@@ -184,6 +174,23 @@ public final class EnsembleOverview {
             }
         }
         return root;
+    }
+
+    /** Returns why a rolling restart is not safe now, or null if it is. */
+    private @Nullable String whyNoRestart() {
+        if (ensemble.isStandalone()) {
+            return "the server is standalone";
+        }
+        List<String> obstacles = RestartPlan.obstacles(ensemble);
+        if (!obstacles.isEmpty()) {
+            return String.join(", ", obstacles);
+        }
+        return ensemble.servers().stream()
+                .map(server -> SafeToStop.of(ensemble, server))
+                .filter(stop -> !stop.isSafe())
+                .map(SafeToStop::reason)
+                .findFirst()
+                .orElse(null);
     }
 
     private static void after(ObjectNode node, String name, @Nullable Configuration next) {

@@ -3,21 +3,12 @@ package io.matriarch.cli.ensemble;
 import io.matriarch.cli.contact.Address;
 import io.matriarch.cli.contact.Network;
 import io.matriarch.core.quorum.Configuration;
-import io.matriarch.core.quorum.Member;
 import io.matriarch.core.quorum.QuorumVerifier;
-import io.matriarch.server.client.PeerAnswer;
-import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.ServerId;
-import io.matriarch.wire.election.HostPort;
 import io.matriarch.wire.election.PeerState;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -29,117 +20,9 @@ import org.jspecify.annotations.Nullable;
  *     server reported one
  */
 record EnsembleReport(List<ServerReport> servers, @Nullable Configuration configuration) {
-    private static final String ANY_HOST = "0.0.0.0";
-
-    /** Queries the given servers and any other members that their configuration lists. */
+    /** Queries the given servers and the other members that can be discovered from them. */
     static EnsembleReport of(Network network, Map<Address, @Nullable Long> addresses) {
-        ServerQuery inquiry = new ServerQuery(network);
-        List<ServerReport> servers = ask(inquiry, addresses);
-        Configuration shown = newest(servers);
-        Configuration configuration = shown != null ? shown : inquiry.members(servers);
-        if (configuration != null) {
-            servers.replaceAll(server -> atItsAddress(server, configuration));
-            Map<Address, @Nullable Long> unasked = new LinkedHashMap<>(unasked(configuration, servers));
-            addresses.keySet().forEach(unasked::remove);
-            servers.addAll(ask(inquiry, unasked));
-        }
-        return new EnsembleReport(sorted(named(servers, configuration)), configuration);
-    }
-
-    private static List<ServerReport> ask(ServerQuery inquiry, Map<Address, @Nullable Long> addresses) {
-        List<CompletableFuture<ServerReport>> asked = new ArrayList<>();
-        addresses.forEach((address, sid) ->
-                asked.add(CompletableFuture.supplyAsync(() -> inquiry.ask(address, sid), EnsembleReport::begin)));
-        List<ServerReport> servers = new ArrayList<>();
-        for (CompletableFuture<ServerReport> one : asked) {
-            ServerReport report = one.join();
-            boolean isDouble = report.sid() != null
-                    && report.failure() == null
-                    && servers.stream().anyMatch(other -> report.sid().equals(other.sid()) && other.failure() == null);
-            if (!isDouble) {
-                servers.add(report);
-            }
-        }
-        return servers;
-    }
-
-    /** Runs each query on its own daemon thread, so that an unresponsive server does not delay the others. */
-    private static void begin(Runnable question) {
-        Thread thread = new Thread(question, "matriarch-ask");
-        thread.setDaemon(true);
-        thread.start();
-    }
-
-    private static @Nullable Configuration newest(List<ServerReport> servers) {
-        Configuration newest = null;
-        for (ServerReport server : servers) {
-            PeerAnswer standing = server.standing();
-            try {
-                Configuration shown = standing == null ? null : Configuration.parse(standing.config());
-                newest = shown != null && (newest == null || shown.version() > newest.version()) ? shown : newest;
-            } catch (MalformedException e) {
-                // The server runs another release. The other servers also report the membership.
-            }
-        }
-        return newest;
-    }
-
-    private static Map<Address, @Nullable Long> unasked(Configuration configuration, List<ServerReport> servers) {
-        Map<Address, @Nullable Long> unasked = new LinkedHashMap<>();
-        for (Member member : configuration.members().values()) {
-            HostPort client = member.client();
-            boolean isAsked = servers.stream()
-                    .anyMatch(server -> Long.valueOf(member.sid().value()).equals(server.sid()));
-            if (client != null && !isAsked) {
-                unasked.put(clientAddress(member, client), member.sid().value());
-            }
-        }
-        return unasked;
-    }
-
-    private static Address clientAddress(Member member, HostPort client) {
-        String host = client.host().equals(ANY_HOST) ? member.addresses().get(0).host() : client.host();
-        return new Address(host, client.port());
-    }
-
-    /** Infers a missing server id from the member with the same client address, or from the only member on the same host. */
-    private static ServerReport atItsAddress(ServerReport server, Configuration configuration) {
-        if (server.sid() != null || server.isStandalone()) {
-            return server;
-        }
-        List<Member> here = configuration.members().values().stream()
-                .filter(member -> member.client() == null
-                        ? member.addresses().stream().anyMatch(at -> at.host()
-                                .equals(server.address().host()))
-                        : clientAddress(member, member.client()).equals(server.address()))
-                .toList();
-        return here.size() == 1 ? server.withSid(here.get(0).sid().value()) : server;
-    }
-
-    /** If exactly one server has no id and exactly one id is unassigned, assigns that id to the server. */
-    private static List<ServerReport> named(List<ServerReport> servers, @Nullable Configuration configuration) {
-        if (configuration == null) {
-            return servers;
-        }
-        Set<Long> free = new TreeSet<>();
-        configuration.members().keySet().forEach(sid -> free.add(sid.value()));
-        servers.forEach(server -> {
-            if (server.sid() != null) {
-                free.remove(server.sid());
-            }
-        });
-        boolean isClear = free.size() == 1
-                && servers.stream().filter(server -> server.sid() == null).count() == 1;
-        long last = isClear ? free.iterator().next() : -1;
-        return servers.stream()
-                .map(server -> isClear && server.sid() == null ? server.withSid(last) : server)
-                .toList();
-    }
-
-    private static List<ServerReport> sorted(List<ServerReport> servers) {
-        return servers.stream()
-                .sorted(Comparator.comparing(ServerReport::sid, Comparator.nullsLast(Comparator.naturalOrder())))
-                .toList();
+        return new EnsembleDiscovery(network, addresses).report();
     }
 
     // --- roles -----------------------------------------------------------------------------------------------------
@@ -179,8 +62,8 @@ record EnsembleReport(List<ServerReport> servers, @Nullable Configuration config
     }
 
     /**
-     * Returns the ids of the members that were not queried because their client addresses are unknown. The list is too long if some
-     * responding servers did not report their ids; {@link #unaskedCount} gives the exact number.
+     * Returns the ids of the members that were not queried because their client addresses are unknown. The list is too long if the ids
+     * of some queried servers are unknown; {@link #unaskedCount} gives the exact number.
      */
     List<Long> unasked() {
         Configuration members = configuration;
@@ -201,7 +84,7 @@ record EnsembleReport(List<ServerReport> servers, @Nullable Configuration config
 
     private int unnamedCount() {
         return (int) servers.stream()
-                .filter(server -> server.sid() == null && server.failure() == null && !server.isStandalone())
+                .filter(server -> server.sid() == null && !server.isStandalone())
                 .count();
     }
 
@@ -231,12 +114,14 @@ record EnsembleReport(List<ServerReport> servers, @Nullable Configuration config
             return servers.size() == 1 || (isDown && these.size() + silent > voterCount() / 2);
         }
         List<Long> unasked = unasked();
+        boolean hasUnnamedSilent =
+                servers.stream().anyMatch(server -> server.sid() == null && server.failure() != null);
         QuorumVerifier verifier =
                 io.matriarch.core.quorum.Membership.of(new ServerId(0), members).ofCommitted();
         return verifier.isQuorum(sid -> {
             ServerReport server = server(sid.value());
             return server == null
-                    ? unasked.contains(sid.value())
+                    ? unasked.contains(sid.value()) || (isDown && hasUnnamedSilent)
                     : these.contains(server) || (isDown && server.failure() != null);
         });
     }
@@ -250,13 +135,36 @@ record EnsembleReport(List<ServerReport> servers, @Nullable Configuration config
                 .orElse(null);
     }
 
+    /** Returns whether the server is in the membership. A server that was removed, or is not yet added, can still follow the leader. */
+    boolean isMember(ServerReport server) {
+        Configuration members = configuration;
+        Long sid = server.sid();
+        if (members == null) {
+            return true;
+        }
+        return sid != null
+                ? members.member(new ServerId(sid)) != null
+                : !server.isStandalone()
+                        && members.members().keySet().stream().anyMatch(id -> server(id.value()) == null);
+    }
+
+    /** Returns whether more addresses in {@code --servers} could complete this report. */
+    boolean lacksAddresses() {
+        if (configuration != null) {
+            return unaskedCount() > 0;
+        }
+        // Without a membership, assume that the user listed all servers, unless that contradicts the responses.
+        return servers.size() == 1
+                || (isLedByAnother() && servers.stream().allMatch(server -> server.failure() == null));
+    }
+
     /** Returns whether the server is a voter according to the configuration or, without one, according to its role. */
     boolean isVoter(ServerReport server) {
         Configuration members = configuration;
         Long sid = server.sid();
         return (members != null && sid != null)
                 ? members.isParticipant(new ServerId(sid))
-                : server.role() != PeerState.OBSERVING && !server.isStandalone();
+                : server.role() != PeerState.OBSERVING && !server.isStandalone() && isMember(server);
     }
 
     /** Returns the number of voters. */

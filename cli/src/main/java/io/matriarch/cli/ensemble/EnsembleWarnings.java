@@ -35,7 +35,7 @@ final class EnsembleWarnings {
         concerns.members();
         ServerReport leader = ensemble.leader();
         for (ServerReport server : ensemble.servers()) {
-            if (server.failure() == null) {
+            if (server.failure() == null && ensemble.isMember(server)) {
                 concerns.server(server, leader);
             }
         }
@@ -63,9 +63,12 @@ final class EnsembleWarnings {
     private void withoutLeader() {
         if (ensemble.isLedByAnother()) {
             boolean isKnown = ensemble.followerReportingLeader() != null;
-            if (!isKnown && ensemble.unasked().isEmpty()) {
+            if (!isKnown && ensemble.unasked().isEmpty() && ensemble.lacksAddresses()) {
                 found.add("the leader was not reached: list all servers with --servers, or use --config");
             }
+        } else if (ensemble.couldBeQuorum(List.of(), true) && !ensemble.lacksAddresses()) {
+            found.add("no responding server has a leader, and too few servers respond to elect one: start the others,"
+                    + " or check the network");
         } else if (ensemble.couldBeQuorum(List.of(), true)) {
             found.add("no responding server has a leader, but the other servers may have one: list all servers with"
                     + " --servers, or"
@@ -77,7 +80,12 @@ final class EnsembleWarnings {
 
     private void members() {
         for (ServerReport server : ensemble.servers()) {
-            if (server.failure() != null) {
+            if (!ensemble.isMember(server) && !server.isStandalone()) {
+                found.add(server.name() + " is not a member of this ensemble"
+                        + (server.failure() == null
+                                ? ": stop it if it was removed, or add it with reconfig"
+                                : " and did not respond: remove it from the list of servers"));
+            } else if (server.failure() != null) {
                 found.add(server.name() + " did not respond: " + server.failure());
             } else if (server.isStandalone() && !ensemble.isStandalone()) {
                 found.add(server.name() + " is standalone and not a member of this ensemble");

@@ -33,7 +33,45 @@ record HealthSummary(String say, String means, @Nullable String level) {
                     concerns.isEmpty() ? null : "warn");
         }
         ServerReport leader = ensemble.leader();
+        boolean isLed = leader != null || ensemble.isLedByAnother();
+        if (isLed && ensemble.unaskedCount() > 0) {
+            return partial(ensemble, concerns);
+        }
         return leader == null ? leaderless(ensemble, seats) : led(ensemble, leader, seats, concerns);
+    }
+
+    /** Summarizes the fault tolerance, for the Members view. */
+    static HealthSummary ofMembers(EnsembleReport ensemble, FaultTolerance seats) {
+        String rule = "A write needs " + number(seats.needed()) + " of " + number(seats.voters()) + " voters.";
+        boolean isLed = ensemble.leader() != null || ensemble.isLedByAnother();
+        if (isLed && ensemble.unaskedCount() > 0) {
+            return new HealthSummary("The fault tolerance is unknown.", unqueried(ensemble) + " " + rule, null);
+        } else if (seats.mayFail() >= 0) {
+            boolean isReduced = seats.mayFail() < seats.voters() - seats.needed();
+            return new HealthSummary(capital(spare(seats)) + ".", rule, isReduced ? "warn" : null);
+        }
+        return isLed
+                ? new HealthSummary("Too few voters respond.", rule, "warn")
+                : new HealthSummary("Writes are not possible.", rule, "bad");
+    }
+
+    /** Summarizes an ensemble that has a leader, and members whose client addresses are unknown. Those members are not a fault. */
+    private static HealthSummary partial(EnsembleReport ensemble, List<String> concerns) {
+        ServerReport leader = ensemble.leader();
+        ServerReport follower = ensemble.followerReportingLeader();
+        String leads = leader != null
+                ? capital(leader.name()) + " leads. "
+                : follower != null ? "Server " + follower.leader() + " leads. " : "There is a leader. ";
+        boolean hasProblem = concerns.size() > ensemble.unaskedInWords().size();
+        return new HealthSummary(
+                hasProblem ? "Needs attention." : "Serving.", leads + unqueried(ensemble), hasProblem ? "warn" : null);
+    }
+
+    private static String unqueried(EnsembleReport ensemble) {
+        int count = ensemble.unaskedCount();
+        return count == 1
+                ? "The client address of one member is unknown."
+                : "The client addresses of " + number(count) + " members are unknown.";
     }
 
     private static HealthSummary leaderless(EnsembleReport ensemble, FaultTolerance seats) {
@@ -56,7 +94,7 @@ record HealthSummary(String say, String means, @Nullable String level) {
     private static HealthSummary led(
             EnsembleReport ensemble, ServerReport leader, FaultTolerance seats, List<String> concerns) {
         List<ServerReport> silent = ensemble.servers().stream()
-                .filter(server -> server.failure() != null)
+                .filter(server -> server.failure() != null && ensemble.isMember(server))
                 .toList();
         String spare = spare(seats);
         if (!silent.isEmpty()) {

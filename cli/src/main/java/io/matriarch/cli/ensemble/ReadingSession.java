@@ -35,6 +35,7 @@ final class ReadingSession implements Closeable {
     private final DataInputStream in;
     private final DataOutputStream out;
     private final Deque<Integer> sentOpcodes = new ArrayDeque<>();
+    private final long id;
     private int nextXid = 1;
 
     /** Connects, opens a session (which creates a transaction) and authenticates with the credentials of {@code network}. */
@@ -58,7 +59,7 @@ final class ReadingSession implements Closeable {
                             false)
                     .encode());
             out.flush();
-            ConnectResponse.decode(readFrame());
+            this.id = ConnectResponse.decode(readFrame()).sessionId();
             for (Credentials credentials : network.access().credentials()) {
                 authenticate(credentials);
             }
@@ -78,6 +79,10 @@ final class ReadingSession implements Closeable {
             throw new CannotVerifyException(server + " rejected the credentials for scheme " + auth.scheme() + ": "
                     + ErrorCode.name(reply.err()));
         }
+    }
+
+    long id() {
+        return id;
     }
 
     Address server() {

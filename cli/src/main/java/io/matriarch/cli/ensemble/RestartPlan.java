@@ -21,7 +21,6 @@ record RestartPlan(List<Long> order) {
      * @throws CannotVerifyException if any member is not serving, because a restart would reduce availability further
      */
     static RestartPlan of(EnsembleReport ensemble) throws CannotVerifyException {
-        List<String> absent = new ArrayList<>();
         if (ensemble.isUnreachable()) {
             throw new CannotVerifyException("restart not started: no server responded: "
                     + ensemble.servers().stream()
@@ -31,27 +30,40 @@ record RestartPlan(List<Long> order) {
             throw new CannotVerifyException(
                     "restart not started: the server is standalone, so its clients have no other server to use");
         }
-        for (ServerReport server : ensemble.servers()) {
-            if (!server.isServing() || server.sid() == null) {
-                absent.add(
-                        server.sid() == null
-                                ? server.name() + " does not report its id"
-                                : server.name() + " is not serving");
+        List<String> absent = obstacles(ensemble);
+        if (!absent.isEmpty()) {
+            throw new CannotVerifyException("restart not started: " + String.join(", ", absent)
+                    + (ensemble.lacksAddresses() ? "; list all servers with --servers or --config, and" : ";")
+                    + " see 'matriarch ensemble status'");
+        }
+        return new RestartPlan(members(ensemble).stream()
+                .sorted(Comparator.comparingInt(RestartPlan::rank)
+                        .thenComparing(server -> Objects.requireNonNull(server.sid())))
+                .map(server -> Objects.requireNonNull(server.sid()))
+                .toList());
+    }
+
+    /** Returns the conditions that prevent a rolling restart from starting. */
+    static List<String> obstacles(EnsembleReport ensemble) {
+        List<String> absent = new ArrayList<>();
+        for (ServerReport server : members(ensemble)) {
+            if (server.failure() != null) {
+                absent.add(server.name() + " does not respond");
+            } else if (!server.isServing()) {
+                absent.add(server.name() + " is not serving");
+            } else if (server.sid() == null) {
+                absent.add(server.name() + " does not report its id");
             }
         }
         absent.addAll(ensemble.unaskedInWords());
         if (ensemble.leader() == null) {
             absent.add(ensemble.isLedByAnother() ? "the leader was not reached" : "there is no leader");
         }
-        if (!absent.isEmpty()) {
-            throw new CannotVerifyException("restart not started: " + String.join(", ", absent)
-                    + "; list all servers with --servers or --config, and see 'matriarch ensemble status'");
-        }
-        return new RestartPlan(ensemble.servers().stream()
-                .sorted(Comparator.comparingInt(RestartPlan::rank)
-                        .thenComparing(server -> Objects.requireNonNull(server.sid())))
-                .map(server -> Objects.requireNonNull(server.sid()))
-                .toList());
+        return absent;
+    }
+
+    private static List<ServerReport> members(EnsembleReport ensemble) {
+        return ensemble.servers().stream().filter(ensemble::isMember).toList();
     }
 
     private static int rank(ServerReport server) {

@@ -1,12 +1,10 @@
 package io.matriarch.cli.ensemble;
 
-import io.matriarch.cli.contact.Address;
 import io.matriarch.cli.contact.FourLetterWord;
 import io.matriarch.cli.contact.Network;
 import io.matriarch.cli.terminal.Wrapping;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -70,8 +68,8 @@ final class RollingRestartCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         try {
             Network network = whom.network();
-            Map<Address, @Nullable Long> addresses = whom.addresses();
-            EnsembleReport ensemble = EnsembleReport.of(network, addresses);
+            EnsembleDiscovery discovery = new EnsembleDiscovery(network, whom.addresses());
+            EnsembleReport ensemble = discovery.report();
             RestartPlan plan = RestartPlan.of(ensemble);
             String template = command;
             if (template == null) {
@@ -81,7 +79,7 @@ final class RollingRestartCommand implements Callable<Integer> {
             if (template == null) {
                 return ExitCode.OK;
             }
-            RollingRestart restart = new RollingRestart(new NetworkOperations(network, addresses, template), out);
+            RollingRestart restart = new RollingRestart(new NetworkOperations(network, discovery, template), out);
             return restart.run(plan) ? ExitCode.OK : ExitCode.SOFTWARE;
         } catch (CannotVerifyException e) {
             spec.commandLine().getErr().println(Wrapping.atTerminal(String.valueOf(e.getMessage())));
@@ -115,18 +113,18 @@ final class RollingRestartCommand implements Callable<Integer> {
 
     private final class NetworkOperations implements RollingRestart.Operations {
         private final Network network;
-        private final Map<Address, @Nullable Long> addresses;
+        private final EnsembleDiscovery discovery;
         private final String template;
 
-        NetworkOperations(Network network, Map<Address, @Nullable Long> addresses, String template) {
+        NetworkOperations(Network network, EnsembleDiscovery discovery, String template) {
             this.network = network;
-            this.addresses = addresses;
+            this.discovery = discovery;
             this.template = template;
         }
 
         @Override
         public EnsembleReport look() {
-            return EnsembleReport.of(network, addresses);
+            return discovery.report();
         }
 
         @Override

@@ -17,7 +17,9 @@ record SafeToStop(boolean isSafe, String reason) {
     /** Checks whether {@code server} is safe to stop. */
     static SafeToStop of(EnsembleReport ensemble, ServerReport server) {
         ServerReport leader = ensemble.leader();
-        if (leader == null && ensemble.isLedByAnother()) {
+        if (leader != null && !ensemble.isMember(server)) {
+            return new SafeToStop(true, server.name() + " is not a member: stopping it affects only its own clients");
+        } else if (leader == null && ensemble.isLedByAnother()) {
             return new SafeToStop(false, "the leader was not reached, so the lag of the other servers is unknown");
         } else if (leader == null) {
             return new SafeToStop(false, "there is no leader: stopping a server now could prevent an election");

@@ -1,6 +1,8 @@
 package io.matriarch.cli.ensemble;
 
 import io.matriarch.cli.terminal.Wrapping;
+import io.matriarch.core.quorum.Configuration;
+import io.matriarch.wire.ServerId;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -50,14 +52,24 @@ final class SafeToStopCommand implements Callable<Integer> {
         }
         ServerReport server = ensemble.server(sid);
         if (server == null) {
-            return unknown("server " + sid + " is not among the queried servers: add its client address to --servers,"
-                    + " or use --config");
+            return unknown(whyNotFound(ensemble));
         }
         SafeToStop verdict = SafeToStop.of(ensemble, server);
         spec.commandLine()
                 .getOut()
                 .println(Wrapping.atTerminal((verdict.isSafe() ? "yes: " : "no: ") + verdict.reason()));
         return verdict.isSafe() ? ExitCode.OK : ExitCode.SOFTWARE;
+    }
+
+    private String whyNotFound(EnsembleReport ensemble) {
+        Configuration members = ensemble.configuration();
+        String problem = "server " + sid + " is not among the queried servers: ";
+        if (members != null && members.member(new ServerId(sid)) == null) {
+            return problem + "it is not a member of the ensemble";
+        } else if (ensemble.lacksAddresses()) {
+            return problem + "add its client address to --servers, or use --config";
+        }
+        return "server " + sid + " does not respond, or does not report its id: see 'matriarch ensemble status'";
     }
 
     private int unknown(String why) {

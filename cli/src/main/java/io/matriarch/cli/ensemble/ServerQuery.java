@@ -11,6 +11,7 @@ import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.server.client.PeerAnswer;
 import io.matriarch.wire.MalformedException;
+import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.client.Request;
@@ -18,8 +19,10 @@ import io.matriarch.wire.client.Response;
 import io.matriarch.wire.election.PeerState;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -47,23 +50,69 @@ final class ServerQuery {
         }
     }
 
-    /** Reads the membership from the configuration znode. Returns null if no server provides it, as before ZooKeeper 3.5. */
+    /** A server's id and the membership that it knows. */
+    record Identity(long sid, Configuration members) {}
+
+    /** Returns the newest membership that {@code servers} know, or null if none provides it, as before ZooKeeper 3.5. */
     @Nullable
     Configuration members(List<ServerReport> servers) {
+        Configuration newest = newest(servers);
+        if (newest != null && servers.stream().anyMatch(server -> server.isServing() && server.standing() != null)) {
+            return newest;
+        }
+        // A server that is not serving may have missed a reconfiguration.
         for (ServerReport server : servers) {
-            if (!server.isServing() || server.isStandalone()) {
-                continue;
-            }
-            try (ReadingSession session = new ReadingSession(server.address(), network)) {
-                Reply reply = session.ask(new Request.GetData(DataTree.CONFIG, false));
-                if (reply.body() instanceof Response.Data data && data.data() != null) {
-                    return Configuration.parse(data.data().asUtf8());
-                }
-            } catch (CannotVerifyException | MalformedException e) {
-                // Try the next server.
+            Identity identity = server.isServing() ? identity(server) : null;
+            if (identity != null) {
+                return identity.members();
             }
         }
-        return null;
+        return newest;
+    }
+
+    /** Returns the newest membership in the responses to {@code peer}, or null. */
+    static @Nullable Configuration newest(List<ServerReport> servers) {
+        return servers.stream()
+                .map(ServerQuery::reportedMembers)
+                .filter(Objects::nonNull)
+                .max(Comparator.comparingLong(Configuration::version))
+                .orElse(null);
+    }
+
+    private static @Nullable Configuration reportedMembers(ServerReport server) {
+        PeerAnswer standing = server.standing();
+        try {
+            return standing == null ? null : Configuration.parse(standing.config());
+        } catch (MalformedException e) {
+            return null; // the server runs another release
+        }
+    }
+
+    /** Returns the identity of a server, or null if it is not available. Opens a session if the server does not support {@code peer}. */
+    @Nullable
+    Identity identity(ServerReport server) {
+        Configuration reported = reportedMembers(server);
+        if (reported != null) {
+            return new Identity(Objects.requireNonNull(server.sid()), reported);
+        } else if (!server.isServing() || server.isStandalone()) {
+            return null;
+        }
+        try (ReadingSession session = new ReadingSession(server.address(), network)) {
+            Reply reply = session.ask(new Request.GetData(DataTree.CONFIG, false));
+            if (!(reply.body() instanceof Response.Data data) || data.data() == null) {
+                return null;
+            }
+            Configuration members = Configuration.parse(data.data().asUtf8());
+            // Compat: the highest byte of a session id is the lowest byte of the id of the server that created it.
+            long lowByte = session.id() >>> 56;
+            List<Long> matches = members.members().keySet().stream()
+                    .map(ServerId::value)
+                    .filter(sid -> (sid & 0xff) == lowByte)
+                    .toList();
+            return new Identity(matches.size() == 1 ? matches.get(0) : lowByte, members);
+        } catch (CannotVerifyException | MalformedException e) {
+            return null;
+        }
     }
 
     /** Returns null if the server does not support {@code peer}. Adds the server's warnings to {@code warnings} in either case. */

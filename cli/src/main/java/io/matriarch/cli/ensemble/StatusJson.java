@@ -47,11 +47,15 @@ final class StatusJson {
             ObjectNode node, EnsembleReport ensemble, ServerReport server, @Nullable ServerReport leader) {
         node.put("address", server.address().toString());
         node.put("sid", server.sid());
+        node.put("member", ensemble.isMember(server));
         node.put("failure", server.failure());
         if (server.failure() != null) {
             return;
         }
         node.put("version", server.version());
+        ServerRelease release = ServerRelease.of(server.version());
+        node.put("product", release.product());
+        node.put("release", release.product() == null ? null : release.release());
         node.put(
                 "role",
                 server.role() == null ? "standalone" : server.role().name().toLowerCase(Locale.ROOT));

@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Prints the ensemble status: a table that fits the terminal, the failover forecast and the warnings. */
 final class StatusText {
-    private static final String MATRIARCH_PREFIX = "matriarch-";
     /** The total width of the mandatory columns, excluding the server name. */
     private static final int OTHER_COLUMNS = 59;
 
@@ -34,7 +33,7 @@ final class StatusText {
                 .toList();
         if (!answered.isEmpty()) {
             out.println();
-            table(answered, leader);
+            table(ensemble, answered, leader);
         }
         if (leader != null && forecast != null) {
             out.println();
@@ -47,10 +46,10 @@ final class StatusText {
         out.flush();
     }
 
-    private void table(List<ServerReport> servers, @Nullable ServerReport leader) {
+    private void table(EnsembleReport ensemble, List<ServerReport> servers, @Nullable ServerReport leader) {
         Table table = new Table();
         table.text("server", namesOf(servers));
-        table.text("role", each(servers, StatusText::role));
+        table.text("role", each(servers, server -> role(ensemble, server)));
         table.text("serving", each(servers, server -> server.isServing() ? "yes" : "no"));
         table.numbers("epoch", each(servers, server -> Long.toString(server.epoch())));
         table.text("zxid", each(servers, server -> server.zxid().toString()));
@@ -59,7 +58,8 @@ final class StatusText {
                 "fsync ms", each(servers, server -> millis(server.force(), ServerReport.FsyncLatency::medianMicros)));
         table.numbers("max ms", each(servers, server -> millis(server.force(), ServerReport.FsyncLatency::maxMicros)));
         table.numbers("clients", each(servers, server -> Integer.toString(server.clients())));
-        table.text("version", each(servers, server -> shortVersion(server.version())));
+        table.text("version", each(servers, server -> ServerRelease.of(server.version())
+                .text()));
         boolean isWithoutVersions = table.dropIfWiderThan(width, "version");
         table.dropIfWiderThan(width, "max ms");
         table.dropIfWiderThan(width, "fsync ms");
@@ -94,8 +94,8 @@ final class StatusText {
     /** Prints the versions below the table when their column does not fit. */
     private void versions(List<ServerReport> servers) {
         Map<String, String> byVersion = new LinkedHashMap<>();
-        servers.forEach(server ->
-                byVersion.merge(shortVersion(server.version()), server.name(), (some, one) -> some + ", " + one));
+        servers.forEach(server -> byVersion.merge(
+                ServerRelease.of(server.version()).text(), server.name(), (some, one) -> some + ", " + one));
         out.println();
         byVersion.forEach((version, names) ->
                 say("  ", byVersion.size() == 1 ? "All servers run " + version + "." : version + ": " + names));
@@ -105,8 +105,11 @@ final class StatusText {
         return servers.stream().map(cell).toList();
     }
 
-    private static String role(ServerReport server) {
-        return server.role() == null ? "standalone" : server.role().name().toLowerCase(Locale.ROOT);
+    private static String role(EnsembleReport ensemble, ServerReport server) {
+        if (server.role() == null) {
+            return "standalone";
+        }
+        return ensemble.isMember(server) ? server.role().name().toLowerCase(Locale.ROOT) : "non-member";
     }
 
     private static String lag(@Nullable ServerReport leader, ServerReport server) {
@@ -115,15 +118,6 @@ final class StatusText {
         }
         long lag = SafeToStop.lag(leader, server);
         return lag == Long.MAX_VALUE ? "epoch" : Long.toString(lag);
-    }
-
-    /** Shortens a version. Removes the ZooKeeper compatibility version from Matriarch's, and the commit hash from ZooKeeper's. */
-    private static String shortVersion(String version) {
-        int dash = version.indexOf('-');
-        int prefixAt = version.indexOf(MATRIARCH_PREFIX);
-        return prefixAt >= 0
-                ? "matriarch " + version.substring(prefixAt + MATRIARCH_PREFIX.length())
-                : dash < 0 ? version : version.substring(0, dash);
     }
 
     private static String millis(

@@ -4,7 +4,8 @@ import io.matriarch.cli.contact.Address;
 import io.matriarch.cli.contact.FourLetterWord;
 import io.matriarch.cli.contact.Network;
 import java.io.IOException;
-import java.util.Set;
+import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
@@ -48,20 +49,29 @@ final class TransferLeaderCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Network network = whom.network();
-        Set<Address> servers;
+        List<Address> servers;
         try {
-            servers = whom.addresses().keySet();
+            servers = List.copyOf(whom.addresses().keySet());
         } catch (CannotVerifyException e) {
             return nobody(String.valueOf(e.getMessage()));
         }
+        OptionalInt exit = transferThroughAny(network, servers);
+        if (exit.isEmpty()) {
+            // The given servers may be ZooKeeper servers of a mixed ensemble.
+            exit = transferThroughAny(network, EnsembleDiscovery.otherMatriarchMembers(network, servers));
+        }
+        return exit.orElseGet(() -> nobody("no server responded"));
+    }
+
+    private OptionalInt transferThroughAny(Network network, List<Address> servers) {
         for (Address server : servers) {
             try {
-                return transfer(network, server);
+                return OptionalInt.of(transfer(network, server));
             } catch (IOException e) {
                 spec.commandLine().getErr().println(server + ": " + e.getMessage());
             }
         }
-        return nobody("no server responded");
+        return OptionalInt.empty();
     }
 
     private int nobody(String why) {

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -81,6 +82,16 @@ public final class ExplainCommand implements Callable<Integer> {
     private @Nullable Path svg;
 
     private final ExplainJson json = new ExplainJson();
+    private final BiFunction<Network, List<Address>, List<Address>> discovery;
+
+    /**
+     * Creates the command.
+     *
+     * @param discovery returns the members that keep a journal, other than the given servers
+     */
+    public ExplainCommand(BiFunction<Network, List<Address>, List<Address>> discovery) {
+        this.discovery = discovery;
+    }
 
     @Override
     public Integer call() {
@@ -145,7 +156,9 @@ public final class ExplainCommand implements Callable<Integer> {
     private List<Journal> journals() {
         List<Journal> journals = new ArrayList<>();
         Network network = servers.network(null);
-        for (Address server : servers.named()) {
+        List<Address> addresses = new ArrayList<>(servers.named());
+        addresses.addAll(discovery.apply(network, servers.named()));
+        for (Address server : addresses) {
             try {
                 add(journals, Journal.read(FourLetterWord.ask(network, server, "jrnl"), server.toString()));
             } catch (IOException e) {

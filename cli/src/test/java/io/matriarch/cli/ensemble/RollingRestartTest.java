@@ -54,7 +54,7 @@ class RollingRestartTest {
     void itIsNotBegunUnlessEverybodyServes() {
         assertThatThrownBy(() -> RestartPlan.of(ensemble(down(1), following(2, ZXID), leading(3, ZXID))))
                 .isInstanceOf(CannotVerifyException.class)
-                .hasMessageStartingWith("restart not started: server 1 is not serving;");
+                .hasMessageStartingWith("restart not started: server 1 does not respond;");
         assertThatThrownBy(() -> RestartPlan.of(ensemble(following(2, ZXID), leading(3, ZXID))))
                 .hasMessageStartingWith("restart not started: server 1 was not queried;");
         assertThatThrownBy(() -> RestartPlan.of(ensemble(following(1, ZXID), following(2, ZXID), following(3, ZXID))))

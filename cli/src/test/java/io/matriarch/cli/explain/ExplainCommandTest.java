@@ -2,6 +2,7 @@ package io.matriarch.cli.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.cli.ensemble.EnsembleDiscovery;
 import io.matriarch.testkit.TestEnsemble;
 import io.matriarch.testkit.TestServer;
 import java.io.PrintWriter;
@@ -26,7 +27,7 @@ class ExplainCommandTest {
     private final StringWriter err = new StringWriter();
 
     private int explain(String... args) {
-        return new CommandLine(new ExplainCommand())
+        return new CommandLine(new ExplainCommand(EnsembleDiscovery::otherMatriarchMembers))
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(err))
                 .execute(args);
