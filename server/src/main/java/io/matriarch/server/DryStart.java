@@ -9,6 +9,7 @@ import io.matriarch.storage.OverlayFileSystem;
 import io.matriarch.storage.RealFileSystem;
 import io.matriarch.storage.StorageException;
 import io.matriarch.storage.StorageLane;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -48,11 +49,12 @@ public record DryStart(
         FileSystem files = new OverlayFileSystem(new RealFileSystem());
         DatabaseLoader loader = new DatabaseLoader(config.replication().isDigesting());
         try {
+            List<String> notices = new ArrayList<>(MisplacedData.check(config));
             TlsKeys.read(config);
             StorageLane lane = StorageLane.open(files, StorageSetup.options(config), loader);
             MatriarchServer.refuseLoneServerWithoutDatabase(config, lane);
             readMembers(config, files);
-            List<String> notices = lane.notices();
+            notices.addAll(lane.notices());
             lane.close();
             return new DryStart(null, 0, notices, summary(loader.recovered()));
         } catch (StorageException e) {

@@ -105,6 +105,7 @@ public final class MatriarchServer implements AutoCloseable {
             FileSystem disk, @Nullable Route route, ServerConfig config, TraceListener... listeners) {
         long began = System.nanoTime();
         config.warnings().forEach(LOG::warn);
+        MisplacedData.check(config).forEach(warning -> LOG.warn("server {}: {}", config.self(), warning));
         TlsKeys keys = TlsKeys.read(config);
         TraceLog traces = new TraceLog(config.self());
         List.of(listeners).forEach(traces::addListener);

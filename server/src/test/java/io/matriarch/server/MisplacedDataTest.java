@@ -1,0 +1,116 @@
+package io.matriarch.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import io.matriarch.server.config.ServerConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Data files that are near the configured directories, but not where the server reads them. */
+class MisplacedDataTest {
+    @TempDir
+    Path dir;
+
+    @ParameterizedTest
+    @CsvSource({
+        "data/version-2/snapshot.5,           data/version-2, data/version-2, set dataDir=DIR/data",
+        "data/version-2/log.1,                data/version-2, data/version-2, set dataDir=DIR/data",
+        "log/version-2/log.1,                 data,           log/version-2,  set dataLogDir=DIR/log",
+        "data/snapshot.5.gz,                  data,           data,           into DIR/data/version-2",
+        "log/log.1a,                          data,           log,            into DIR/log/version-2",
+        "data/version-2/version-2/snapshot.5, data,           data,           into DIR/data/version-2",
+        "log/version-2/version-2/log.1,       data,           log,            into DIR/log/version-2"
+    })
+    void certainMistakeStopsTheStartAndTheCheckAndCreatesNothing(String file, String data, String log, String fix)
+            throws IOException {
+        write(file);
+        List<Path> before = files();
+        ServerConfig config = config(data, log);
+        DryStart dry = DryStart.of(config);
+        assertThat(dry.refusal()).contains(dir.resolve(file).toString(), fix.replace("DIR", dir.toString()));
+        assertThat(dry.exitCode()).isEqualTo(HaltReason.EXIT_DATA_DIRECTORY);
+        assertThatExceptionOfType(ServerStartException.class)
+                .isThrownBy(() -> MatriarchServer.start(config).close())
+                .withMessage(dry.refusal())
+                .matches(failure -> failure.exitCode() == dry.exitCode());
+        assertThat(files()).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "zk/data/version-2/snapshot.5, zk,      zk,      set dataDir=DIR/zk/data",
+        "zk/version-2/snapshot.5,      zk/data, zk/data, set dataDir=DIR/zk",
+        "zk/txn/version-2/log.1,       zk,      zk,      set dataLogDir=DIR/zk/txn",
+        "log/version-2/log.1,          data,    log/txn, set dataLogDir=DIR/log"
+    })
+    void databaseOneLevelAwayIsAWarningBecauseItMayBeABackup(String file, String data, String log, String fix)
+            throws IOException {
+        write(file);
+        DryStart dry = DryStart.of(config(data, log));
+        assertThat(dry.refusal()).isNull();
+        assertThat(dry.notices())
+                .singleElement()
+                .asString()
+                .contains(dir.resolve(file).toString(), fix.replace("DIR", dir.toString()));
+    }
+
+    @Test
+    void linkToVersion2IsRecognized() throws IOException {
+        write("data/version-2/snapshot.5");
+        Files.createSymbolicLink(dir.resolve("link"), dir.resolve("data/version-2"));
+        assertThat(DryStart.of(config("link", "link")).refusal())
+                .contains("set dataDir=" + dir.resolve("data").toRealPath());
+    }
+
+    @Test
+    void serverThatAlreadyRunsInVersion2StartsWithAWarning() throws Exception {
+        ServerConfig config = config("data/version-2", "data/version-2");
+        try (MatriarchServer server = MatriarchServer.start(config)) {
+            server.awaitServing(Duration.ofSeconds(30));
+            new BlockingClient(server.clientPort(), 30_000).close();
+        }
+        write("data/version-2/snapshot.5");
+        write("data/version-2/log.1");
+        DryStart dry = DryStart.of(config);
+        assertThat(dry.refusal()).isNull();
+        assertThat(dry.notices()).singleElement().asString().contains("snapshot.5");
+    }
+
+    @Test
+    void renamedVersion2AndApplicationLogsAreNoMistake() throws IOException {
+        write("data/version-2.old/snapshot.5");
+        Files.writeString(dir.resolve("data/log.1"), "INFO started");
+        DryStart dry = DryStart.of(config("data", "data"));
+        assertThat(dry.refusal()).isNull();
+        assertThat(dry.notices()).isEmpty();
+    }
+
+    private ServerConfig config(String data, String log) {
+        return ServerConfig.builder()
+                .dataDir(dir.resolve(data))
+                .dataLogDir(dir.resolve(log))
+                .clientAddress("127.0.0.1", 0)
+                .build();
+    }
+
+    private void write(String name) throws IOException {
+        Path file = dir.resolve(name);
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, name.contains("/log.") ? "ZKLG" : "ZKSN");
+    }
+
+    private List<Path> files() throws IOException {
+        try (Stream<Path> all = Files.walk(dir)) {
+            return all.sorted().toList();
+        }
+    }
+}
