@@ -52,7 +52,7 @@ public final class ConfigurationFiles {
         this.files = new PathReportingFileSystem(files);
         this.configFile = configFile;
         this.self = self;
-        this.directory = configFile.substring(0, Math.max(1, configFile.lastIndexOf('/')));
+        this.directory = StoredFile.at(configFile).directory();
     }
 
     /** Returns the configuration that was proposed but not known to be committed when the server stopped, or null. */

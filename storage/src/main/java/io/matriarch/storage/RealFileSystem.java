@@ -3,6 +3,7 @@ package io.matriarch.storage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -17,17 +18,35 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** A {@link FileSystem} backed by the operating system. */
+/**
+ * A {@link FileSystem} backed by the operating system. On Windows, directories are not fsynced, so a power failure can undo a recent
+ * creation, rename or deletion.
+ */
 public final class RealFileSystem implements FileSystem {
     private static final Set<PosixFilePermission> OF_GROUP =
             Set.of(PosixFilePermission.GROUP_READ, PosixFilePermission.GROUP_WRITE, PosixFilePermission.GROUP_EXECUTE);
 
-    @Override
-    public void createDirectories(String directory) throws IOException {
-        createDirectories(Path.of(directory).toAbsolutePath());
+    private final java.nio.file.FileSystem platform;
+
+    /** False on Windows, where Java cannot open a directory. It depends on the platform, not on a mount or on a failed attempt. */
+    private final boolean canFsyncDirectories;
+
+    /** Creates a file system for this machine's files. */
+    public RealFileSystem() {
+        this(FileSystems.getDefault());
     }
 
-    private static void createDirectories(Path directory) throws IOException {
+    RealFileSystem(java.nio.file.FileSystem platform) {
+        this.platform = platform;
+        this.canFsyncDirectories = platform.supportedFileAttributeViews().contains("posix");
+    }
+
+    @Override
+    public void createDirectories(String directory) throws IOException {
+        createDirectories(platform.getPath(directory).toAbsolutePath());
+    }
+
+    private void createDirectories(Path directory) throws IOException {
         if (Files.isDirectory(directory)) {
             return;
         }
@@ -43,7 +62,7 @@ public final class RealFileSystem implements FileSystem {
 
     @Override
     public List<String> list(String directory) throws IOException {
-        Path path = Path.of(directory);
+        Path path = platform.getPath(directory);
         if (!Files.isDirectory(path)) {
             return List.of();
         }
@@ -57,31 +76,32 @@ public final class RealFileSystem implements FileSystem {
 
     @Override
     public boolean exists(String path) {
-        return Files.isRegularFile(Path.of(path));
+        return Files.isRegularFile(platform.getPath(path));
     }
 
     @Override
     public ReadableFile openForReading(String path) throws IOException {
-        return new OpenFile(FileChannel.open(Path.of(path), StandardOpenOption.READ));
+        return new OpenFile(FileChannel.open(platform.getPath(path), StandardOpenOption.READ));
     }
 
     @Override
     public WritableFile openForWriting(String path) throws IOException {
-        return new OpenFile(FileChannel.open(Path.of(path), StandardOpenOption.CREATE, StandardOpenOption.WRITE));
+        return new OpenFile(
+                FileChannel.open(platform.getPath(path), StandardOpenOption.CREATE, StandardOpenOption.WRITE));
     }
 
     @Override
     public void rename(String from, String to) throws IOException {
-        Files.move(Path.of(from), Path.of(to), StandardCopyOption.ATOMIC_MOVE);
+        Files.move(platform.getPath(from), platform.getPath(to), StandardCopyOption.ATOMIC_MOVE);
     }
 
     @Override
     public void copyPermissions(String from, String to) throws IOException {
-        PosixFileAttributeView target = Files.getFileAttributeView(Path.of(to), PosixFileAttributeView.class);
+        PosixFileAttributeView target = Files.getFileAttributeView(platform.getPath(to), PosixFileAttributeView.class);
         if (target == null || !exists(from) || !exists(to)) {
             return;
         }
-        PosixFileAttributes wanted = Files.readAttributes(Path.of(from), PosixFileAttributes.class);
+        PosixFileAttributes wanted = Files.readAttributes(platform.getPath(from), PosixFileAttributes.class);
         Set<PosixFilePermission> permissions = EnumSet.noneOf(PosixFilePermission.class);
         permissions.addAll(wanted.permissions());
         if (!trySetGroup(target, wanted.group())) {
@@ -97,7 +117,7 @@ public final class RealFileSystem implements FileSystem {
     @Override
     public boolean link(String from, String to) {
         try {
-            Files.createLink(Path.of(to), Path.of(from));
+            Files.createLink(platform.getPath(to), platform.getPath(from));
             return true;
         } catch (IOException | UnsupportedOperationException cannot) {
             return false;
@@ -127,15 +147,18 @@ public final class RealFileSystem implements FileSystem {
 
     @Override
     public void delete(String path) throws IOException {
-        Files.deleteIfExists(Path.of(path));
+        Files.deleteIfExists(platform.getPath(path));
     }
 
     @Override
     public void forceDirectory(String directory) throws IOException {
-        forceDirectory(Path.of(directory));
+        forceDirectory(platform.getPath(directory));
     }
 
-    private static void forceDirectory(Path directory) throws IOException {
+    private void forceDirectory(Path directory) throws IOException {
+        if (!canFsyncDirectories) {
+            return;
+        }
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
         }

@@ -2,6 +2,7 @@ package io.matriarch.storage;
 
 import io.matriarch.storage.DataDirLayout.NumberedFile;
 import io.matriarch.wire.Zxid;
+import java.io.File;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,7 +22,12 @@ public record StoredFile(
         String directory, String name, @Nullable Zxid zxid) {
     /** Returns the log or snapshot at {@code path}, which may have any name. */
     public static StoredFile at(String path) {
-        int slash = path.lastIndexOf('/');
+        return at(path, File.separatorChar);
+    }
+
+    /** Like {@link #at(String)}, on a platform that separates names with {@code separator} as well as with a slash. */
+    static StoredFile at(String path, char separator) {
+        int slash = Math.max(path.lastIndexOf('/'), path.lastIndexOf(separator));
         String directory = slash < 0 ? "." : path.substring(0, Math.max(1, slash));
         String name = path.substring(slash + 1);
         Zxid asLog = zxidOf(name, DataDirLayout.LOG_PREFIX, name.length());
