@@ -27,6 +27,14 @@ public final class Dialler {
     /** The delay before the next address is tried in parallel. A connection within one data center takes far less. */
     static final int HEAD_START_MILLIS = 50;
 
+    /** The earliest that a kernel gives up on a connect: Linux with {@code tcp_syn_retries=1}. The usual time is 21 to 127 seconds. */
+    private static final long MIN_KERNEL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    /** Netty's own text before the error number, which no locale changes. */
+    private static final String EPOLL_ERROR = "failed with error(";
+
+    private static final String EPOLL_REFUSED = EPOLL_ERROR + "-111)"; // ECONNREFUSED
+
     private static final AttributeKey<InetSocketAddress> DIALLED = AttributeKey.valueOf(Dialler.class, "dialled");
 
     private final Transport transport;
@@ -125,6 +133,7 @@ public final class Dialler {
             Bootstrap bootstrap = transport
                     .client(timeoutMillis, new ChannelInboundHandlerAdapter())
                     .option(ChannelOption.SO_KEEPALIVE, true);
+            long startNanos = System.nanoTime();
             ChannelFuture connecting = bootstrap.connect(found, address.port());
             connecting.channel().attr(DIALLED).set(new InetSocketAddress(found, address.port()));
             dialling.add(connecting.channel());
@@ -136,7 +145,7 @@ public final class Dialler {
                     cancel();
                     outcome.connected(connecting.channel(), address);
                 } else {
-                    fail(address, obstacle(done.cause(), address));
+                    fail(address, obstacle(done.cause(), System.nanoTime() - startNanos, address));
                 }
             });
         }
@@ -158,8 +167,8 @@ public final class Dialler {
         }
     }
 
-    private static Obstacle obstacle(Throwable failure, HostPort address) {
-        if (isRefusal(failure)) {
+    private static Obstacle obstacle(Throwable failure, long elapsedNanos, HostPort address) {
+        if (isRefusal(failure, elapsedNanos)) {
             return new Obstacle(Obstacle.Kind.REFUSED, address + " refuses connections");
         }
         boolean isTimeout = failure instanceof ConnectTimeoutException;
@@ -172,10 +181,32 @@ public final class Dialler {
         return channel.attr(DIALLED).get();
     }
 
-    /** Returns whether a connection failed because the host is up but the port is closed. */
+    /**
+     * Returns whether a connection failed because the host is up but the port is closed. The JDK reports a refusal and the kernel's connect
+     * timeout with the same exception type, and the operating system translates the message. Only the duration distinguishes them.
+     *
+     * @param elapsedNanos the time from the start of the connect until the failure
+     */
+    public static boolean isRefusal(Throwable failure, long elapsedNanos) {
+        if (!(failure instanceof ConnectException) || failure instanceof ConnectTimeoutException) {
+            return false;
+        }
+        // The epoll transport uses this type for other errors too, but it includes the error number.
+        String message = String.valueOf(failure.getMessage());
+        if (message.contains(EPOLL_ERROR)) {
+            return message.contains(EPOLL_REFUSED);
+        }
+        return elapsedNanos < MIN_KERNEL_TIMEOUT_NANOS;
+    }
+
+    /**
+     * Returns whether a connection that failed immediately was refused.
+     *
+     * @deprecated cannot recognize the kernel's connect timeout; use {@link #isRefusal(Throwable, long)}
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // callers must pass the real duration
     public static boolean isRefusal(Throwable failure) {
-        // Netty's timeout is a ConnectException too, but only a refusal shows that the port is closed.
-        return failure instanceof ConnectException
-                && String.valueOf(failure.getMessage()).contains("refused");
+        return isRefusal(failure, 0);
     }
 }

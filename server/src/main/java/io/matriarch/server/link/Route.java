@@ -8,8 +8,8 @@ import java.util.concurrent.CompletionStage;
 public interface Route {
     /**
      * Returns the address to connect to instead of {@code wanted}. If the stage fails, so does the connection attempt. A {@link
-     * java.net.ConnectException} whose message contains "refused" means that the port is closed. Called on the event loop, so it must not
-     * block.
+     * java.net.ConnectException} within three seconds means that the port is closed, unless it is Netty's {@code
+     * ConnectTimeoutException}. Called on the event loop, so it must not block.
      */
     CompletionStage<InetSocketAddress> to(InetSocketAddress wanted);
 }

@@ -28,13 +28,14 @@ final class HostProbes {
     /** Probes the host at the remote end of {@code link}. */
     @SuppressWarnings("FutureReturnValueIgnored") // the channel is closed even if close fails
     void probe(LinkId link, InetSocketAddress address) {
+        long startNanos = System.nanoTime();
         transport
                 .client(TIMEOUT_MILLIS, new ChannelInboundHandlerAdapter())
                 .connect(address)
                 .addListener(done -> {
                     if (done.isSuccess()) {
                         events.add(new Event.HostResponded(link, false));
-                    } else if (Dialler.isRefusal(done.cause())) {
+                    } else if (Dialler.isRefusal(done.cause(), System.nanoTime() - startNanos)) {
                         events.add(new Event.HostResponded(link, true));
                     }
                 })

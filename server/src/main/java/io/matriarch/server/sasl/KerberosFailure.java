@@ -1,5 +1,7 @@
 package io.matriarch.server.sasl;
 
+import java.net.ConnectException;
+import java.net.PortUnreachableException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +34,6 @@ final class KerberosFailure {
         REMEDIES.put("Cannot locate KDC", "set the KDC in krb5.conf (-Djava.security.krb5.conf)");
         REMEDIES.put("Cannot locate default realm", "set the default realm in krb5.conf (-Djava.security.krb5.conf)");
         REMEDIES.put("timed out", "the KDC in krb5.conf does not respond");
-        REMEDIES.put("Connection refused", "the KDC in krb5.conf is not running");
         REMEDIES.put("Cannot contact any KDC", "the KDC in krb5.conf does not respond");
     }
 
@@ -41,8 +42,11 @@ final class KerberosFailure {
     static String explain(Throwable failure) {
         StringBuilder all = new StringBuilder();
         String said = "";
+        boolean isPortClosed = false;
         @Nullable Throwable cause = failure;
         for (int i = 0; cause != null && i < MAX_CAUSES; i++) {
+            // The operating system translates the messages of these exceptions.
+            isPortClosed |= cause instanceof ConnectException || cause instanceof PortUnreachableException;
             String message = cause.getMessage();
             if (message != null) {
                 all.append(message).append('\n');
@@ -59,6 +63,6 @@ final class KerberosFailure {
                 return text + "; " + remedy.getValue();
             }
         }
-        return text;
+        return isPortClosed ? text + "; the KDC in krb5.conf is not running or not reachable" : text;
     }
 }

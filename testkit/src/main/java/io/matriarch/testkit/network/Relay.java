@@ -7,6 +7,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import java.io.IOException;
@@ -96,7 +97,7 @@ public final class Relay {
             answer.whenComplete((address, failure) -> network.loop().execute(asking::end));
             network.loop()
                     .schedule(
-                            () -> answer.completeExceptionally(new ConnectException(
+                            () -> answer.completeExceptionally(new ConnectTimeoutException(
                                     "no response within " + timeoutMillis + " ms over the link " + link)),
                             timeoutMillis,
                             TimeUnit.MILLISECONDS);
