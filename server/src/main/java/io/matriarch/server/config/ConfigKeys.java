@@ -134,7 +134,7 @@ final class ConfigKeys {
         if (dot > 0 && key.substring(dot + 1).matches("\\d+")) {
             String kind = key.substring(0, dot).toLowerCase(Locale.ROOT);
             for (String known : List.of("server", "group", "weight")) {
-                if (distance(kind, known) <= 1) {
+                if (KeySpelling.distance(kind, known) <= 1) {
                     return known + key.substring(dot);
                 }
             }
@@ -146,7 +146,7 @@ final class ConfigKeys {
                 if (candidate.endsWith("." + key)) {
                     return candidate;
                 }
-                int distance = distance(key.toLowerCase(Locale.ROOT), candidate.toLowerCase(Locale.ROOT));
+                int distance = KeySpelling.distance(key.toLowerCase(Locale.ROOT), candidate.toLowerCase(Locale.ROOT));
                 if (distance < least) {
                     least = distance;
                     nearest = candidate;
@@ -154,24 +154,6 @@ final class ConfigKeys {
             }
         }
         return nearest;
-    }
-
-    /** Returns the Levenshtein distance between two strings. */
-    private static int distance(String from, String to) {
-        int[] row = new int[to.length() + 1];
-        for (int j = 0; j <= to.length(); j++) {
-            row[j] = j;
-        }
-        for (int i = 1; i <= from.length(); i++) {
-            int diagonal = row[0];
-            row[0] = i;
-            for (int j = 1; j <= to.length(); j++) {
-                int changed = diagonal + (from.charAt(i - 1) == to.charAt(j - 1) ? 0 : 1);
-                diagonal = row[j];
-                row[j] = Math.min(changed, 1 + Math.min(row[j], row[j - 1]));
-            }
-        }
-        return row[to.length()];
     }
 
     /** Returns whether the key describes the membership and is therefore allowed in a dynamic configuration file. */

@@ -115,6 +115,7 @@ final class ConfigReader {
             values.isAudited = AuditReader.isAudited(settings);
             values.leadership = LeadershipSettings.read(settings, values.leadership.algorithm());
             ConfigRules.check(values, settings);
+            new NearMisses(settings, values).check(options);
         }
     }
 }

@@ -54,20 +54,18 @@ final class FilesReader {
         } else if (ConfigKeys.isSupported(key)) {
             settings.add(setting);
         } else {
-            refuseOrWarn(setting);
+            warn(setting);
         }
     }
 
-    /** Reports a setting that has no effect. This is an error if the setting restricts access, and a warning otherwise. */
-    private void refuseOrWarn(Setting setting) {
+    /** Reports a setting that has no effect. {@link NearMisses} turns the warning into an error if the setting is protective. */
+    private void warn(Setting setting) {
         String key = setting.key();
         // Compat: ZooKeeper adds its prefix to every unknown key. A key that already has the prefix gets it twice and
         // has no effect.
         String meant = key.startsWith(Settings.PREFIX) ? key.substring(Settings.PREFIX.length()) : key;
         settings.addWithoutEffect(key);
-        if (SecurityRules.restrictsAccess(meant, setting.value())) {
-            settings.problems().add(setting.problem(withoutEffect(setting, meant)));
-        } else if (!ConfigKeys.isHarmless(key, setting.value())) {
+        if (!ConfigKeys.isHarmless(key, setting.value())) {
             settings.warnings().add(setting.problem(withoutEffect(setting, meant)));
         }
     }

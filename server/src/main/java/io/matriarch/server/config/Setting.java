@@ -19,12 +19,15 @@ record Setting(String file, int line, String key, String value) {
         }
     }
 
-    /** Returns a hint to append to an error if {@code value} contains quotes or a trailing comment. The file format supports neither. */
+    /** Returns a hint to append to an error if {@code value} contains quotes, a trailing comment or a character outside ASCII. */
     static String remedyFor(String value) {
         if (value.startsWith("\"") || value.startsWith("'")) {
             return "; remove the quotes";
         }
-        return value.contains("#") ? "; put the comment on a separate line" : "";
+        if (value.contains("#")) {
+            return "; put the comment on a separate line";
+        }
+        return value.chars().anyMatch(c -> c > '~') ? "; retype it without invisible or non-ASCII characters" : "";
     }
 
     /** Formats a message about this setting: file, line, key, value and {@code text}. */

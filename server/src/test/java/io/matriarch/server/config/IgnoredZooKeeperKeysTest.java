@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Keys of Apache's server are never taken for slips of the pen. */
 class IgnoredZooKeeperKeysTest {
     /** Every system property that release 3.9.7 reads, without its prefix. */
-    private static final String KEYS = """
+    static final String KEYS = """
             4lw.commands.whitelist DigestAuthenticationProvider.digestAlg DigestAuthenticationProvider.enabled
             DigestAuthenticationProvider.superDigest IPAuthenticationProvider.usexforwardedfor
             SASLAuthenticationProvider.superPassword X509AuthenticationProvider.superUser admin.commandURL
