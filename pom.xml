@@ -226,9 +226,6 @@
               <endWithNewline/>
             </java>
           </configuration>
-          <executions>
-            <execution><phase>validate</phase><goals><goal>check</goal></goals></execution>
-          </executions>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -276,7 +273,24 @@
       <activation><property><name>!matriarch.quick</name></property></activation>
       <build>
         <plugins>
-          <plugin><groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId></plugin>
+          <plugin>
+            <!-- Checks all modules from here, so that a formatting error is reported before anything is compiled. -->
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <inherited>false</inherited>
+                <phase>validate</phase>
+                <goals><goal>check</goal></goals>
+                <configuration>
+                  <java>
+                    <includes><include>*/src/*/java/**/*.java</include><include>*/*/src/*/java/**/*.java</include></includes>
+                    <excludes><exclude>examples/**</exclude><exclude>target/**</exclude></excludes>
+                  </java>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <!-- Deletes classes that the launcher's build or an IDE compiled without the checks, which the compiler would otherwise skip. -->
             <groupId>org.apache.maven.plugins</groupId>
