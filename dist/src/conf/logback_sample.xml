@@ -16,7 +16,6 @@
   </appender>
 
   <logger name="io.netty" level="WARN"/>
-  <logger name="org.apache.zookeeper" level="WARN"/>
 
   <!-- The audit log. Enable it with audit.enable=true in zoo.cfg. -->
   <appender name="RFAAUDIT" class="ch.qos.logback.core.rolling.RollingFileAppender">

@@ -113,6 +113,7 @@ final class LogbackXml {
             GenericXMLConfigurator.informContextOfURLUsedForConfiguration(context, place.toURL());
             configurator.processModel(model);
             configurator.registerSafeConfiguration(model);
+            new LoggerAliases(context).apply();
         } catch (JoranException e) {
             // The cause includes the line number.
             printError(String.valueOf(e.getCause() == null ? e.getMessage() : e.getCause()));

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.joran.JoranConfigurator;
 import ch.qos.logback.core.ConsoleAppender;
+import ch.qos.logback.core.joran.spi.JoranException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,6 +45,45 @@ class LogProviderTest {
         } finally {
             System.clearProperty(LogConfigurator.FILE_PROPERTY);
         }
+    }
+
+    @Test
+    void aFileWrittenForZooKeeperGetsItsLevelAndTheServerIdOnEveryThread()
+            throws IOException, InterruptedException, JoranException {
+        Path log = directory.resolve("server.log");
+        Path file = Files.writeString(directory.resolve("own.xml"), """
+                <configuration>
+                  <appender name="FILE" class="ch.qos.logback.core.FileAppender">
+                    <file>%s</file>
+                    <encoder><pattern>[myid:%%X{myid}] %%X{other}%%m%%n</pattern></encoder>
+                  </appender>
+                  <logger name="org.apache.zookeeper" level="INFO"/>
+                  <root level="ERROR"><appender-ref ref="FILE"/></root>
+                </configuration>
+                """.formatted(log));
+        System.setProperty(LogConfigurator.FILE_PROPERTY, file.toString());
+        LogProvider provider = new LogProvider();
+        try {
+            provider.initialize();
+        } finally {
+            System.clearProperty(LogConfigurator.FILE_PROPERTY);
+        }
+        LoggerContext context = (LoggerContext) provider.getLoggerFactory();
+        Logger logger = context.getLogger("io.matriarch.zab");
+        provider.getMDCAdapter().put("myid", "7");
+        provider.getMDCAdapter().put("other", "main: ");
+        Thread thread = new Thread(() -> logger.info("first"));
+        thread.start();
+        thread.join();
+
+        // Logback takes these steps for a file with scan="true".
+        context.reset();
+        JoranConfigurator configurator = new JoranConfigurator();
+        configurator.setContext(context);
+        configurator.doConfigure(file.toFile());
+        logger.info("second");
+        context.stop();
+        assertThat(log).hasContent("[myid:7] first\n[myid:7] main: second");
     }
 
     @Test

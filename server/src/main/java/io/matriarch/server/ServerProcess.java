@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.MDC;
 
 /** Runs a server as a process: loads a zoo.cfg and serves until the server stops or the JVM shuts down. */
 public final class ServerProcess {
@@ -28,7 +29,9 @@ public final class ServerProcess {
     public static int run(Path zooCfg) {
         MatriarchServer server;
         try {
-            server = MatriarchServer.start(ServerConfig.load(zooCfg));
+            ServerConfig config = ServerConfig.load(zooCfg);
+            MDC.put(LogKeys.SERVER_ID, config.self().toString());
+            server = MatriarchServer.start(config);
         } catch (ConfigException e) {
             e.problems().forEach(problem -> LOG.error("{}", problem));
             int count = e.problems().size();
