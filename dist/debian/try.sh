@@ -84,7 +84,9 @@ ask create /new ours
 check "is upgraded with data in place" 'dpkg -i /later.deb && [ "$(dpkg-query -f "\${Version}" -W matriarch)" = 999 ] && [ "$(ask get /new)" = ours ]'
 check "keeps a changed configuration" 'grep -q ^dataDir=/var/lib/zookeeper /etc/zookeeper/conf/zoo.cfg'
 check "is removed and comes back, after the files were another's" 'dpkg -r matriarch && chown -R daemon: /var/lib/matriarch && dpkg -i /later.deb && [ "$(ask get /new)" = ours ]'
-check "is removed, but for data" 'dpkg --purge matriarch && [ -d /var/lib/matriarch/version-2 ] && [ ! -e /etc/zookeeper/matriarch ] && [ ! -e /usr/share/matriarch ] && ! systemctl is-active matriarch'
+check "is purged" 'dpkg --purge matriarch && [ ! -e /usr/share/matriarch ] && ! systemctl is-active matriarch'
+check "keeps data and configuration after a purge" '[ -d /var/lib/matriarch/version-2 ] && grep -q ^dataDir=/var/lib/zookeeper /etc/zookeeper/matriarch/zoo.cfg && grep -q jute.maxbuffer /etc/default/matriarch'
+check "is installed again after a purge" 'dpkg -i /later.deb && [ "$(ask get /new)" = ours ]'
 LOOK
 } | boot replaced
 
