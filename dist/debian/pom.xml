@@ -71,7 +71,7 @@
               <dataSet>
                 <data>
                   <type>archive</type><src>${tarball}</src>
-                  <includes>*/bin/**,*/lib/**</includes>
+                  <includes>*/bin/**,*/lib/**,*/libexec/**,*/monitoring/**</includes>
                   <mapper><type>perm</type><strip>1</strip><prefix>/usr/share/matriarch</prefix></mapper>
                 </data>
                 <data>

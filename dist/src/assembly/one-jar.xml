@@ -29,8 +29,9 @@
         <exclude name="META-INF/NOTICE*"/>
         <exclude name="META-INF/license/**"/>
         <exclude name="META-INF/maven/**"/>
-        <!-- ZooKeeper's snapshot tools do not need these; see org-xerial-snappy.properties. -->
-        <exclude name="org/xerial/snappy/native/**"/>
+        <!-- ZooKeeper's snapshot tools need Snappy's native library. Omit it for platforms on which their scripts do not run. -->
+        <exclude name="org/xerial/snappy/native/Windows/**"/>
+        <exclude name="org/xerial/snappy/native/Linux/android-*/**"/>
       </zipfileset>
     </jar>
     <delete file="${build}/merged.jar"/>

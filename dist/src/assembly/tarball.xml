@@ -7,11 +7,13 @@
   <baseDirectory>matriarch-${project.version}</baseDirectory>
   <fileSets>
     <fileSet><directory>src/bin</directory><outputDirectory>bin</outputDirectory><fileMode>0755</fileMode><directoryMode>0755</directoryMode></fileSet>
+    <fileSet><directory>src/libexec</directory><outputDirectory>libexec</outputDirectory><fileMode>0644</fileMode><directoryMode>0755</directoryMode></fileSet>
     <fileSet><directory>src/conf</directory><outputDirectory>conf</outputDirectory><fileMode>0644</fileMode><directoryMode>0755</directoryMode></fileSet>
     <fileSet>
       <directory>..</directory><outputDirectory>.</outputDirectory><fileMode>0644</fileMode><directoryMode>0755</directoryMode>
       <includes>
         <include>LICENSE</include><include>README.md</include><include>CHANGELOG.md</include><include>docs/**</include><include>conf/zoo.cfg</include>
+        <include>monitoring/*.yml</include><include>monitoring/*.json</include>
       </includes>
     </fileSet>
     <fileSet><directory>src/licenses</directory><outputDirectory>licenses</outputDirectory><fileMode>0644</fileMode><directoryMode>0755</directoryMode></fileSet>

@@ -39,8 +39,21 @@ MATRIARCH_CLASSPATH=$MATRIARCH_CLASSPATH${CLASSPATH:+:$CLASSPATH}
 CLASSPATH=$ZOOKEEPER_PREFIX/lib/matriarch.jar:$MATRIARCH_CLASSPATH
 export CLASSPATH MATRIARCH_CLASSPATH
 
-SERVER_JVMFLAGS="-Xmx${ZK_SERVER_HEAP:-1000}m ${SERVER_JVMFLAGS:-}"
-CLIENT_JVMFLAGS="-Xmx${ZK_CLIENT_HEAP:-256}m ${CLIENT_JVMFLAGS:-}"
+# zoo_option PREFIX VALUE [DEFAULT]: sets zoo_word to one JVM option. Removes whitespace from VALUE, as in "INFO, CONSOLE", because
+# the flags are split into words later.
+zoo_option() {
+    case $2 in *[[:space:]]*) set -- "$1" "$(printf '%s' "$2" | tr -d '[:space:]')" "${3:-}" ;; esac
+    zoo_word=$1${2:-${3:-}}
+}
+# zoo_heap SIZE DEFAULT: sets zoo_word to the heap option. A size without a unit is in megabytes.
+zoo_heap() {
+    zoo_option -Xmx "$1" "$2"
+    case $zoo_word in *[0-9]) zoo_word=${zoo_word}m ;; esac
+}
+zoo_heap "${ZK_SERVER_HEAP:-}" 1000
+SERVER_JVMFLAGS="$zoo_word ${SERVER_JVMFLAGS:-}"
+zoo_heap "${ZK_CLIENT_HEAP:-}" 256
+CLIENT_JVMFLAGS="$zoo_word ${CLIENT_JVMFLAGS:-}"
 export SERVER_JVMFLAGS CLIENT_JVMFLAGS
 
 # zoo_value KEY [FILE]: prints the value of KEY, a regular expression, from FILE or zoo.cfg.

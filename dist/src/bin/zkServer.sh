@@ -71,20 +71,28 @@ is_server() {
 is_running() { [ -s "$pid_file" ] && is_server "$(cat "$pid_file")"; }
 
 # --- the JVM -----------------------------------------------------------------------------------------------------------
+# add_property NAME VALUE [DEFAULT]: appends a system property to flags, unless it has no value.
+add_property() {
+    zoo_option "-D$1=" "$2" "${3:-}"
+    [ "$zoo_word" = "-D$1=" ] || flags="$flags $zoo_word"
+}
+
 # set_flags CONSOLE|ROLLINGFILE: the argument is the log destination if conf has no logback.xml.
 set_flags() {
-    set -- "-Dzookeeper.root.logger=${ZOO_LOG4J_PROP:-INFO,$1}"
+    flags=
+    add_property zookeeper.root.logger "${ZOO_LOG4J_PROP:-}" "INFO,$1"
     case ${JMXDISABLE:-false} in
         false)
             # Local JMX tools can attach without any option.
             echo "ZooKeeper JMX enabled by default" >&2
             if [ -n "${JMXPORT:-}" ]; then
                 echo "ZooKeeper remote JMX Port set to $JMXPORT" >&2
-                set -- "$1 -Dcom.sun.management.jmxremote.port=$JMXPORT -Dcom.sun.management.jmxremote.ssl=${JMXSSL:-false}"
-                set -- "$1 -Dcom.sun.management.jmxremote.authenticate=${JMXAUTH:-false}"
-                [ -z "${JMXHOSTNAME:-}" ] || set -- "$1 -Djava.rmi.server.hostname=$JMXHOSTNAME"
+                add_property com.sun.management.jmxremote.port "$JMXPORT"
+                add_property com.sun.management.jmxremote.ssl "${JMXSSL:-}" false
+                add_property com.sun.management.jmxremote.authenticate "${JMXAUTH:-}" false
+                add_property java.rmi.server.hostname "${JMXHOSTNAME:-}"
             fi
-            [ -z "${JMXLOCALONLY:-}" ] || set -- "$1 -Dcom.sun.management.jmxremote.local.only=$JMXLOCALONLY"
+            add_property com.sun.management.jmxremote.local.only "${JMXLOCALONLY:-}"
             ;;
         *) echo "JMX disabled by user request" >&2 ;;
     esac
@@ -95,9 +103,9 @@ set_flags() {
                 exit 1
             fi
         done
-        set -- "$1 -Dzookeeper.datadir.autocreate=false"
+        add_property zookeeper.datadir.autocreate false
     fi
-    JVMFLAGS="$1 $SERVER_JVMFLAGS ${JVMFLAGS:-}"
+    JVMFLAGS="$flags $SERVER_JVMFLAGS ${JVMFLAGS:-}"
     MATRIARCH_MAIN=org.apache.zookeeper.server.quorum.QuorumPeerMain
     export JVMFLAGS MATRIARCH_MAIN
 }

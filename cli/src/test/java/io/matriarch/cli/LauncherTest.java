@@ -11,12 +11,15 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code bin/matriarch} in a directory that looks built, with a program in the JVM's place that records its arguments. */
@@ -35,6 +38,8 @@ class LauncherTest {
     @TempDir
     Path directory;
 
+    private final Map<String, String> environment =
+            new HashMap<>(Map.of("JAVA_TOOL_OPTIONS", "", "JDK_JAVA_OPTIONS", "", "_JAVA_OPTIONS", ""));
     private Path launcher;
     private Path jdk;
 
@@ -44,6 +49,9 @@ class LauncherTest {
         Files.createDirectories(launcher.getParent());
         Files.copy(Path.of("../bin/matriarch"), launcher);
         assertThat(launcher.toFile().setExecutable(true)).isTrue();
+        Files.createSymbolicLink(
+                Files.createDirectories(directory.resolve("checkout/dist/src")).resolve("libexec"),
+                Path.of("../dist/src/libexec").toAbsolutePath());
         Path target = directory.resolve("checkout/cli/target");
         Files.createDirectories(target.resolve("launcher"));
         Files.writeString(target.resolve("launcher/stamp"), "");
@@ -174,6 +182,81 @@ class LauncherTest {
         assertThat(run(jdk, "-XX:-ExitOnOutOfMemoryError", "server", "zoo.cfg")).doesNotContain(kill);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "JAVA_TOOL_OPTIONS, -XX:+UseG1GC",
+        "JDK_JAVA_OPTIONS, \"-XX:+UseParallelGC\"",
+        "_JAVA_OPTIONS, -XX:+UseZGC",
+        "JVMFLAGS, -Da=b\t-XX:+UseG1GC",
+        "JVMFLAGS, @options",
+        "JAVA_TOOL_OPTIONS, -XX:VMOptionsFile=options"
+    })
+    void theUsersCollectorReplacesTheDefault(String variable, String value) throws IOException, InterruptedException {
+        Files.writeString(directory.resolve("options"), "-Da=b\n-XX:+UseG1GC\n");
+        environment.put(variable, value);
+        assertThat(run(jdk, "", "shell")).doesNotContain("-XX:+UseSerialGC");
+    }
+
+    @Test
+    void otherOptionsKeepTheDefaultCollector() throws IOException, InterruptedException {
+        assertThat(run(jdk, "-XX:+UseCompressedOops -XX:+DisableExplicitGC --add-opens a/b=c", "shell"))
+                .contains("-XX:+UseSerialGC");
+    }
+
+    @Test
+    void theArchiveIsCreatedWithoutTheUsersOptions() throws IOException, InterruptedException {
+        Files.writeString(jdk.resolve("bin/java"), RECORDER + "echo \"[$JAVA_TOOL_OPTIONS$_JAVA_OPTIONS]\"\n");
+        environment.put("JAVA_TOOL_OPTIONS", "-XX:+UseG1GC");
+        environment.put("_JAVA_OPTIONS", "-XX:+UseG1GC");
+        run(jdk, "", "build");
+        assertThat(directory.resolve("checkout/cli/target/launcher/archive.log"))
+                .hasContent("[]");
+    }
+
+    @Test
+    void aSpaceInsideAnOptionIsReported() throws IOException, InterruptedException {
+        assertThat(start(jdk, "-Dzookeeper.root.logger=INFO, CONSOLE", "server", "zoo.cfg"))
+                .isEqualTo(1);
+        assertThat(output()).contains("'CONSOLE'", "-Dzookeeper.root.logger=INFO,", "JVMFLAGS");
+    }
+
+    /** Starts a real JVM with the launcher's options, because security properties can override them. */
+    @ParameterizedTest
+    @CsvSource({
+        "server, JVMFLAGS, -Da=b, 1 1",
+        "elect, JAVA_TOOL_OPTIONS, -Dsun.net.inetaddr.ttl=60, 60 1",
+        "console, JVMFLAGS, -Dsun.net.inetaddr.negative.ttl=7 -Dnetworkaddress.cache.ttl=8, 8 7",
+        "server, JDK_JAVA_OPTIONS, -Djava.security.properties=own.security, 20 5"
+    })
+    void theDnsCacheIsShortUnlessTheUserSetsIt(String command, String variable, String value, String seconds)
+            throws IOException, InterruptedException {
+        Files.writeString(
+                directory.resolve("own.security"),
+                "networkaddress.cache.ttl=20\nnetworkaddress.cache.negative.ttl=5\n");
+        environment.put(variable, value);
+        List<String> words = run(jdk, "", command);
+        List<String> probe = new ArrayList<>(words.subList(0, words.indexOf("-cp")));
+        probe.add(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        probe.add("--add-exports=java.base/sun.net=ALL-UNNAMED");
+        probe.addAll(
+                List.of("-cp", Path.of("target/test-classes").toAbsolutePath().toString()));
+        probe.add(DnsCacheProbe.class.getName());
+        ProcessBuilder builder = new ProcessBuilder(probe).directory(directory.toFile());
+        builder.environment().putAll(environment);
+        Process process = builder.start();
+        assertThat(process.waitFor(BOUND_SECONDS, TimeUnit.SECONDS)).isTrue();
+        assertThat(process.getInputStream()).hasContent(seconds);
+    }
+
+    @Test
+    void anAdministratorsNegativeTtlIsKept() throws IOException, InterruptedException {
+        Path file = Files.createDirectories(jdk.resolve("conf/security")).resolve("java.security");
+        Files.writeString(file, "#networkaddress.cache.ttl=-1\nnetworkaddress.cache.negative.ttl=10\n");
+        assertThat(run(jdk, "", "server")).anyMatch(word -> word.startsWith("-Djava.security.properties="));
+        Files.writeString(file, "networkaddress.cache.negative.ttl=100\n");
+        assertThat(run(jdk, "", "server")).noneMatch(word -> word.startsWith("-Djava.security.properties="));
+    }
+
     /** What the JVM was given. */
     private List<String> run(Path javaHome, String jvmFlags, String... arguments)
             throws IOException, InterruptedException {
@@ -192,6 +275,9 @@ class LauncherTest {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().put("JAVA_HOME", javaHome.toString());
         builder.environment().put("JVMFLAGS", jvmFlags);
+        builder.environment().putAll(environment);
+        builder.directory(directory.toFile());
+        builder.environment().remove("MATRIARCH_BUILD");
         builder.environment().put("RECORD", directory.resolve("record").toString());
         builder.environment().put("PATH", directory.resolve("tools") + ":" + System.getenv("PATH"));
         builder.redirectOutput(directory.resolve("output").toFile());

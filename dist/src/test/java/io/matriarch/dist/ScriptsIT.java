@@ -5,14 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.dist.Installation.Answer;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The scripts of ZooKeeper's names: arguments, answers, exit codes (SURFACE-10). */
 class ScriptsIT {
@@ -116,6 +120,59 @@ class ScriptsIT {
         assertThat(answer.out())
                 .contains("'-Xmx123m' '-Da=1' '-Db=2'", "'-Dzookeeper.log.dir=/x y'", "jmxremote.port=9999'")
                 .endsWith("QuorumPeerMain' '" + installation.file("conf/zoo.cfg") + "' \n");
+    }
+
+    @Test
+    void whitespaceInVariables_isIgnored() throws IOException, InterruptedException {
+        installation.with("ZOO_LOG4J_PROP", "INFO, CONSOLE").with("ZK_SERVER_HEAP", "2g ");
+        installation.with("JMXPORT", " 9999").with("JMXAUTH", "true\r").with("JMXHOSTNAME", " zk1");
+        assertThat(installation.run("zkServer.sh", "print-cmd").out())
+                .contains("logger=INFO,CONSOLE'", "'-Xmx2g'", "port=9999'", "authenticate=true'", "hostname=zk1'");
+    }
+
+    @Test
+    void aLogbackFileWrittenForZooKeeper_getsItsLevelAndTheServerId() throws IOException, InterruptedException {
+        Files.writeString(installation.file("conf/logback.xml"), """
+                <configuration>
+                  <appender name="FILE" class="ch.qos.logback.core.FileAppender">
+                    <file>logs/own.log</file>
+                    <encoder><pattern>[myid:%X{myid}] %m%n</pattern></encoder>
+                  </appender>
+                  <logger name="org.apache.zookeeper" level="INFO"/>
+                  <root level="ERROR"><appender-ref ref="FILE"/></root>
+                </configuration>
+                """);
+        assertThat(installation.run("zkServer.sh", "start").exit()).isZero();
+        installation.run("zkServer.sh", "stop");
+        assertThat(Files.readAllLines(installation.file("logs/own.log")))
+                .isNotEmpty()
+                .allMatch(line -> line.startsWith("[myid:1] "));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"snappy/snapshot.18.snappy", "gz/snapshot.1c.gz"})
+    void snapshotTools_readCompressedSnapshots(String name) throws IOException, InterruptedException {
+        Path file = directory.resolve(Path.of(name).getFileName());
+        Path recorded = Path.of("../storage/src/test/resources/apache-3.9.5", name + ".gz");
+        try (InputStream in = new GZIPInputStream(Files.newInputStream(recorded))) {
+            Files.copy(in, file);
+        }
+        String snapshot = file.toString();
+        assertThat(installation.run("zkSnapShotToolkit.sh", snapshot).out()).contains("/zookeeper/quota");
+        assertThat(installation
+                        .run("zkSnapshotRecursiveSummaryToolkit.sh", snapshot, "/", "2")
+                        .out())
+                .contains("/zookeeper");
+        assertThat(installation
+                        .run("zkSnapshotComparer.sh", "-l", snapshot, "-r", snapshot, "-b", "1", "-n", "1")
+                        .out())
+                .contains("All layers compared");
+    }
+
+    @Test
+    void theMonitoringFiles_areIncluded() {
+        assertThat(Stream.of("alerts.yml", "grafana.json", "prometheus.yml"))
+                .allMatch(name -> Files.isRegularFile(installation.file("monitoring/" + name)));
     }
 
     @Test

@@ -72,6 +72,15 @@ class PackageIT {
     }
 
     @Test
+    void jvmOptionsAndMonitoringFiles_areIncluded() {
+        assertThat(FILES)
+                .containsKey("/usr/share/matriarch/libexec/jvm-options.sh")
+                .containsKey("/usr/share/matriarch/libexec/dns.security")
+                .containsKey("/usr/share/matriarch/monitoring/alerts.yml")
+                .containsKey("/usr/share/matriarch/monitoring/grafana.json");
+    }
+
+    @Test
     void manualAndChangelog_areThere() {
         assertThat(FILES)
                 .containsKey("/usr/share/man/man1/matriarch.1.gz")

@@ -1,0 +1,161 @@
+# shellcheck shell=sh disable=SC2034,SC2154
+# The JVM options of both launchers: bin/matriarch in a clone of the repository, and bin/matriarch in an installation.
+#
+# The launcher defines the function fail and these variables, disables globbing, and then sources this file:
+#   libexec     the directory of this file
+#   real_java   the path of the java program, with symbolic links resolved
+#   major       its major version
+#   command     the Matriarch command, such as server
+#
+# This file sets the following variables. The launcher passes them to the JVM before JVMFLAGS, except for on_oom.
+#   common, headers, options    lists of options
+#   security, on_oom            one option each, which may contain spaces or be empty
+#   reads, sharing              the option that names a class archive (empty if none can be used), and the options that go with it
+#   writes, learning            the same for creating an archive
+#   archive_type, busy_seconds  the archive's file extension, and the duration of the load while it is created
+
+# --- the user's options ------------------------------------------------------------------------------------------------
+# The JVM would treat a word that is not an option as the main class, and report only that it cannot find that class.
+previous=
+for word in ${JVMFLAGS:-}; do
+    case $word in
+        -* | @*) ;;
+        *)
+            case $previous in
+                --*=*) false ;;
+                --* | -cp | -classpath | -p) ;;
+                *) false ;;
+            esac || fail "invalid JVM option '$word': JVMFLAGS, SERVER_JVMFLAGS and CLIENT_JVMFLAGS are split at spaces;" \
+                "remove the space${previous:+ after $previous}, or quote the option in JDK_JAVA_OPTIONS"
+            ;;
+    esac
+    previous=$word
+done
+
+# Collect the options from every source that the JVM reads, in ascending order of precedence.
+user_options=
+for word in ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${JVMFLAGS:-} ${_JAVA_OPTIONS:-}; do
+    word=${word#[\"\']}
+    word=${word%[\"\']}
+    user_options="$user_options $word"
+    case $word in
+        @*) options_file=${word#@} ;;
+        -XX:VMOptionsFile=*) options_file=${word#*=} ;;
+        *) continue ;;
+    esac
+    # Skip pipes, which can be read only once.
+    [ ! -f "$options_file" ] || user_options="$user_options $(sed "s/#.*//; s/[\"']//g" "$options_file")"
+done
+
+# --- the class archive -------------------------------------------------------------------------------------------------
+# The serial collector and the C1 compiler start fastest, and suit commands that finish in seconds.
+serial=-XX:+UseSerialGC
+c1_only=-XX:TieredStopAtLevel=1
+
+if [ "$major" -ge 25 ]; then
+    # On Java 25, the AOT cache also stores method profiles from a run under load, so new servers warm up sooner. The cache is valid
+    # for one object layout; compact headers save memory.
+    archive_type=aot
+    writes=-XX:AOTCacheOutput
+    reads=-XX:AOTCache
+    headers=-XX:+UseCompactObjectHeaders
+    learning=$headers
+    sharing="-Xlog:aot=off -Xlog:cds=off"
+    busy_seconds=2
+    # The JVM fails to start with two archives, and an archive for another object layout is slower than none.
+    case $user_options in
+        *share* | *Share* | *AOT* | *ZGC* | *CompactObjectHeaders* | *Compressed* | *" @"*) reads= ;;
+    esac
+else
+    archive_type=jsa
+    writes=-XX:ArchiveClassesAtExit
+    reads=-XX:SharedArchiveFile
+    headers=
+    # Relocating the archive to a random address takes a tenth of the startup time, and prevents servers from sharing its memory. If
+    # the JVM does not support these options, no archive is created and they are never used.
+    in_place="-XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0"
+    learning="$serial $c1_only $in_place"
+    sharing="$in_place -Xshare:auto -Xlog:cds=off -Xlog:cds+dynamic=off"
+    busy_seconds=0
+fi
+
+# Runs a JVM that creates an archive. The user's options could conflict with those in learning, or start an agent that binds a port.
+without_user_options() (
+    unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
+    exec "$@"
+)
+
+# --- the collector and the compilers -----------------------------------------------------------------------------------
+# Netty's Flight Recorder events take a fifth of the server's startup time. JVMFLAGS can enable them again.
+common="-Djdk.console=java.base -Dio.netty.jfr.enabled=false"
+
+# The JVM fails to start if two collectors are selected, so keep only the user's choice.
+for word in $user_options; do
+    case $word in -XX:+Use*GC | -XX:-UseSerialGC | -XX:+AggressiveHeap) serial= ;; esac
+done
+
+set_server_options() {
+    # Almost all server allocations are short-lived, so a young generation much larger than the CPU caches gains nothing. It also
+    # slows failover: the kernel frees a killed process's memory (8 ms per 100 MB) before closing its sockets.
+    options="-XX:+ExitOnOutOfMemoryError -XX:MaxNewSize=96m"
+    # ExitOnOutOfMemoryError alone exits with status 3, which supervisors take to mean an unusable data directory that a restart
+    # cannot fix. This option follows JVMFLAGS, so that the user's own OnOutOfMemoryError command runs first.
+    case " ${JVMFLAGS:-} " in
+        *" -XX:-ExitOnOutOfMemoryError "* | *" -XX:+CrashOnOutOfMemoryError "*) ;;
+        *) on_oom="-XX:OnOutOfMemoryError=kill -9 %p" ;;
+    esac
+    # Objects that survive two collections belong to the tree or a session, so promote them early. Skip this if the user sets a
+    # tenuring option, because conflicting values prevent the JVM from starting.
+    case $user_options in
+        *TenuringThreshold*) ;;
+        *) options="$options -XX:MaxTenuringThreshold=1" ;;
+    esac
+    # Compile the request path early and JDK startup code late, and delay the C2 compiler. See
+    # docs/adr/0010-compilers-for-a-server-that-is-mostly-idle.md.
+    options="$options -XX:Tier0InvokeNotifyFreqLog=5 -XX:Tier3InvocationThreshold=32 -XX:Tier3MinInvocationThreshold=32"
+    options="$options -XX:Tier4InvocationThreshold=20000 -XX:Tier4MinInvocationThreshold=2500 -XX:Tier4CompileThreshold=60000"
+    options="$options -XX:FreqInlineSize=80 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6 -XX:CompileCommand=quiet"
+    for later in 'java.lang.*::*,32.0' 'jdk.*::*,32.0' 'sun.invoke.*::*,32.0' 'java.util.*::*,8.0'; do
+        options="$options -XX:CompileCommand=CompileThresholdScaling,$later"
+    done
+    if [ "$major" -lt 25 ]; then
+        options="$options -XX:+UnlockDiagnosticVMOptions -XX:TypeProfileLevel=0"
+        options="$options -XX:-C1ProfileCheckcasts -XX:-C1ProfileInlinedCalls"
+    fi
+    # Huge pages are freed faster. Request them only in madvise mode: "never" causes a JVM warning, and "always" needs no flag.
+    { read -r huge_pages < /sys/kernel/mm/transparent_hugepage/enabled; } 2> /dev/null || huge_pages=
+    case $huge_pages in
+        *"[madvise]"*) options="$options -XX:+UseTransparentHugePages" ;;
+    esac
+}
+
+on_oom=
+case $command in
+    server) set_server_options ;;
+    simulate) options=$serial ;;
+    bench | soak) options= ;;
+    *) options="$serial $c1_only" ;;
+esac
+
+# --- the DNS cache -----------------------------------------------------------------------------------------------------
+# The JDK caches addresses for 30 s and failed lookups for 10 s, so a restarted pod would be dialed at its old address. The JDK reads
+# these settings once, at the first lookup. A JMX or Java agent can cause that lookup before the main method runs.
+positive_ttl=1
+negative_ttl=1
+security=-Djava.security.properties=$libexec/dns.security
+for word in $user_options; do
+    case $word in
+        # The networkaddress names are security properties, which the JDK ignores on the command line. The user's intent is clear.
+        -Dsun.net.inetaddr.ttl=* | -Dnetworkaddress.cache.ttl=*) positive_ttl=${word#*=} ;;
+        -Dsun.net.inetaddr.negative.ttl=* | -Dnetworkaddress.cache.negative.ttl=*) negative_ttl=${word#*=} ;;
+        # The JDK reads only one such file.
+        -Djava.security.properties=*) security= ;;
+    esac
+done
+# Keep the value in java.security if an administrator has changed it.
+case $(grep -s '^[[:space:]]*networkaddress\.cache\.negative\.ttl' "${real_java%/*/*}/conf/security/java.security") in
+    '' | networkaddress.cache.negative.ttl=10) ;;
+    *) security= ;;
+esac
+# Security properties take precedence over these system properties.
+options="$options -Dsun.net.inetaddr.ttl=$positive_ttl -Dsun.net.inetaddr.negative.ttl=$negative_ttl"
