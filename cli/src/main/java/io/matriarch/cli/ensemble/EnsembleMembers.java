@@ -29,17 +29,10 @@ record EnsembleMembers(Map<Long, List<Address>> quorumAddresses, Map<Long, Addre
     /**
      * Reads a configuration file and the dynamic configuration file that it references.
      *
-     * @throws CannotVerifyException if the file is unreadable, has no server.N lines, or requires quorum TLS or SASL
+     * @throws CannotVerifyException if the file is unreadable or has no server.N lines
      */
     static EnsembleMembers read(Path zooCfg) throws CannotVerifyException {
-        Properties settings = settings(zooCfg);
-        for (String key : List.of("sslQuorum", "quorum.auth.learnerRequireSasl")) {
-            if (Boolean.parseBoolean(settings.getProperty(key, "false").strip())) {
-                throw new CannotVerifyException(zooCfg + " sets " + key
-                        + "=true: verify supports only plaintext quorum connections without authentication");
-            }
-        }
-        return of(settings, zooCfg.toString());
+        return of(settings(zooCfg), zooCfg.toString());
     }
 
     /**

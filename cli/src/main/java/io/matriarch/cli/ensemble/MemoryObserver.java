@@ -1,7 +1,6 @@
 package io.matriarch.cli.ensemble;
 
 import io.matriarch.cli.contact.Address;
-import io.matriarch.cli.contact.Network;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.MalformedException;
@@ -14,9 +13,7 @@ import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
 import io.matriarch.wire.txn.Txn;
 import java.io.Closeable;
-import java.io.EOFException;
 import java.io.IOException;
-import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,40 +53,30 @@ final class MemoryObserver implements Closeable {
      *
      * @throws CannotVerifyException if no server responds as a leader
      */
-    static MemoryObserver join(EnsembleMembers members, long ownId, Network network, Progress progress)
+    static MemoryObserver join(EnsembleMembers members, long ownId, QuorumConnector connector, Progress progress)
             throws CannotVerifyException, InterruptedException {
         List<String> refusals = new ArrayList<>();
         for (Map.Entry<Long, List<Address>> member : members.quorumAddresses().entrySet()) {
             for (Address address : member.getValue()) {
                 QuorumSocket socket = null;
                 try {
-                    socket = new QuorumSocket(network.connectPlaintext(address));
+                    socket = connector.connect(address);
                     long epoch = introduce(socket, ownId);
                     MemoryObserver observer = new MemoryObserver(
-                            socket, address, member.getKey(), epoch, progress, network.timeoutMillis());
+                            socket, address, member.getKey(), epoch, progress, connector.timeoutMillis());
                     observer.synchronize();
                     observer.startListening();
                     return observer;
                 } catch (IOException | MalformedException e) {
-                    refusals.add("server " + member.getKey() + " at " + address + ": " + reason(e, socket != null));
+                    String reason = socket == null ? e.getMessage() : connector.explain(e);
+                    refusals.add("server " + member.getKey() + " at " + address + ": " + reason);
                     closeQuietly(socket);
                 }
             }
         }
         throw new CannotVerifyException(
-                "no leader found. Either the ensemble has no quorum, or its quorum ports are unreachable from this"
-                        + " host:\n  " + String.join("\n  ", refusals));
-    }
-
-    private static String reason(Exception e, boolean wasConnected) {
-        if (wasConnected && (e instanceof EOFException || e.getMessage() == null)) {
-            return "closed the connection. It is no longer the leader, requires TLS or SASL on this port (which"
-                    + " verify does not support), or is busy sending snapshots to other servers";
-        }
-        if (wasConnected && e instanceof SocketTimeoutException) {
-            return "accepted the connection but did not respond; it may be waiting for a quorum or require TLS";
-        }
-        return String.valueOf(e.getMessage());
+                "no leader found. Either the ensemble has no quorum, or this host cannot reach or use its quorum"
+                        + " ports:\n  " + String.join("\n  ", refusals));
     }
 
     /** Exchanges OBSERVERINFO, LEADERINFO and ACKEPOCH. Returns the leader's epoch. */

@@ -69,7 +69,8 @@ final class VerifyCommand implements Callable<Integer> {
     @Option(
             names = "--config",
             paramLabel = "ZOO.CFG",
-            description = "A configuration file of the ensemble, with server.N lines or the name of a dynamic file.")
+            description = "A configuration file of the ensemble, with server.N lines or the name of a dynamic file."
+                    + " Required if the servers use TLS or SASL on their quorum ports.")
     private @Nullable Path configFile;
 
     @Option(
@@ -139,8 +140,9 @@ final class VerifyCommand implements Callable<Integer> {
         if (members.quorumAddresses().containsKey(id)) {
             throw new CannotVerifyException("server " + id + " is a member of the ensemble: choose an unused --id");
         }
+        QuorumConnector connector = QuorumConnector.of(configFile, network);
         for (int joins = 1; ; joins++) {
-            try (MemoryObserver observer = MemoryObserver.join(members, id, network, progress)) {
+            try (MemoryObserver observer = MemoryObserver.join(members, id, connector, progress)) {
                 report.joined(observer, id);
                 Verification verification = new Verification(observer, clientAddresses, network, report, progress);
                 verification.followLeader(followSeconds);

@@ -137,7 +137,7 @@ class VerifyCommandTest {
         assertThat(out.toString()).contains("has no server.N");
         Files.writeString(config, "sslQuorum=true\nserver.1=a:1:2\n");
         assertThat(verify("--config", config)).isEqualTo(2);
-        assertThat(out.toString()).contains("only plaintext");
+        assertThat(out.toString()).contains("ssl.quorum.keyStore.location");
         assertThat(verify("--config", directory.resolve("missing"))).isEqualTo(2);
         assertThat(verify("--servers", "nowhere")).isEqualTo(2);
         assertThat(verify()).isEqualTo(2);

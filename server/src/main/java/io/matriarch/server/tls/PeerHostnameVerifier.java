@@ -24,6 +24,12 @@ final class PeerHostnameVerifier {
     /** Verifies the certificate on an outgoing connection to {@code address}. Returns null to accept it, or a one-line reason. */
     @Nullable
     String verifyOutgoing(X509Certificate certificate, HostPort address, InetSocketAddress remote) {
+        return verifyOutgoing(config, certificate, address, remote);
+    }
+
+    /** The same check for a caller that is not a member. */
+    static @Nullable String verifyOutgoing(
+            QuorumTls config, X509Certificate certificate, HostPort address, InetSocketAddress remote) {
         CertificateNames names = CertificateNames.of(certificate);
         String literal = remote.getAddress().getHostAddress();
         if (!config.verifiesServers() || names.include(literal) || names.include(address.host())) {

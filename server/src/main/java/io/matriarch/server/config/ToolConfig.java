@@ -1,0 +1,70 @@
+package io.matriarch.server.config;
+
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * Reads single groups of settings from a server's zoo.cfg for the command-line tools, with the server's own readers and this process's
+ * system properties. Errors in other settings are ignored, and no myid file is needed, so a tool can run on another machine. Each method
+ * throws {@link ConfigException} if the file is unreadable or the requested settings are invalid.
+ */
+public final class ToolConfig {
+    private ToolConfig() {}
+
+    /**
+     * A server's data directories.
+     *
+     * @param dataDir the directory whose version-2 holds the snapshots
+     * @param dataLogDir the directory whose version-2 holds the transaction logs; equal to {@code dataDir} unless it is configured
+     */
+    public record Directories(Path dataDir, Path dataLogDir) {}
+
+    /** Returns the data directories. As for a server, a relative path is relative to the working directory. */
+    public static Directories directories(Path zooCfg) {
+        Settings settings = load(zooCfg);
+        PathSettingReader paths = new PathSettingReader(settings);
+        Path dataDir = paths.read("dataDir");
+        Path dataLogDir = paths.read("dataLogDir");
+        if (dataDir == null) {
+            if (settings.problems().isEmpty()) {
+                settings.add("dataDir", "is missing; specify the zoo.cfg of a server");
+            }
+            throw refusal(settings);
+        }
+        return valid(settings, new Directories(dataDir, dataLogDir == null ? dataDir : dataLogDir));
+    }
+
+    /** Returns the TLS settings for outgoing connections to servers; empty if those use plaintext. */
+    public static Optional<QuorumTls> outgoingTls(Path zooCfg) {
+        Settings settings = load(zooCfg);
+        boolean isUsed = settings.strictBoolean("sslQuorum", false);
+        return valid(settings, Optional.ofNullable(isUsed ? TlsReader.readForServers(settings) : null));
+    }
+
+    /** Returns the SASL settings for outgoing connections to servers; empty if those do not authenticate. */
+    public static Optional<QuorumSasl> outgoingSasl(Path zooCfg) {
+        Settings settings = load(zooCfg);
+        boolean isUsed = settings.strictBoolean("quorum.auth.learnerRequireSasl", false);
+        return valid(settings, Optional.ofNullable(isUsed ? new QuorumSaslReader(settings).read() : null));
+    }
+
+    private static Settings load(Path zooCfg) {
+        Settings settings = new Settings(zooCfg, System::getProperty);
+        if (!new FilesReader(settings).read(new ConfigValues())) {
+            throw refusal(settings);
+        }
+        settings.problems().clear();
+        return settings;
+    }
+
+    private static <T> T valid(Settings settings, T result) {
+        if (!settings.problems().isEmpty()) {
+            throw refusal(settings);
+        }
+        return result;
+    }
+
+    private static ConfigException refusal(Settings settings) {
+        return new ConfigException(settings.file().toString(), settings.orderedProblems(), false);
+    }
+}
