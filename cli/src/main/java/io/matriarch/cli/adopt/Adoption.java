@@ -6,6 +6,7 @@ import io.matriarch.server.config.ConfigCheck;
 import io.matriarch.server.config.ConfigLine;
 import io.matriarch.server.config.ConfigLine.Effect;
 import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.tls.HostnameForecast;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,12 +90,20 @@ record Adoption(
             obstacles.add(release.obstacle());
         }
         obstacles.addAll(check.obstacles());
+        obstacles.addAll(mismatches(true));
         return obstacles;
+    }
+
+    private List<String> mismatches(boolean isCertain) {
+        return check.mismatches().stream()
+                .filter(each -> each.isCertain() == isCertain)
+                .map(HostnameForecast.Mismatch::description)
+                .toList();
     }
 
     /** Returns one sentence for each difference in behavior. {@link #check} reports the settings that have no effect. */
     List<String> differences() {
-        List<String> differences = new ArrayList<>();
+        List<String> differences = new ArrayList<>(mismatches(false));
         for (String job : around.cronJobs()) {
             differences.add(job + " is a cron job that purges ZooKeeper's files; remove it and set"
                     + " autopurge.purgeInterval=24 in zoo.cfg, which both ZooKeeper and Matriarch support");
@@ -120,7 +131,25 @@ record Adoption(
             differences.add("the container's " + config.dataLogDir() + " was not found, so the database was loaded"
                     + " without its transaction log; pass a directory that contains the volumes as data and datalog");
         }
+        String whitelist = config == null ? null : whitelistAdvice(config.fourLetterWords());
+        if (whitelist != null) {
+            differences.add(whitelist);
+        }
         return differences;
+    }
+
+    /** Returns the whitelist line that also enables Matriarch's own four-letter words; null if they are enabled. */
+    private static @Nullable String whitelistAdvice(Set<String> enabled) {
+        List<String> missing = Stream.of("jrnl", "peer")
+                .filter(word -> !enabled.contains(word))
+                .toList();
+        if (missing.isEmpty() || enabled.contains("*")) {
+            return null;
+        }
+        return "the whitelist of four-letter words lacks " + String.join(" and ", missing)
+                + ", so the ensemble commands, explain and the console get less information from this server; set 4lw.commands.whitelist="
+                + Stream.concat(enabled.stream().sorted(), missing.stream()).collect(Collectors.joining(","))
+                + ", which ZooKeeper accepts too";
     }
 
     /** Returns the JVM options that Matriarch needs in JVMFLAGS to behave the same. Secrets are masked. */

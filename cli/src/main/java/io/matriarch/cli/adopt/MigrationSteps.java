@@ -9,10 +9,15 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Generates the migration and rollback steps for one server, with commands for its specific installation. */
 final class MigrationSteps {
+    private static final Pattern SECURITY_OPTION =
+            Pattern.compile("^-D(zookeeper\\.(ssl\\.quorum|quorum\\.auth)|java\\.security|sun\\.security)\\.");
+
     private final Adoption adoption;
     private final ServerConfig config;
     private final String zooCfg;
@@ -53,9 +58,7 @@ final class MigrationSteps {
                                         + " the next server.",
                                 status()));
         if (!isAlone) {
-            steps.add(new Step(
-                    "After the last server, verify that all servers have the same data.",
-                    withServers("matriarch ensemble verify --full")));
+            steps.add(verify());
         }
         return steps;
     }
@@ -72,6 +75,22 @@ final class MigrationSteps {
                     status()));
         }
         return steps;
+    }
+
+    /** With TLS or SASL between servers, the command needs this server's configuration and security options. */
+    private Step verify() {
+        String what = "After the last server, verify that all servers have the same data";
+        String command = "matriarch ensemble verify --full";
+        if (config.quorumTls().isEmpty() && config.quorumSasl().isEmpty()) {
+            return new Step(what + ".", withServers(command));
+        }
+        String flags =
+                adoption.flags().stream().filter(SECURITY_OPTION.asPredicate()).collect(Collectors.joining(" "));
+        return new Step(
+                what + ". Run this where the server's keys and passwords are readable"
+                        + (flags.contains("=***") ? ", replacing *** with the real values." : "."),
+                (flags.isEmpty() ? "" : "JVMFLAGS=" + quoted(flags) + " ") + command + " --config " + zooCfg
+                        + (namesAllClientPorts() ? "" : " --servers HOST:PORT,..."));
     }
 
     private String status() {

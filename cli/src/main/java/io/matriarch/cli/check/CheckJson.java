@@ -45,7 +45,7 @@ public final class CheckJson {
         root.put("exitCode", check.exitCode());
         strings(root.putArray("problems"), check.obstacles());
         DryStart start = check.start();
-        strings(root.putArray("warnings"), check.config().warnings());
+        strings(root.putArray("warnings"), check.warnings());
         strings(root.putArray("notices"), start == null ? List.of() : start.notices());
         ArrayNode settings = root.putArray("settings");
         Stream.of(

@@ -69,10 +69,10 @@ public final class CheckText {
         }
         List<ConfigLine> doubtful = check.settings(Effect.DOUBTFUL);
         List<String> notices = start == null ? List.of() : start.notices();
-        if (!doubtful.isEmpty() || !check.config().warnings().isEmpty() || !notices.isEmpty()) {
+        if (!doubtful.isEmpty() || !check.warnings().isEmpty() || !notices.isEmpty()) {
             title("Warnings:");
             doubtful.forEach(this::finding);
-            check.config().warnings().forEach(this::sentence);
+            check.warnings().forEach(this::sentence);
             notices.forEach(notice -> sentence("at startup the server will log: " + notice));
         }
         List<ConfigLine> ignored = check.settings(Effect.IGNORED);

@@ -8,6 +8,7 @@ import io.matriarch.server.config.ConfigLine.Effect;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.MetricsSettings;
 import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.tls.HostnameForecast;
 import io.matriarch.wire.election.HostPort;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,8 +20,9 @@ import org.jspecify.annotations.Nullable;
  * The result of checking whether a server would start, without starting it.
  * @param config the result of reading the configuration
  * @param start the result of loading the certificates and the database; null if the configuration is invalid
+ * @param mismatches the certificates that would fail host name verification between servers; they do not prevent startup
  */
-public record ServerCheck(ConfigCheck config, @Nullable DryStart start) {
+public record ServerCheck(ConfigCheck config, @Nullable DryStart start, List<HostnameForecast.Mismatch> mismatches) {
     /**
      * A port that the server listens on.
      * @param address the host and port; the host is 0.0.0.0 for all addresses
@@ -35,7 +37,10 @@ public record ServerCheck(ConfigCheck config, @Nullable DryStart start) {
 
     /** Checks a configuration that has already been read. */
     public static ServerCheck of(ConfigCheck config) {
-        return new ServerCheck(config, config.config().map(DryStart::of).orElse(null));
+        return new ServerCheck(
+                config,
+                config.config().map(DryStart::of).orElse(null),
+                config.config().map(HostnameForecast::of).orElse(List.of()));
     }
 
     /** Returns the exit code with which startup would fail, or 0 if it would succeed. */
@@ -51,6 +56,13 @@ public record ServerCheck(ConfigCheck config, @Nullable DryStart start) {
             obstacles.add(start.refusal());
         }
         return obstacles;
+    }
+
+    /** Returns the warnings that belong to no line of the configuration. */
+    public List<String> warnings() {
+        return Stream.concat(
+                        mismatches.stream().map(HostnameForecast.Mismatch::description), config.warnings().stream())
+                .toList();
     }
 
     private static String placeOf(ConfigLine line) {
