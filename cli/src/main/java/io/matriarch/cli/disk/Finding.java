@@ -26,6 +26,11 @@ record Finding(
         return new Finding(true, file.path(), offset, zxid, what, remedy);
     }
 
+    /** Returns a note about a whole directory. */
+    static Finding note(String directory, String what, String remedy) {
+        return new Finding(false, directory, -1, null, what, remedy);
+    }
+
     static Finding note(StoredFile file, long offset, @Nullable Zxid zxid, String what) {
         return new Finding(false, file.path(), offset, zxid, what, "");
     }

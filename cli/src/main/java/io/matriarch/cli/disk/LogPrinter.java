@@ -23,6 +23,7 @@ final class LogPrinter implements LogScan.Visitor {
                     + " elsewhere first";
 
     private final FileSystem files;
+    private final Zxid highWater;
     private final ZxidRange range;
     private final OutputOptions appearance;
     private final Report report;
@@ -30,25 +31,32 @@ final class LogPrinter implements LogScan.Visitor {
 
     private StoredFile file = StoredFile.at("none");
     private boolean isAsked;
-    private boolean isLastFile;
+    private @Nullable StoredFile nextFile;
     private @Nullable Zxid first;
     private @Nullable Zxid last;
     private long count;
 
-    /** Creates a reader that replays from {@code snapshots}, which are in ascending order. */
-    LogPrinter(FileSystem files, List<StoredFile> snapshots, ZxidRange range, OutputOptions appearance, Report report) {
+    /** Creates a reader that replays from {@code snapshots}, which are in ascending order. The logs must reach {@code highWater}. */
+    LogPrinter(
+            FileSystem files,
+            List<StoredFile> snapshots,
+            Zxid highWater,
+            ZxidRange range,
+            OutputOptions appearance,
+            Report report) {
         this.files = files;
+        this.highWater = highWater;
         this.range = range;
         this.appearance = appearance;
         this.report = report;
         this.replay = new Replay(files, snapshots, this::find);
     }
 
-    /** Reads the next file. Unless {@code isReported} is set, the file is replayed without output. */
-    void read(StoredFile next, boolean isReported, boolean isLast) throws IOException {
-        file = next;
+    /** Reads {@code log}, which precedes {@code following}. Unless {@code isReported} is set, the file is replayed without output. */
+    void read(StoredFile log, boolean isReported, @Nullable StoredFile following) throws IOException {
+        file = log;
         isAsked = isReported;
-        isLastFile = isLast;
+        nextFile = following;
         first = null;
         last = null;
         count = 0;
@@ -57,6 +65,9 @@ final class LogPrinter implements LogScan.Visitor {
             report.print(new PrintedLine("file").bare("file", file.path()));
         }
         LogScan.read(files, file, this);
+        if (following == null && endsBeforeHighWater()) {
+            find(lostRecords(file.path()));
+        }
         if (isAsked) {
             summarize(replay.verifiedCount() - verifiedBefore);
         }
@@ -91,22 +102,60 @@ final class LogPrinter implements LogScan.Visitor {
         Zxid next = damage.next();
         if (next != null) {
             String what = damage.what() + "; the record of zxid " + next + " follows at offset " + damage.nextOffset();
-            StoredFile holder = replay.snapshotCovering(next);
-            String remedy = holder == null
-                    ? Finding.GET_A_SNAPSHOT
-                    : "the server does not need this record to start as long as " + holder.path()
-                            + " or a newer snapshot is intact; check the disk";
-            find(Finding.wrong(file, damage.offset(), last, what, remedy));
+            findLoss(damage.offset(), what, next);
             return;
         }
         String what = damage.what() + (last == null ? "; the file contains no records" : "; no record follows");
-        String remedy = !damage.isTorn()
+        StoredFile following = nextFile;
+        if (!damage.isTorn()) {
+            find(Finding.wrong(file, damage.offset(), last, what, Finding.GET_A_SNAPSHOT));
+        } else if (following != null && !replay.continuesWith(following.zxidOrZero())) {
+            findLoss(
+                    damage.offset(),
+                    what + ", and the next log starts at " + following.zxidOrZero(),
+                    following.zxidOrZero());
+        } else if (following != null) {
+            find(Finding.note(
+                    file, damage.offset(), last, what + "; harmless, because the next log continues without a gap"));
+        } else if (!endsBeforeHighWater()) {
+            // A torn write was never acknowledged, and a server discards it (DISK-R1).
+            find(new Finding(
+                    false, file.path(), damage.offset(), last, what, damage.hasRecords() ? CRASH_TAIL : EMPTY_FILE));
+        }
+    }
+
+    /** Reports that records before {@code next} are unreadable. */
+    private void findLoss(long offset, String what, Zxid next) {
+        StoredFile holder = replay.snapshotCovering(next);
+        String remedy = holder == null
                 ? Finding.GET_A_SNAPSHOT
-                : isLastFile
-                        ? damage.hasRecords() ? CRASH_TAIL : EMPTY_FILE
-                        : "harmless if the next file continues with the next zxid; otherwise a gap is reported"
-                                + " for that file";
-        find(Finding.wrong(file, damage.offset(), last, what, remedy));
+                : "the server does not need this record to start as long as " + holder.path()
+                        + " or a newer snapshot is intact; check the disk";
+        find(Finding.wrong(file, offset, last, what, remedy));
+    }
+
+    /** Reports a directory without logs, which is normal for a server that has received only a snapshot. */
+    void reportNoLogs(String directory) {
+        report.print(
+                endsBeforeHighWater()
+                        ? lostRecords(directory)
+                        : Finding.note(directory, "contains no transaction logs", ""));
+    }
+
+    private boolean endsBeforeHighWater() {
+        return !highWater.equals(Zxid.NONE)
+                && (replay.last().equals(Zxid.NONE) || highWater.isAfter(replay.last()))
+                && replay.snapshotCovering(highWater.next()) == null;
+    }
+
+    private Finding lostRecords(String path) {
+        return new Finding(
+                true,
+                path,
+                -1,
+                last,
+                "the log ends before zxid " + highWater + ", which the server had fsynced",
+                Finding.GET_A_SNAPSHOT);
     }
 
     private void find(Finding finding) {

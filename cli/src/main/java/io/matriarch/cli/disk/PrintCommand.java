@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -31,6 +32,14 @@ abstract class PrintCommand implements Callable<Integer> {
 
     /** Prints the contents of {@code place} and any problems to {@code report}. */
     abstract void read(Path place, Report report) throws IOException;
+
+    /** Returns the directory that {@code option} gives, or {@code otherwise} if the option is absent. */
+    final String directoryOf(String option, @Nullable Path given, String otherwise) {
+        if (given != null && !Files.isDirectory(given)) {
+            throw new ParameterException(spec.commandLine(), option + " " + given + " is not a directory");
+        }
+        return given == null ? otherwise : given.toString();
+    }
 
     @Override
     public final Integer call() {

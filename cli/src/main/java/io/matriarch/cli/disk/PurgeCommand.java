@@ -2,6 +2,7 @@ package io.matriarch.cli.disk;
 
 import io.matriarch.server.DirectoryLocks;
 import io.matriarch.server.ServerStartException;
+import io.matriarch.server.config.ToolConfig;
 import io.matriarch.storage.Purge;
 import io.matriarch.storage.RealFileSystem;
 import io.matriarch.storage.StorageOptions;
@@ -41,10 +42,16 @@ public final class PurgeCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "DIR", description = "The server's dataDir, which contains version-2.")
+    @Parameters(
+            paramLabel = "DIR|ZOO.CFG",
+            description =
+                    "The server's dataDir, which contains version-2, or its configuration file (*.cfg, *.conf, *.properties).")
     private Path dataDir = Path.of("");
 
-    @Option(names = "--log-dir", paramLabel = "DIR", description = "The server's dataLogDir (default: dataDir).")
+    @Option(
+            names = "--log-dir",
+            paramLabel = "DIR",
+            description = "The server's dataLogDir (default: from zoo.cfg, or dataDir).")
     private @Nullable Path logDir;
 
     @Option(
@@ -59,6 +66,11 @@ public final class PurgeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        ToolConfig.Directories configured = ConfigArgument.directories(spec, dataDir);
+        if (configured != null) {
+            dataDir = configured.dataDir();
+            logDir = logDir == null ? configured.dataLogDir() : logDir;
+        }
         Path logs = logDir == null ? dataDir : logDir;
         if (retained < Purge.MIN_RETAINED) {
             throw new ParameterException(

@@ -1,5 +1,6 @@
 package io.matriarch.cli.disk;
 
+import io.matriarch.server.config.ToolConfig;
 import io.matriarch.storage.StoredFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,21 +24,22 @@ import picocli.CommandLine.Parameters;
         },
         footerHeading = "%nExamples:%n",
         footer = {
-            "  matriarch snapshot --summary /var/lib/matriarch    check all snapshots",
+            "  matriarch snapshot --summary conf/zoo.cfg          check all snapshots",
             "  matriarch snapshot --data version-2/snapshot.100000001",
             "  matriarch snapshot --json version-2/snapshot.5.gz  one object per line",
         })
 public final class SnapshotCommand extends PrintCommand {
     @Parameters(
             arity = "1..*",
-            paramLabel = "FILE|DIR",
-            description = "A snapshot file, a dataDir, or its version-2 directory.")
+            paramLabel = "FILE|DIR|ZOO.CFG",
+            description =
+                    "A snapshot file, a dataDir, its version-2 directory, or a server's configuration file (*.cfg, *.conf, *.properties).")
     private List<Path> places = List.of();
 
     @Option(
             names = "--logs",
             paramLabel = "DIR",
-            description = "Directory with the transaction logs (default: the snapshot directory).")
+            description = "Directory with the transaction logs (default: from zoo.cfg, or the snapshot directory).")
     private @Nullable Path logPlace;
 
     @Override
@@ -46,15 +48,29 @@ public final class SnapshotCommand extends PrintCommand {
     }
 
     @Override
-    void read(Path place, Report report) throws IOException {
-        boolean isDirectory = Files.isDirectory(place);
-        StoredFile only = isDirectory ? null : StoredFile.at(place.toString());
+    void read(Path argument, Report report) throws IOException {
+        ToolConfig.Directories configured = ConfigArgument.directories(spec, argument);
+        Path place = configured == null ? argument : configured.dataDir();
+        StoredFile only = Files.isDirectory(place) ? null : StoredFile.at(place.toString());
         String directory = only == null ? place.toString() : only.directory();
         List<StoredFile> snapshots = only == null ? StoredFile.snapshotsIn(files, directory) : List.of(only);
         if (snapshots.isEmpty()) {
-            throw new ParameterException(spec.commandLine(), place + " contains no snapshots");
+            throw new ParameterException(
+                    spec.commandLine(),
+                    place + " contains no snapshots"
+                            + (configured == null ? "; specify the server's zoo.cfg or its dataDir" : ""));
         }
-        List<StoredFile> logs = StoredFile.logsIn(files, logPlace == null ? directory : logPlace.toString());
+        String logDirectory = directoryOf(
+                "--logs",
+                logPlace,
+                configured == null ? directory : configured.dataLogDir().toString());
+        List<StoredFile> logs = StoredFile.logsIn(files, logDirectory);
+        if (logs.isEmpty() && only == null) {
+            report.print(Finding.note(
+                    logDirectory,
+                    "contains no transaction logs, so no snapshot is checked against a log",
+                    configured == null ? "if the server has a dataLogDir, specify its zoo.cfg instead" : ""));
+        }
         for (StoredFile snapshot : snapshots) {
             new SnapshotPrinter(files, snapshot, logs, range, appearance, report).read();
         }

@@ -136,11 +136,21 @@ class LogCommandTest {
         int last = lastRecordEnd(bytes);
         Files.write(files.file("log.82"), Arrays.copyOf(bytes, last - 5));
         Outcome outcome = log("--summary", dir);
-        assertThat(outcome.exit()).isEqualTo(1);
-        assertThat(outcome.wrong())
+        assertThat(outcome.exit()).isZero();
+        assertThat(outcome.out())
+                .filteredOn(line -> line.startsWith("note:"))
                 .singleElement()
                 .asString()
                 .contains("log.82", "zxid 0x84", "ends inside a record", "truncates the file");
+    }
+
+    @Test
+    void truncatedOlderLog_isWrongIfTheNextLogDoesNotContinueIt() throws IOException {
+        ApacheDirectory files = plain();
+        Files.write(files.file("log.1"), Arrays.copyOf(files.bytes("log.1"), SET_DATA_AT + PAYLOAD));
+        Outcome outcome = log("--summary", files.file("log.1"));
+        assertThat(outcome.exit()).isEqualTo(1);
+        assertThat(outcome.wrong()).singleElement().asString().contains("log.1", "0x1e");
     }
 
     @Test
@@ -148,8 +158,12 @@ class LogCommandTest {
         ApacheDirectory files = plain();
         Files.write(files.file("log.86"), new byte[0]);
         Outcome outcome = log("--summary", dir);
-        assertThat(outcome.exit()).isEqualTo(1);
-        assertThat(outcome.wrong()).singleElement().asString().contains("log.86", "removes the file");
+        assertThat(outcome.exit()).isZero();
+        assertThat(outcome.out())
+                .filteredOn(line -> line.startsWith("note:"))
+                .singleElement()
+                .asString()
+                .contains("log.86", "removes the file");
     }
 
     @Test

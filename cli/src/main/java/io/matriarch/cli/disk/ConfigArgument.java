@@ -1,0 +1,48 @@
+package io.matriarch.cli.disk;
+
+import io.matriarch.server.config.ConfigException;
+import io.matriarch.server.config.ToolConfig;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+
+/** Resolves a zoo.cfg that is given in place of a data directory. */
+final class ConfigArgument {
+    /** Kafka calls the file zookeeper.properties, and some distributions zookeeper.conf. */
+    private static final Pattern NAME = Pattern.compile(".*\\.(cfg|conf|properties)");
+
+    private ConfigArgument() {}
+
+    /**
+     * Returns the directories that {@code argument} configures; null if it is not a configuration file.
+     *
+     * @throws ParameterException if the file is invalid, or if a directory has no version-2
+     */
+    static ToolConfig.@Nullable Directories directories(CommandSpec spec, Path argument) {
+        if (!Files.isRegularFile(argument) || !NAME.matcher(argument.toString()).matches()) {
+            return null;
+        }
+        ToolConfig.Directories directories;
+        try {
+            directories = ToolConfig.directories(argument);
+        } catch (ConfigException e) {
+            throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
+        }
+        for (Path directory : List.of(directories.dataDir(), directories.dataLogDir())) {
+            Path versioned = directory.resolve("version-2");
+            if (!Files.isDirectory(versioned)) {
+                throw new ParameterException(
+                        spec.commandLine(),
+                        argument + " refers to " + versioned.toAbsolutePath().normalize() + ", which is not a directory"
+                                + (directory.isAbsolute()
+                                        ? "; check that it is mounted and readable"
+                                        : "; run the command in the server's working directory"));
+            }
+        }
+        return directories;
+    }
+}

@@ -1,0 +1,17 @@
+package io.matriarch.storage;
+
+import io.matriarch.wire.Zxid;
+import java.io.IOException;
+
+/** Reads the last zxid that a server is known to have fsynced, for read-only tools (DISK-13). */
+public final class HighWaterMark {
+    private HighWaterMark() {}
+
+    /** Returns the mark in {@code dataDir}; {@link Zxid#NONE} if there is none, or if ZooKeeper has used the directory since. */
+    public static Zxid in(FileSystem files, String dataDir) throws IOException {
+        DataDirLayout layout = new DataDirLayout(files, StorageOptions.in(dataDir));
+        DurableMarks marks = new DurableMarks(files, layout, false);
+        marks.load(new EpochFile(files, layout, EpochFile.CURRENT).read(new Notices()));
+        return marks.highWater();
+    }
+}
