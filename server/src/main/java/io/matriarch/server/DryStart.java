@@ -50,7 +50,7 @@ public record DryStart(
         DatabaseLoader loader = new DatabaseLoader(config.replication().isDigesting());
         try {
             List<String> notices = new ArrayList<>(MisplacedData.check(config));
-            TlsKeys.read(config);
+            notices.addAll(new TlsMonitor(config.self(), TlsKeys.read(config)).startupWarnings());
             StorageLane lane = StorageLane.open(files, StorageSetup.options(config), loader);
             MatriarchServer.refuseLoneServerWithoutDatabase(config, lane);
             readMembers(config, files);

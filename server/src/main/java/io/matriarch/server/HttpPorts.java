@@ -14,7 +14,6 @@ import io.matriarch.server.metrics.Family;
 import io.matriarch.server.metrics.Metrics;
 import io.matriarch.server.tls.OperatorTls;
 import io.matriarch.server.tls.TlsContext;
-import io.matriarch.server.tls.TlsException;
 import io.matriarch.wire.election.HostPort;
 import java.util.List;
 import java.util.Map;
@@ -40,34 +39,35 @@ final class HttpPorts {
     private final MetricsPort metrics = new MetricsPort();
     private final AtomicLong inClearText = new AtomicLong();
 
-    private HttpPorts(ServerConfig config, @Nullable HttpServer http) {
+    private HttpPorts(ServerConfig config, @Nullable HttpServer http, @Nullable TlsContext keys) {
         this.config = config;
         this.http = http;
         this.admin = new AdminPort(config.admin());
         this.adminPort = http == null || !config.admin().isEnabled()
                 ? CompletableFuture.completedFuture(-1)
-                : openAdminPort(http);
+                : openAdminPort(http, keys);
         if (http != null && config.metrics().isPrometheus()) {
             openMetricsPort(http, config.metrics());
         }
     }
 
-    /** Opens the ports that {@code config} enables. */
-    static HttpPorts open(ServerConfig config) {
+    /**
+     * Opens the ports that {@code config} enables.
+     *
+     * @param keys the keys of the admin port; null if it uses plaintext or its stores are invalid
+     */
+    static HttpPorts open(ServerConfig config, @Nullable TlsContext keys) {
         boolean isNeeded = config.admin().isEnabled() || config.metrics().isPrometheus();
-        return new HttpPorts(config, isNeeded ? new HttpServer("matriarch-" + config.self() + "-http") : null);
+        return new HttpPorts(config, isNeeded ? new HttpServer("matriarch-" + config.self() + "-http") : null, keys);
     }
 
-    private CompletableFuture<Integer> openAdminPort(HttpServer opening) {
+    private CompletableFuture<Integer> openAdminPort(HttpServer opening, @Nullable TlsContext keys) {
         AdminSettings settings = config.admin();
-        Gate gate;
-        try {
-            QuorumTls tls = settings.tls();
-            gate = tls == null ? Gate.OPEN : new OperatorTls(new TlsContext(tls), inClearText::incrementAndGet);
-        } catch (TlsException e) {
-            LOG.warn("server {} cannot open the admin port: {}", config.self(), e.getMessage());
+        if (settings.tls() != null && keys == null) {
+            // The port must not fall back to plaintext. TlsMonitor reports the cause.
             return CompletableFuture.completedFuture(-1);
         }
+        Gate gate = keys == null ? Gate.OPEN : new OperatorTls(keys, inClearText::incrementAndGet);
         HttpPort port = new HttpPort("admin port", settings.host(), settings.port(), settings.idleMillis(), gate);
         return opening.listen(port, admin).handle((bound, failure) -> {
             if (failure != null) {

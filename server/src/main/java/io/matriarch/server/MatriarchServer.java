@@ -107,11 +107,13 @@ public final class MatriarchServer implements AutoCloseable {
         config.warnings().forEach(LOG::warn);
         MisplacedData.check(config).forEach(warning -> LOG.warn("server {}: {}", config.self(), warning));
         TlsKeys keys = TlsKeys.read(config);
+        TlsMonitor certificates = new TlsMonitor(config.self(), keys);
+        certificates.logStartupWarnings();
         TraceLog traces = new TraceLog(config.self());
         List.of(listeners).forEach(traces::addListener);
         DirectoryLocks locks = DirectoryLocks.take(config.dataDir(), config.dataLogDir());
         AuditLog audit = new AuditLog(config.isAudited(), traces);
-        HttpPorts ports = HttpPorts.open(config);
+        HttpPorts ports = HttpPorts.open(config, keys.admin());
         try {
             DatabaseLoader loader = new DatabaseLoader(config.replication().isDigesting());
             SlowFsyncReporter files =
@@ -126,6 +128,7 @@ public final class MatriarchServer implements AutoCloseable {
             ServerHost host = new ServerHost(config, lane, locks, traces, keys, route);
             files.reportTo(host::diskProgressed);
             times.publish(host.admin().measured().metrics());
+            certificates.begin(host);
             MatriarchServer server = new MatriarchServer(config, host, traces, ports);
             server.begin(loader.recovered(), members);
             server.printBanner(

@@ -39,7 +39,7 @@ public final class Certificates {
         try {
             Files.createDirectories(this.directory);
             Files.deleteIfExists(store("authority"));
-            keytool("-genkeypair -alias ca -dname CN=authority -ext bc:c -validity 30");
+            keytool("-genkeypair -alias ca -dname CN=authority -ext bc:c -validity 365");
             KeyStore trusted = empty();
             trusted.setCertificateEntry("ca", authority().getCertificate("ca"));
             save(trusted, "trust");
@@ -56,10 +56,10 @@ public final class Certificates {
     /**
      * Issues a key and a certificate for {@code CN=name}, replacing any earlier one with that name.
      * @param extension a certificate extension in keytool syntax, such as {@link #LOOPBACK}; null for none
-     * @param dates keytool arguments such as {@code -startdate -9d -validity 3}; the default validity is 30 days
+     * @param dates keytool arguments such as {@code -startdate -9d -validity 3}; the default validity is 365 days
      */
     public Path issue(String name, @Nullable String extension, String... dates) {
-        String validity = dates.length == 0 ? " -validity 30" : " " + String.join(" ", dates);
+        String validity = dates.length == 0 ? " -validity 365" : " " + String.join(" ", dates);
         String alternatives = extension == null ? "" : " -ext " + extension;
         String alias = name + issued++;
         keytool("-genkeypair -alias " + alias + " -signer ca -dname CN=" + name + alternatives + validity);

@@ -84,7 +84,10 @@ public record QuorumTls(
         OCSP
     }
 
-    /** Returns settings for the admin port: the same stores, without host name verification, because its clients are not servers. */
+    /**
+     * Returns settings for the admin port: the same stores, without host name verification, because its clients are not servers. As on the
+     * client port, changed stores are always reloaded.
+     */
     QuorumTls forOperators(boolean mustShowCertificate) {
         return new QuorumTls(
                 use,
@@ -100,7 +103,7 @@ public record QuorumTls(
                 false,
                 Revocation.UNCHECKED,
                 detectionTimeoutMillis,
-                false);
+                true);
     }
 
     /** Creates settings for TLS between servers. */

@@ -1,9 +1,7 @@
 package io.matriarch.server.config;
 
 import io.matriarch.server.config.QuorumTls.Use;
-import io.matriarch.storage.TextFileDecoder;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -94,17 +92,19 @@ final class TlsReader {
         return text.isEmpty() ? List.of() : Arrays.asList(text.split("\\s*,\\s*"));
     }
 
-    /** Compat: if only {@code protocol} is set, it is the only enabled version. Client ports default to TLSv1.3 only. */
+    /**
+     * Compat: if only {@code protocol} is set, it is the only enabled version, except for Java's generic name "TLS". The default includes
+     * TLSv1.2, the only version that ZooKeeper's Java clients up to 3.9.1 enable.
+     */
     private List<String> protocols() {
         List<String> enabled = words("enabledProtocols");
         if (!enabled.isEmpty()) {
             return enabled;
         }
         String protocol = text("protocol", "");
-        if (!protocol.isEmpty()) {
-            return List.of(protocol);
-        }
-        return use == Use.SERVERS ? List.of("TLSv1.3", "TLSv1.2") : List.of("TLSv1.3");
+        return protocol.isEmpty() || protocol.equalsIgnoreCase("TLS")
+                ? List.of("TLSv1.3", "TLSv1.2")
+                : List.of(protocol);
     }
 
     private QuorumTls.ClientAuth clientAuth() {
@@ -142,7 +142,11 @@ final class TlsReader {
         }
         KeyStoreFile.Type type = type(which, location);
         String password = password(which);
-        return type == null || password == null ? null : new KeyStoreFile(path, password, type);
+        if (type == null || password == null) {
+            return null;
+        }
+        String passwordPath = text(which + ".passwordPath", "");
+        return new KeyStoreFile(path, password, type, passwordPath.isEmpty() ? null : Path.of(passwordPath));
     }
 
     private KeyStoreFile.@Nullable Type type(String which, String location) {
@@ -175,8 +179,7 @@ final class TlsReader {
             return settings.textOr(use.key(which + ".password"), "");
         }
         try {
-            String text = TextFileDecoder.decode(Files.readAllBytes(Path.of(path)), StandardCharsets.UTF_8);
-            return text.endsWith("\n") ? text.substring(0, text.length() - 1).replaceAll("\r$", "") : text;
+            return KeyStoreFile.readPassword(Path.of(path));
         } catch (IOException | InvalidPathException e) {
             // Omit the exception's message, which quotes the path. The value could be a password entered by mistake.
             settings.add(

@@ -9,7 +9,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import io.netty.util.concurrent.ScheduledFuture;
 import java.net.InetSocketAddress;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
@@ -32,7 +31,6 @@ final class Handshakes {
     /** The capacity of the task queue. Additional steps fail, which closes their connections. */
     private static final int WAITING = 256;
 
-    private static final int RELOAD_SECONDS = 5;
     private static final String HELD = "held";
 
     private final TlsContext context;
@@ -45,7 +43,6 @@ final class Handshakes {
     private final int limit;
 
     private final ThreadPoolExecutor threads;
-    private final @Nullable ScheduledFuture<?> reloading;
 
     /**
      * Creates the handshake handling, with the keys of {@code context}.
@@ -76,17 +73,10 @@ final class Handshakes {
                 new ArrayBlockingQueue<>(WAITING),
                 new DefaultThreadFactory("matriarch-tls", true));
         threads.allowCoreThreadTimeOut(true);
-        this.reloading = config.isReloaded()
-                ? loop.scheduleWithFixedDelay(
-                        () -> inBackground(this::reload), RELOAD_SECONDS, RELOAD_SECONDS, TimeUnit.SECONDS)
-                : null;
     }
 
-    /** Stops the reload timer and the background threads. */
+    /** Stops the background threads. */
     void close() {
-        if (reloading != null) {
-            reloading.cancel(false);
-        }
         threads.shutdownNow();
     }
 
@@ -260,21 +250,6 @@ final class Handshakes {
     private void ended(boolean isSuccess) {
         if (meter != null) {
             meter.ended(isSuccess);
-        }
-    }
-
-    private void reload() {
-        String outcome;
-        try {
-            outcome = context.reloadIfChanged()
-                    ? "reloaded the changed key and trust stores; new connections use them"
-                    : "";
-        } catch (TlsException e) {
-            outcome = e.getMessage() + "; the previous keys and certificates remain in use";
-        }
-        String text = outcome;
-        if (!text.isEmpty()) {
-            loop.execute(() -> warnings.warn(text));
         }
     }
 

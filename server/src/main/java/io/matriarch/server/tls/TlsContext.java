@@ -1,28 +1,25 @@
 package io.matriarch.server.tls;
 
-import io.matriarch.server.config.KeyStoreFile;
 import io.matriarch.server.config.QuorumTls;
-import io.netty.handler.ssl.ClientAuth;
+import io.matriarch.server.tls.TlsSelfTest.Problem;
 import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
-import io.netty.handler.ssl.SslProvider;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.attribute.FileTime;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
-import javax.net.ssl.X509ExtendedTrustManager;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The TLS contexts built from the key store and the trust store. They can be reloaded when the files change. Thread-safe. */
+/**
+ * The keys and certificates of one kind of port. They are tested with a handshake in memory when they are loaded, and a reload never
+ * replaces them with worse ones. Thread-safe.
+ */
 public final class TlsContext {
     private static final String RENEGOTIATION = "jdk.tls.rejectClientInitiatedRenegotiation";
+    /** Rejected files are tested again at this interval, because a certificate that is not yet valid becomes valid. */
+    private static final Duration RETRY = Duration.ofMinutes(1);
 
     static {
         // Compat: reject client-initiated renegotiation, which is cheap for the client and expensive for the server.
@@ -32,20 +29,45 @@ public final class TlsContext {
     }
 
     private final QuorumTls config;
-    private volatile Contexts contexts;
+    private final boolean connectsToPeers;
+    private volatile Tested current;
+    private volatile @Nullable String reloadFailure;
 
-    /** The result of loading the stores once. */
-    private record Contexts(
-            SslContext server, SslContext client, @Nullable RevocationCheck revocation, List<Object> stamps) {}
+    /** The content of the files at the last call of {@link #reloadIfChanged}. */
+    private TlsMaterial.Source lastSeen;
+    /** When {@link #lastSeen} was last rejected, or null. */
+    private @Nullable Instant rejectedAt;
+
+    private record Tested(TlsMaterial material, Map<Problem, String> problems, CertificateExpiry expiry) {}
 
     /**
      * Loads the keys and certificates.
      *
-     * @throws TlsException if the stores contain no usable key or no trusted certificates; the message names the file and the cause
+     * @throws TlsException if a store is invalid or no handshake can succeed; the message names the file and the cause
      */
     public TlsContext(QuorumTls config) {
+        this(config, false);
+        String failure = current.problems().get(Problem.UNUSABLE);
+        if (failure != null) {
+            throw new TlsException(failure, null);
+        }
+    }
+
+    private TlsContext(QuorumTls config, boolean connectsToPeers) {
         this.config = config;
-        this.contexts = read();
+        this.connectsToPeers = connectsToPeers;
+        this.lastSeen = TlsMaterial.Source.read(config);
+        this.current = test(lastSeen, Instant.now());
+    }
+
+    /**
+     * Loads the keys and certificates, even if no handshake can succeed with them. The caller must check {@link #failure}.
+     *
+     * @param connectsToPeers whether they are also used to connect to other servers
+     * @throws TlsException if a store is invalid; the message names the file and the cause
+     */
+    public static TlsContext load(QuorumTls config, boolean connectsToPeers) {
+        return new TlsContext(config, connectsToPeers);
     }
 
     QuorumTls config() {
@@ -53,104 +75,116 @@ public final class TlsContext {
     }
 
     SslContext server() {
-        return contexts.server;
+        return current.material().server();
     }
 
     SslContext client() {
-        return contexts.client;
+        return current.material().client();
     }
 
     /** Returns null if revocation checking is disabled. */
     @Nullable
     RevocationCheck revocation() {
-        return contexts.revocation;
+        return current.material().revocation();
+    }
+
+    /** Returns why no handshake can succeed with the keys in use, if that is so. */
+    public Optional<String> failure() {
+        return Optional.ofNullable(current.problems().get(Problem.UNUSABLE));
+    }
+
+    /** Returns why the files were not reloaded, while they differ from the keys in use. */
+    public Optional<String> reloadFailure() {
+        return Optional.ofNullable(reloadFailure);
+    }
+
+    /** Returns the problems of the keys in use that make a handshake fail with some clients or servers, one line each. */
+    public List<String> notices() {
+        return current.problems().entrySet().stream()
+                .filter(problem -> problem.getKey() != Problem.UNUSABLE)
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    /** Returns when the first certificate in use expires. */
+    public Instant expiry() {
+        return current.expiry().earliest();
     }
 
     /**
-     * Reloads the stores if their modification time or size has changed.
+     * Returns the conditions that need an operator, one line each: failures, and certificates that are invalid or about to expire.
      *
-     * @return whether they were reloaded
-     * @throws TlsException if the new files are invalid; the previous contexts remain in use
+     * @param notice how long before its expiry a certificate is reported
      */
-    boolean reloadIfChanged() {
-        if (stamps().equals(contexts.stamps)) {
+    public List<String> warnings(Instant now, Duration notice) {
+        List<String> warnings = new ArrayList<>();
+        failure().ifPresent(cause -> warnings.add("no handshake can succeed: " + cause));
+        reloadFailure()
+                .ifPresent(cause -> warnings.add(
+                        "the changed files were not reloaded, and the previous keys remain in use: " + cause));
+        String restart = config.isReloaded() ? "" : ", then restart the server";
+        current.expiry().warnings(now, notice).forEach(warning -> warnings.add(warning + restart));
+        return warnings;
+    }
+
+    /**
+     * Reloads the stores if reloading is enabled and their content has changed. Call it periodically. New content is loaded only when two
+     * consecutive calls see it, because a file that is being written can look complete. If it is rejected, the previous keys remain in use
+     * and {@link #reloadFailure} gives the reason.
+     *
+     * @return whether the stores were reloaded
+     */
+    public synchronized boolean reloadIfChanged(Instant now) {
+        if (!config.isReloaded()) {
             return false;
         }
-        contexts = read();
-        return true;
-    }
-
-    private Contexts read() {
-        List<Object> stamps = stamps();
+        TlsMaterial.Source source = TlsMaterial.Source.read(config);
+        if (!source.equals(lastSeen)) {
+            lastSeen = source;
+            rejectedAt = null;
+            return false;
+        }
+        if (source.equals(current.material().source())) {
+            reloadFailure = null;
+            return false;
+        }
+        if (rejectedAt != null && Duration.between(rejectedAt, now).abs().compareTo(RETRY) < 0) {
+            return false;
+        }
         try {
-            KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
-            KeyStore keyStore = stored(config.keyStore());
-            if (!holdsKey(keyStore)) {
-                throw new TlsException("key store " + config.keyStore().location() + " contains no private key", null);
+            Tested next = test(source, now);
+            rejectIfWorse(next, now);
+            current = next;
+            reloadFailure = null;
+            return true;
+        } catch (RuntimeException e) {
+            // The JDK's parsers throw various unchecked exceptions for damaged files.
+            reloadFailure = e instanceof TlsException ? e.getMessage() : e.toString();
+            rejectedAt = now;
+            return false;
+        }
+    }
+
+    private Tested test(TlsMaterial.Source source, Instant now) {
+        TlsMaterial material = TlsMaterial.load(config, source);
+        boolean usesTrustStore = connectsToPeers || config.clientAuth() != QuorumTls.ClientAuth.NONE;
+        return new Tested(
+                material,
+                TlsSelfTest.run(config, material, connectsToPeers),
+                new CertificateExpiry(material, usesTrustStore, now));
+    }
+
+    /** Rejects unusable keys. While the keys in use still work, also rejects keys with a problem that those do not have. */
+    private void rejectIfWorse(Tested next, Instant now) {
+        boolean isWorking = failure().isEmpty() && current.material().isValid(now);
+        next.problems().forEach((problem, text) -> {
+            if (problem == Problem.UNUSABLE || (isWorking && !current.problems().containsKey(problem))) {
+                throw new TlsException(text, null);
             }
-            keys.init(keyStore, config.keyStore().password().toCharArray());
-            TrustManagerFactory trusted = TrustManagerFactory.getInstance("PKIX");
-            KeyStore trustStore = stored(config.trustStore());
-            trusted.init(trustStore);
-            TrustManager judge =
-                    new SubjectReportingTrustManager((X509ExtendedTrustManager) trusted.getTrustManagers()[0]);
-            SslContext server = common(SslContextBuilder.forServer(keys), judge)
-                    .clientAuth(
-                            switch (config.clientAuth()) {
-                                case NEED -> ClientAuth.REQUIRE;
-                                case WANT -> ClientAuth.OPTIONAL;
-                                case NONE -> ClientAuth.NONE;
-                            })
-                    .build();
-            SslContext client = common(SslContextBuilder.forClient().keyManager(keys), judge)
-                    // Host names are verified after the handshake, which allows a better error message.
-                    .endpointIdentificationAlgorithm(null)
-                    .build();
-            RevocationCheck revocation = config.revocation() == QuorumTls.Revocation.UNCHECKED
-                    ? null
-                    : new RevocationCheck(trustStore, config.revocation(), config.use());
-            return new Contexts(server, client, revocation, stamps);
-        } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
-            throw new TlsException(config.use() + " cannot be set up: " + e.getMessage(), e);
+        });
+        if (isWorking && !next.material().isValid(now)) {
+            X509Certificate leaf = next.material().presentedChains(now).get(0).get(0);
+            throw new TlsException(CertificateExpiry.describeInvalid(leaf, config.keyStore(), now, "renew it"), null);
         }
-    }
-
-    private SslContextBuilder common(SslContextBuilder builder, TrustManager judge) {
-        SslContextBuilder common =
-                builder.sslProvider(SslProvider.JDK).trustManager(judge).protocols(config.protocols());
-        return config.cipherSuites().isEmpty() ? common : common.ciphers(config.cipherSuites());
-    }
-
-    private static KeyStore stored(KeyStoreFile file) {
-        try {
-            return KeyStoreLoader.read(file);
-        } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
-            throw new TlsException(
-                    file + " cannot be used: " + e.getMessage() + "; check the file, its type and its" + " password",
-                    e);
-        }
-    }
-
-    private static boolean holdsKey(KeyStore store) throws GeneralSecurityException {
-        for (String alias : Collections.list(store.aliases())) {
-            if (store.isKeyEntry(alias)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private List<Object> stamps() {
-        List<Object> stamps = new ArrayList<>();
-        for (KeyStoreFile file : List.of(config.keyStore(), config.trustStore())) {
-            try {
-                FileTime touched = Files.getLastModifiedTime(file.location());
-                stamps.add(touched);
-                stamps.add(Files.size(file.location()));
-            } catch (IOException e) {
-                stamps.add("gone");
-            }
-        }
-        return stamps;
     }
 }

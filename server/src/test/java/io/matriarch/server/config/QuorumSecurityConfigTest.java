@@ -92,7 +92,8 @@ class QuorumSecurityConfigTest {
         assertThat(tls.isUnified()).isTrue();
         assertThat(tls.isReloaded()).isTrue();
         assertThat(tls.keyStore())
-                .isEqualTo(new KeyStoreFile(dir.resolve("key.jks"), "from-file", KeyStoreFile.Type.PEM));
+                .isEqualTo(new KeyStoreFile(
+                        dir.resolve("key.jks"), "from-file", KeyStoreFile.Type.PEM, dir.resolve("pass")));
         assertThat(tls.protocols()).containsExactly("TLSv1.2");
         assertThat(tls.cipherSuites()).containsExactly("A", "B");
         assertThat(tls.clientAuth()).isEqualTo(QuorumTls.ClientAuth.WANT);

@@ -41,7 +41,7 @@ public final class Certificates {
     public KeyStoreFile key(String name, String alternatives) {
         KeyStoreFile store = new KeyStoreFile(dir.resolve(name + ".p12"), PASSWORD, KeyStoreFile.Type.PKCS12);
         List<String> arguments = new ArrayList<>(
-                List.of("-genkeypair", "-alias", name, "-keyalg", "EC", "-groupname", "secp256r1", "-validity", "30"));
+                List.of("-genkeypair", "-alias", name, "-keyalg", "EC", "-groupname", "secp256r1", "-validity", "365"));
         arguments.addAll(
                 List.of("-dname", "CN=" + name, "-keystore", store.location().toString()));
         arguments.addAll(List.of("-storetype", "PKCS12", "-storepass", PASSWORD));

@@ -31,9 +31,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -332,26 +330,6 @@ class PeerTlsTest {
             sayPacket(learner);
             heardPacket();
         }
-    }
-
-    @Test
-    void changedFilesAreReadAgainAndBrokenOnesAreNot() throws Exception {
-        Path file = dir.resolve("changing.p12");
-        Files.copy(good.location(), file);
-        KeyStoreFile changing = new KeyStoreFile(file, Certificates.PASSWORD, KeyStoreFile.Type.PKCS12);
-        TlsContext context = new TlsContext(Certificates.tls(changing, trust, true, false));
-        Object before = context.server();
-        assertThat(context.reloadIfChanged()).isFalse();
-        Files.write(file, Files.readAllBytes(elsewhere.location()));
-        Files.setLastModifiedTime(file, FileTime.fromMillis(1_000_000_000_000L));
-        assertThat(context.reloadIfChanged()).isTrue();
-        Object after = context.server();
-        assertThat(after).isNotSameAs(before);
-        Files.write(file, new byte[] {1, 2, 3});
-        assertThatThrownBy(context::reloadIfChanged)
-                .isInstanceOf(TlsException.class)
-                .hasMessageContaining("changing.p12 cannot be used");
-        assertThat(context.server()).isSameAs(after);
     }
 
     @Test

@@ -1,0 +1,79 @@
+package io.matriarch.server.tls;
+
+import io.matriarch.server.config.KeyStoreFile;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** The validity of the certificates that a port uses: the chains that it presents and the certificates that it trusts. */
+final class CertificateExpiry {
+    /**
+     * A larger trust store is treated as a bundle of public CAs. Some of those are always about to expire, so only the issuers of the
+     * server's own chain count.
+     */
+    static final int MAX_TRUSTED = 20;
+
+    /** In order of expiry; never empty. */
+    private final List<Entry> entries = new ArrayList<>();
+
+    private record Entry(X509Certificate certificate, KeyStoreFile file, String remedy) {}
+
+    /** @param usesTrustStore whether the port verifies the other side's certificate */
+    CertificateExpiry(TlsMaterial material, boolean usesTrustStore, Instant now) {
+        List<X509Certificate> own = material.presentedChains(now).stream()
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
+        own.forEach(each -> entries.add(new Entry(each, material.source().keys().file(), "renew it")));
+        List<X509Certificate> trusted = usesTrustStore ? material.trusted() : List.of();
+        for (X509Certificate each : trusted) {
+            boolean isUsed = trusted.size() <= MAX_TRUSTED
+                    || own.stream().anyMatch(issued -> CertificateChains.isIssuedBy(issued, each));
+            if (isUsed && !own.contains(each) && trusted.stream().noneMatch(other -> renews(other, each))) {
+                entries.add(
+                        new Entry(each, material.source().trust().file(), "replace it, or remove it if it is unused"));
+            }
+        }
+        entries.sort(Comparator.comparing(entry -> CertificateChains.expiryOf(entry.certificate())));
+    }
+
+    private static boolean renews(X509Certificate later, X509Certificate earlier) {
+        return later.getSubjectX500Principal().equals(earlier.getSubjectX500Principal())
+                && later.getPublicKey().equals(earlier.getPublicKey())
+                && CertificateChains.expiryOf(later).isAfter(CertificateChains.expiryOf(earlier));
+    }
+
+    /** Returns when the first certificate expires. */
+    Instant earliest() {
+        return CertificateChains.expiryOf(entries.get(0).certificate());
+    }
+
+    /** Returns a line for each certificate that is not valid at {@code now} or expires within {@code notice}. */
+    List<String> warnings(Instant now, Duration notice) {
+        List<String> warnings = new ArrayList<>();
+        for (Entry entry : entries) {
+            Instant expiry = CertificateChains.expiryOf(entry.certificate());
+            if (!CertificateChains.isValid(entry.certificate(), now)) {
+                warnings.add(describeInvalid(entry.certificate(), entry.file(), now, entry.remedy()));
+            } else if (now.plus(notice).isAfter(expiry)) {
+                long days = Duration.between(now, expiry).toDays();
+                warnings.add(CertificateChains.nameOf(entry.certificate()) + " in "
+                        + entry.file().location() + " expires in " + (days < 2 ? "less than 2" : days) + " days, at "
+                        + expiry + "; " + entry.remedy());
+            }
+        }
+        return warnings;
+    }
+
+    /** Describes a certificate that has expired or is not yet valid. */
+    static String describeInvalid(X509Certificate certificate, KeyStoreFile file, Instant now, String remedy) {
+        String name = CertificateChains.nameOf(certificate) + " in " + file.location();
+        Instant expiry = CertificateChains.expiryOf(certificate);
+        return now.isAfter(expiry)
+                ? name + " expired at " + expiry + "; " + remedy
+                : name + " is not valid before " + certificate.getNotBefore().toInstant() + "; check the clock";
+    }
+}

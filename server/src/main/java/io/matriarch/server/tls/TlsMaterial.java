@@ -1,0 +1,124 @@
+package io.matriarch.server.tls;
+
+import io.matriarch.server.config.QuorumTls;
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509ExtendedTrustManager;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of loading a key store and a trust store once.
+ *
+ * @param chains the certificate chain of each private key, by alias
+ * @param trusted the certificates in the trust store
+ * @param revocation null if revocation checking is disabled
+ */
+record TlsMaterial(
+        Source source,
+        KeyStore keyStore,
+        Map<String, List<X509Certificate>> chains,
+        List<X509Certificate> trusted,
+        SslContext server,
+        SslContext client,
+        @Nullable RevocationCheck revocation) {
+
+    /** The content of both stores. */
+    record Source(StoreContent keys, StoreContent trust) {
+        static Source read(QuorumTls config) {
+            StoreContent keys = StoreContent.read(config.keyStore());
+            return new Source(
+                    keys,
+                    config.trustStore().equals(config.keyStore()) ? keys : StoreContent.read(config.trustStore()));
+        }
+    }
+
+    /** Throws a {@link TlsException} if a store is invalid or the key store contains no key. */
+    static TlsMaterial load(QuorumTls config, Source source) {
+        try {
+            KeyStore keyStore = source.keys().parse(false);
+            Map<String, List<X509Certificate>> chains = chainsOf(keyStore);
+            if (chains.isEmpty()) {
+                throw new TlsException(
+                        "key store " + config.keyStore().location() + " contains no private key with a certificate;"
+                                + " put both in this file",
+                        null);
+            }
+            KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
+            keys.init(keyStore, source.keys().password().toCharArray());
+            TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+            KeyStore trustStore = source.trust().parse(true);
+            factory.init(trustStore);
+            X509ExtendedTrustManager trust =
+                    new SubjectReportingTrustManager((X509ExtendedTrustManager) factory.getTrustManagers()[0]);
+            SslContext server = common(SslContextBuilder.forServer(keys), config, trust)
+                    .clientAuth(
+                            switch (config.clientAuth()) {
+                                case NEED -> ClientAuth.REQUIRE;
+                                case WANT -> ClientAuth.OPTIONAL;
+                                case NONE -> ClientAuth.NONE;
+                            })
+                    .build();
+            SslContext client = common(SslContextBuilder.forClient().keyManager(keys), config, trust)
+                    // Host names are verified after the handshake, which allows a better error message.
+                    .endpointIdentificationAlgorithm(null)
+                    .build();
+            RevocationCheck revocation = config.revocation() == QuorumTls.Revocation.UNCHECKED
+                    ? null
+                    : new RevocationCheck(trustStore, config.revocation(), config.use());
+            return new TlsMaterial(
+                    source, keyStore, chains, List.of(trust.getAcceptedIssuers()), server, client, revocation);
+        } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
+            throw new TlsException(config.use() + " cannot be set up: " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns the best chain for each key algorithm. The JDK does not present an expired certificate if it has a valid one. */
+    List<List<X509Certificate>> presentedChains(Instant now) {
+        Map<String, List<X509Certificate>> byAlgorithm = new LinkedHashMap<>();
+        chains.values().stream()
+                .sorted(Comparator.comparing(chain -> chain.get(0), CertificateChains.byUsefulness(now)))
+                .forEach(chain -> byAlgorithm.put(chain.get(0).getPublicKey().getAlgorithm(), chain));
+        return List.copyOf(byAlgorithm.values());
+    }
+
+    /** Returns whether the key store has a certificate that is valid at {@code now}. */
+    boolean isValid(Instant now) {
+        return chains.values().stream().anyMatch(chain -> CertificateChains.isValid(chain.get(0), now));
+    }
+
+    private static SslContextBuilder common(SslContextBuilder builder, QuorumTls config, TrustManager trust) {
+        SslContextBuilder common =
+                builder.sslProvider(SslProvider.JDK).trustManager(trust).protocols(config.protocols());
+        return config.cipherSuites().isEmpty() ? common : common.ciphers(config.cipherSuites());
+    }
+
+    private static Map<String, List<X509Certificate>> chainsOf(KeyStore store) throws GeneralSecurityException {
+        Map<String, List<X509Certificate>> chains = new LinkedHashMap<>();
+        for (String alias : Collections.list(store.aliases())) {
+            Certificate[] chain = store.getCertificateChain(alias);
+            if (chain != null && chain.length > 0) {
+                chains.put(
+                        alias,
+                        Arrays.stream(chain).map(X509Certificate.class::cast).toList());
+            }
+        }
+        return chains;
+    }
+}
