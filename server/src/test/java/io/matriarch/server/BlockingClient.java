@@ -76,6 +76,10 @@ final class BlockingClient implements AutoCloseable {
         write(new ClientRequest(++lastXid, request.opcode(), request.encode()).encode());
     }
 
+    void flush() throws IOException {
+        out.flush();
+    }
+
     /** What follows the header of the next reply, which must be a good one. */
     Bytes receive() throws IOException {
         out.flush();

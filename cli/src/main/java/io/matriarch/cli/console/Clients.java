@@ -214,7 +214,11 @@ final class Clients {
             case BEGUN -> mapper.createObjectNode().put("session", session);
             case UNKNOWN -> throw new ApiException(404, "NO_SESSION", "session " + session + " does not exist");
             case REFUSED ->
-                throw new ApiException(403, "NOAUTH", "closing a session requires all permissions on the root znode");
+                throw new ApiException(
+                        403,
+                        "NOAUTH",
+                        "closing a session requires all permissions on the root znode; if ACLs or required authentication restrict clients,"
+                                + " it requires the super user or a user that the root's ACL names");
         };
     }
 

@@ -47,7 +47,7 @@ final class RequestFilter {
         String host = request.header("Host");
         if (host == null) {
             return HttpAnswer.text(400, "the request has no Host header\n");
-        } else if (!isTls && password == null && !isLoopback(hostOf(host))) {
+        } else if (!(isTls && request.isTls()) && password == null && !isLoopback(hostOf(host))) {
             return HttpAnswer.text(403, "host " + hostOf(host) + " is not allowed; use localhost\n");
         } else if (isForeign(request, host)) {
             return HttpAnswer.text(403, "cross-origin requests are not allowed\n");

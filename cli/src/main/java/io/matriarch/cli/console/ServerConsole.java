@@ -1,6 +1,7 @@
 package io.matriarch.cli.console;
 
 import io.matriarch.cli.contact.Address;
+import io.matriarch.cli.contact.ClientAccess;
 import io.matriarch.cli.contact.Network;
 import io.matriarch.server.admin.AdminPage;
 import io.matriarch.server.admin.PageServer;
@@ -10,6 +11,7 @@ import io.matriarch.server.http.HttpRequest;
 import io.matriarch.wire.election.HostPort;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.apache.zookeeper.client.ZKClientConfig;
 
 /** Provides the console on a server's admin port. */
 public final class ServerConsole implements AdminPage {
@@ -18,11 +20,19 @@ public final class ServerConsole implements AdminPage {
     /** Called by the service loader. */
     public ServerConsole() {}
 
+    /** The server's JAAS file and key stores must not authenticate the sessions that the console opens for its callers. */
+    static ClientAccess anonymous() {
+        ClientAccess access = ClientAccess.plain();
+        access.settings().setProperty(ZKClientConfig.ENABLE_CLIENT_SASL_KEY, "false");
+        access.settings().setProperty(ZKClientConfig.SECURE_CLIENT, "false");
+        return access;
+    }
+
     @Override
     public Open open(String prefix, PageServer server, AdminSettings.Console settings, boolean isTls) {
         HostPort here = server.clientAddress();
         Console console = new Console(
-                new Network(null, TIMEOUT_MILLIS),
+                new Network(null, TIMEOUT_MILLIS, anonymous()),
                 List.of(new Address(here.host(), here.port())),
                 here.toString(),
                 prefix,

@@ -64,8 +64,10 @@ class ServerConsoleTest {
 
     @AfterEach
     void stop() throws Exception {
-        client.close();
-        ensemble.close();
+        if (ensemble != null) {
+            client.close();
+            ensemble.close();
+        }
     }
 
     private static int port(TestServer server) {
@@ -425,5 +427,22 @@ class ServerConsoleTest {
             assertThat(beside.ask("DELETE", "/api/v1/sessions?session=0x1", "").body())
                     .contains("NOT_HERE");
         }
+    }
+
+    @Test
+    void anAnonymousCallerCannotDeleteProtectedZnodesByClosingTheirSession() throws Exception {
+        start(1);
+        client.addAuthInfo("digest", "ann:secret".getBytes(StandardCharsets.UTF_8));
+        client.create("/locks", new byte[0], Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+        client.create("/locks/one", new byte[0], Ids.CREATOR_ALL_ACL, CreateMode.EPHEMERAL);
+        assertThat(ask("DELETE", "sessions?session=" + ZnodeJson.hex(client.getSessionId()))
+                        .statusCode())
+                .isEqualTo(403);
+    }
+
+    @Test
+    void theConsolesSessionsDoNotUseTheCredentialsOfTheServersJvm() {
+        assertThat(ServerConsole.anonymous().settings().isSaslClientEnabled()).isFalse();
+        assertThat(ServerConsole.anonymous().isSecure()).isFalse();
     }
 }

@@ -37,6 +37,8 @@ final class AclTable {
 
     static final Entry OPEN = new Entry(NodeRecord.OPEN_ACL_ID, Acl.OPEN);
 
+    final AclRestrictions restrictions = new AclRestrictions();
+
     private final Map<List<Acl>, Entry> byList = new HashMap<>();
     private final Map<Long, Entry> byId = new LinkedHashMap<>();
     private long lastId;
@@ -54,6 +56,7 @@ final class AclTable {
             byList.put(list, entry);
             byId.put(entry.id, entry);
             heapBytes += HeapEstimate.ofAcl(list);
+            restrictions.add(list);
         }
         entry.uses++;
         return entry;
@@ -78,6 +81,7 @@ final class AclTable {
             byList.remove(entry.list);
             byId.remove(entry.id);
             heapBytes -= HeapEstimate.ofAcl(entry.list);
+            restrictions.remove(entry.list);
         }
     }
 

@@ -195,6 +195,11 @@ public final class DataTree {
         return acls.uses(acl);
     }
 
+    /** Returns a live summary of what the ACLs deny to an anonymous client. */
+    public AclRestrictions aclRestrictions() {
+        return acls.restrictions;
+    }
+
     /** The sum of all znodes' digests modulo 2^64 (DISK-9). */
     public long digest() {
         return digest;

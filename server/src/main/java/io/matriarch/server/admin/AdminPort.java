@@ -7,6 +7,7 @@ import io.matriarch.server.http.HttpHandler;
 import io.matriarch.server.http.HttpRequest;
 import io.matriarch.server.metrics.PrometheusText;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -117,11 +118,29 @@ public final class AdminPort implements HttpHandler {
                     .thenApply(isAnswering ->
                             json(200, isAnswering ? Command.page(name, Map.of()) : Command.notServing(name)));
         }
+        Command.Guard guard = command.guard();
+        CompletableFuture<Optional<HttpAnswer>> checked = guard == null || !settings.enforcesClientAccess()
+                ? CompletableFuture.completedFuture(Optional.empty())
+                : Command.ask(asked, now -> refusal(guard, name, request, now));
         Map<String, Object> tooLate = Command.page(
                 name, Map.of(Command.ERROR, "the server is busy and did not respond within " + TIMEOUT_SECONDS + " s"));
-        return command.answer(name, asked, request)
-                .completeOnTimeout(tooLate, TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                .thenApplyAsync(page -> json(200, page), BlockingWork.WRITER);
+        return checked.thenCompose(
+                        refusal -> refusal.map(AdminPort::done).orElseGet(() -> command.answer(name, asked, request)
+                                .thenApplyAsync(page -> json(200, page), BlockingWork.WRITER)))
+                .completeOnTimeout(json(200, tooLate), TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private static Optional<HttpAnswer> refusal(
+            Command.Guard guard, String name, HttpRequest request, AskedServer.Now now) {
+        if (now.status() == null) {
+            // The ACLs are not known yet.
+            return Optional.of(json(200, Command.notServing(name)));
+        }
+        int status = request.header("Authorization") == null ? 401 : 403;
+        return Optional.ofNullable(guard.whyNot(
+                        AdminCaller.asClient(now.config(), request),
+                        now.inspection().tree()))
+                .map(reason -> DatabaseCommands.error(status, name, AdminCaller.denial(reason)));
     }
 
     private String links() {

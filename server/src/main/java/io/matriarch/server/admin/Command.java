@@ -1,11 +1,14 @@
 package io.matriarch.server.admin;
 
+import io.matriarch.core.tree.DataTree;
 import io.matriarch.server.http.HttpRequest;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,8 +17,13 @@ import org.jspecify.annotations.Nullable;
  * @param names the primary name, which appears in the response, followed by its aliases
  * @param needsService whether the command works only while the server is serving clients
  * @param answerer produces the response fields, except those that all commands share
+ * @param guard decides who may run the command
  */
-record Command(List<String> names, boolean needsService, Answerer answerer) {
+record Command(
+        List<String> names,
+        boolean needsService,
+        Answerer answerer,
+        @Nullable Guard guard) {
     /** Compat: ZooKeeper's error text for a server that is not serving. */
     static final String NOT_SERVING = "This ZooKeeper instance is not currently serving requests";
 
@@ -27,6 +35,50 @@ record Command(List<String> names, boolean needsService, Answerer answerer) {
     interface Answerer {
         /** Called on the HTTP thread. The future may complete on any thread. */
         CompletableFuture<Map<String, Object>> answer(AskedServer server, HttpRequest request);
+    }
+
+    /** Limits a command to the callers that could get as much from the client port. A command without a guard is for monitoring. */
+    @FunctionalInterface
+    interface Guard {
+        /** Returns why {@code caller} may not run the command, or null if it may. Called on the event loop. */
+        @Nullable
+        String whyNot(AdminCaller caller, DataTree tree);
+    }
+
+    Command(List<String> names, boolean needsService, Answerer answerer) {
+        this(names, needsService, answerer, null);
+    }
+
+    /**
+     * Returns this command limited to callers that have all permissions on the root.
+     *
+     * @param word the equivalent four-letter word, which opens the command if it is whitelisted; null if there is none
+     */
+    Command forOperators(@Nullable String word) {
+        return new Command(
+                names,
+                needsService,
+                answerer,
+                (caller, tree) -> caller.isExempt(tree, word) ? null : caller.whyNotOperate(tree));
+    }
+
+    /**
+     * Creates a command that lists znode paths. {@code look} receives a filter for the paths that the caller may see.
+     *
+     * @param word the equivalent four-letter word, which opens the command if it is whitelisted
+     */
+    static Command ofPaths(
+            String names, String word, BiFunction<AskedServer.Now, Predicate<String>, Map<String, Object>> look) {
+        return new Command(
+                List.of(names.split(" ")),
+                true,
+                (server, request) -> ask(
+                        server,
+                        now -> look.apply(
+                                now,
+                                AdminCaller.asClient(now.config(), request)
+                                        .visiblePaths(now.inspection().tree(), word))),
+                (caller, tree) -> caller.isExempt(tree, word) ? null : caller.whyNotAdmitted());
     }
 
     /** Creates a command that needs a serving server and reads its state once, on the event loop. */

@@ -16,21 +16,26 @@ final class Commands {
     private static final List<Command> ALL = List.of(
             Command.ofService("configuration conf config", ServerFacts::configuration),
             Command.ofService("connection_stat_reset crst", now -> {
-                now.inspection().clients().reset(true);
-                return Map.of();
-            }),
-            Command.ofService("connections cons", ConnectionFacts::connections),
+                        now.inspection().clients().reset(true);
+                        return Map.of();
+                    })
+                    .forOperators("crst"),
+            Command.ofService(
+                    "connections cons",
+                    (server, request) -> Command.ask(server, now -> ConnectionFacts.connections(now, request))),
             Command.ofService("dirs", (server, request) -> DirectoryFacts.sizes(server.config())),
-            Command.ofService("dump", SessionFacts::dump),
-            Command.always("environment env envi", (server, request) -> ProcessFacts.environment()),
+            Command.ofPaths("dump", "dump", SessionFacts::dump),
+            Command.always("environment env envi", (server, request) -> ProcessFacts.environment())
+                    .forOperators("envi"),
             Command.always(
                     "get_trace_mask gtmk",
                     (server, request) -> Command.ask(server, now -> Map.of(TRACE_MASK, now.traceMask()))),
             Command.ofService("hash", ServerFacts::digests),
             Command.ofService(
-                    "initial_configuration icfg",
-                    (server, request) ->
-                            done(Collections.singletonMap("initial_configuration", server.initialConfiguration()))),
+                            "initial_configuration icfg",
+                            (server, request) -> done(
+                                    Collections.singletonMap("initial_configuration", server.initialConfiguration())))
+                    .forOperators(null),
             Command.ofService(
                     "is_read_only isro",
                     now -> Map.of("read_only", now.figures().isReadOnly())),
@@ -40,27 +45,32 @@ final class Commands {
                     "monitor mntr",
                     (server, request) -> server.measured().readings().thenApply(readings -> readings.monitorFields())),
             Command.ofService("observer_connection_stat_reset orst", now -> {
-                now.resetObservers();
-                return Map.of();
-            }),
+                        now.resetObservers();
+                        return Map.of();
+                    })
+                    .forOperators(null),
             Command.ofService("observers obsr", EnsembleFacts::observers),
             Command.ofService("ruok", now -> Map.of()),
             Command.ofService("server_stats srvr", (server, request) -> ServerStats.of(server, false)),
             Command.always(
-                    "set_trace_mask stmk", (server, request) -> setTraceMask(server, request.parameter("traceMask"))),
+                            "set_trace_mask stmk",
+                            (server, request) -> setTraceMask(server, request.parameter("traceMask")))
+                    .forOperators("stmk"),
             Command.ofService("stat_reset srst", now -> {
-                now.inspection().clients().reset(false);
-                return Map.of();
-            }),
+                        now.inspection().clients().reset(false);
+                        return Map.of();
+                    })
+                    .forOperators("srst"),
             Command.ofService("stats stat", (server, request) -> ServerStats.of(server, true)),
             Command.always(
-                    "system_properties sysp",
-                    (server, request) ->
-                            CompletableFuture.supplyAsync(ProcessFacts::systemProperties, BlockingWork.WRITER)),
+                            "system_properties sysp",
+                            (server, request) ->
+                                    CompletableFuture.supplyAsync(ProcessFacts::systemProperties, BlockingWork.WRITER))
+                    .forOperators(null),
             Command.ofService("voting_view", EnsembleFacts::votingView),
             Command.ofService("watch_summary wchs", SessionFacts::watchSummary),
-            Command.ofService("watches wchc", SessionFacts::watches),
-            Command.ofService("watches_by_path wchp", SessionFacts::watchesByPath),
+            Command.ofPaths("watches wchc", "wchc", SessionFacts::watches),
+            Command.ofPaths("watches_by_path wchp", "wchp", SessionFacts::watchesByPath),
             Command.always("zabstate", (server, request) -> Command.ask(server, EnsembleFacts::zabState)));
 
     private static final Map<String, Command> BY_NAME = new HashMap<>();

@@ -2,6 +2,7 @@ package io.matriarch.server.admin;
 
 import io.matriarch.core.request.ClientStats;
 import io.matriarch.server.client.ConnectionLine;
+import io.matriarch.server.http.HttpRequest;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,30 +10,38 @@ import java.util.Map;
 
 /** Lists the client connections for admin commands. */
 final class ConnectionFacts {
-    private ConnectionFacts() {}
-
-    static Map<String, Object> connections(AskedServer.Now now) {
-        return fields(now, false);
+    /** The fields to report for each connection. */
+    enum Detail {
+        /** Compat: only the first fields, for the stats command. */
+        BRIEF,
+        WITHOUT_SESSION_ID,
+        FULL
     }
 
-    /**
-     * Returns the connection lists.
-     *
-     * @param isBrief whether to include only the first fields of each connection. Compat: the stats command does so
-     */
-    static Map<String, Object> fields(AskedServer.Now now, boolean isBrief) {
+    private ConnectionFacts() {}
+
+    /** Omits the session ids for a caller that could not open a session, because an id is enough to take over a session. */
+    static Map<String, Object> connections(AskedServer.Now now, HttpRequest request) {
+        AdminCaller caller = AdminCaller.asClient(now.config(), request);
+        boolean showsIds = caller.whyNotAdmitted() == null
+                || caller.isExempt(now.inspection().tree(), "cons");
+        return fields(now, showsIds ? Detail.FULL : Detail.WITHOUT_SESSION_ID);
+    }
+
+    /** Returns the connection lists. */
+    static Map<String, Object> fields(AskedServer.Now now, Detail detail) {
         List<Object> clear = new ArrayList<>();
         List<Object> secure = new ArrayList<>();
         // Deviation: connections are grouped by protocol, not by port, so that operators can find plaintext clients on
         // a unified port.
-        now.connections().forEach(line -> (line.isSecure() ? secure : clear).add(fields(line, isBrief)));
+        now.connections().forEach(line -> (line.isSecure() ? secure : clear).add(fields(line, detail)));
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("connections", clear);
         fields.put("secure_connections", secure);
         return fields;
     }
 
-    private static Map<String, Object> fields(ConnectionLine line, boolean isBrief) {
+    private static Map<String, Object> fields(ConnectionLine line, Detail detail) {
         ClientStats.Link core = line.core();
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("remote_socket_address", line.address().replaceFirst("^[^/]*/", ""));
@@ -41,8 +50,10 @@ final class ConnectionFacts {
         fields.put("outstanding_requests", core == null ? 0 : core.queued());
         fields.put("packets_received", core == null ? line.received() : core.received());
         fields.put("packets_sent", core == null ? line.sent() : core.sent());
-        if (!isBrief && core != null) {
-            fields.put("session_id", core.sessionId());
+        if (detail != Detail.BRIEF && core != null) {
+            if (detail == Detail.FULL) {
+                fields.put("session_id", core.sessionId());
+            }
             fields.put("last_operation", line.lastOperation());
             fields.put("established", core.upWallMillis());
             fields.put("session_timeout", core.timeoutMillis());

@@ -1,15 +1,12 @@
 package io.matriarch.server.admin;
 
 import io.matriarch.core.peer.PeerStatus;
-import io.matriarch.core.request.OperatorAccess;
-import io.matriarch.core.request.OperatorAccess.Verdict;
-import io.matriarch.core.tree.Znode;
+import io.matriarch.core.tree.DataTree;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.history.ChangeHistory;
 import io.matriarch.server.http.BlockingWork;
 import io.matriarch.storage.RealFileSystem;
 import io.matriarch.storage.StorageOptions;
-import io.matriarch.wire.Acl;
 import io.matriarch.wire.Permission;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.HostPort;
@@ -28,7 +25,6 @@ final class ConsoleBackend implements PageServer {
 
     private final AskedServer server;
     private final HostPort clients;
-    private final OperatorAccess access;
     private final ChangeHistory history;
 
     /**
@@ -40,7 +36,6 @@ final class ConsoleBackend implements PageServer {
         ServerConfig config = server.config();
         this.server = server;
         this.clients = clients;
-        this.access = new OperatorAccess(config.znodes(), config.clientAccess().rules());
         this.history = new ChangeHistory(
                 new RealFileSystem(),
                 StorageOptions.in(config.dataDir().toString())
@@ -77,9 +72,8 @@ final class ConsoleBackend implements PageServer {
                 .thenApplyAsync(
                         upTo -> {
                             try {
-                                String address = ownAddress();
-                                return history.read(
-                                        path, from, upTo, acl -> permits(acl, Permission.READ, caller, address));
+                                AdminCaller reader = asSession(caller);
+                                return history.read(path, from, upTo, acl -> reader.has(Permission.READ, acl));
                             } catch (IOException e) {
                                 throw new UncheckedIOException("the transaction log cannot be read", e);
                             }
@@ -96,25 +90,33 @@ final class ConsoleBackend implements PageServer {
         }
     }
 
-    /** Checks the ACL as it would be checked for the caller's console session, which connects from this machine. */
-    private boolean permits(List<Acl> acl, int permissions, List<Proof> caller, String address) {
-        return access.judge(acl, permissions, "ip", null, address) == Verdict.GRANTED
-                || caller.stream()
-                        .anyMatch(proof -> access.judge(acl, permissions, proof.scheme(), proof.secret(), address)
-                                == Verdict.GRANTED);
+    /** Returns the caller with the identities of its console session, which connects from this machine. */
+    private AdminCaller asSession(List<Proof> proofs) {
+        AdminCaller caller = new AdminCaller(server.config(), ownAddress(), true).withAddress();
+        proofs.forEach(proof -> caller.authenticate(proof.scheme(), proof.secret()));
+        return caller;
     }
 
     @Override
     public CompletableFuture<@Nullable List<String>> watchesOf(long sessionId) {
-        return Command.ask(server, now -> now.inspection().clients().watchesOf(sessionId, MAX_WATCHES));
+        AdminCaller anonymous = asSession(List.of());
+        return Command.ask(server, now -> {
+            List<String> paths = now.inspection().clients().watchesOf(sessionId, MAX_WATCHES);
+            return paths == null
+                    ? null
+                    : paths.stream()
+                            .filter(anonymous.visiblePaths(now.inspection().tree(), "wchc"))
+                            .toList();
+        });
     }
 
     @Override
     public CompletableFuture<End> endSession(List<Proof> caller, long sessionId) {
-        String address = ownAddress();
+        AdminCaller operator = asSession(caller);
         return Command.ask(server, now -> {
-            Znode root = now.inspection().tree().find("/");
-            if (root == null || !permits(root.acl(), Permission.ALL, caller, address)) {
+            DataTree tree = now.inspection().tree();
+            // Closing a session deletes its ephemeral znodes, whatever the ACLs of their parents.
+            if (!operator.controlsRoot(tree) || operator.whyNotChangeAll(tree) != null) {
                 return End.REFUSED;
             } else if (!now.inspection().tree().hasSession(sessionId)
                     && now.inspection().clients().watchesOf(sessionId, 0) == null) {

@@ -1,17 +1,29 @@
 package io.matriarch.server.admin;
 
+import io.matriarch.core.tree.DataTree;
 import io.matriarch.server.config.AdminSettings;
+import io.matriarch.server.config.QuorumTls;
+import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.http.BlockingWork;
 import io.matriarch.server.http.HttpAnswer;
 import io.matriarch.server.http.HttpRequest;
 import io.matriarch.wire.election.HostPort;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Opens the web console on its first request, and rejects unprotected remote access. HTTP thread only, except for {@link #close}. */
+/** Opens the web console on its first request, and rejects unprotected remote access. Thread-safe. */
 final class ConsolePage {
     static final String PATH = "/console";
+
+    private static final String LOOPBACK = "127.0.0.1";
 
     private final AdminSettings settings;
     private volatile AdminPage.@Nullable Open page;
@@ -25,29 +37,71 @@ final class ConsolePage {
     }
 
     CompletableFuture<HttpAnswer> answer(HttpRequest request, @Nullable AskedServer server) {
-        AdminSettings.Console console = settings.console();
-        boolean isSafe = settings.tls() != null
-                || console.password() != null
-                || request.remote().getAddress().isLoopbackAddress();
-        if (!console.isEnabled()) {
+        if (!settings.console().isEnabled()) {
             return done(HttpAnswer.text(
                     404, "the console is disabled; set console.enabled=true in zoo.cfg to enable it\n"));
-        } else if (!isSafe) {
-            return done(HttpAnswer.text(
-                    403,
-                    "the console accepts plaintext requests only from localhost; set console.passwordPath"
-                            + " or enable TLS\n"));
-        } else if (request.path().equals(PATH)) {
+        } else if (server == null) {
+            return done(HttpAnswer.text(503, "this server is starting\n"));
+        }
+        AdminCaller caller = AdminCaller.at(server.config(), request).withAddress();
+        boolean hasPassword = settings.console().password() != null;
+        if (!caller.isLocal() && !hasPassword && !request.isTls()) {
+            return forbidden(
+                    "the console accepts plaintext requests only from localhost; set console.passwordPath or use TLS");
+        } else if (caller.isLocal() || !settings.enforcesClientAccess()) {
+            return forward(request, server);
+        }
+        QuorumTls tls = settings.tls();
+        boolean hasCertificate = tls != null && tls.clientAuth() == QuorumTls.ClientAuth.NEED;
+        if (!hasPassword && !hasCertificate && !caller.canConnect()) {
+            return forbidden("the client ports do not accept anonymous clients from other hosts, so neither does the"
+                    + " console; set console.passwordPath or admin.needClientAuth=true");
+        }
+        return CompletableFuture.supplyAsync(() -> sessionAddresses(server.config()), BlockingWork.THREADS)
+                .thenCompose(addresses -> Command.ask(server, now -> whyNotRemote(caller, addresses, now)))
+                .thenCompose(reason -> reason.isPresent() ? forbidden(reason.get()) : forward(request, server));
+    }
+
+    /** Returns the addresses from which the console's sessions may connect. May block for a DNS lookup. */
+    private static List<String> sessionAddresses(ServerConfig config) {
+        try {
+            String host = config.clientAddress().map(HostPort::host).orElse(LOOPBACK);
+            return List.of(LOOPBACK, InetAddress.getByName(host).getHostAddress());
+        } catch (UnknownHostException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The console's sessions connect from this machine, so they would lend its {@code ip} identity to a remote caller. */
+    private static Optional<String> whyNotRemote(
+            AdminCaller caller, List<String> sessionAddresses, AskedServer.Now now) {
+        if (now.status() == null) {
+            return Optional.of("the ACLs are not loaded yet; retry later");
+        }
+        DataTree tree = now.inspection().tree();
+        return sessionAddresses.stream()
+                .map(address -> caller.addressOnlyOf(new AdminCaller(now.config(), address, true).withAddress(), tree))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .map(id ->
+                        "an ACL grants access to ip:" + id.id() + ", which matches this server but not the caller; run"
+                                + " 'matriarch console' on your own host, or set admin.enforceClientAccess=false");
+    }
+
+    private CompletableFuture<HttpAnswer> forward(HttpRequest request, AskedServer server) {
+        if (request.path().equals(PATH)) {
             return done(HttpAnswer.text(308, "").with("Location", PATH + "/"));
         }
         AdminPage.Open open = page;
         if (open != null) {
             return open.answer(request);
-        } else if (server == null) {
-            return done(HttpAnswer.text(503, "this server is starting\n"));
         }
-        return Command.ask(server, now -> java.util.Optional.ofNullable(now.clientAddress()))
+        return Command.ask(server, now -> Optional.ofNullable(now.clientAddress()))
                 .thenCompose(address -> begin(server, address.orElse(null)).answer(request));
+    }
+
+    private static CompletableFuture<HttpAnswer> forbidden(String reason) {
+        return done(HttpAnswer.text(403, reason + "\n"));
     }
 
     private synchronized AdminPage.Open begin(AskedServer server, @Nullable HostPort client) {
@@ -60,7 +114,7 @@ final class ConsolePage {
                                 ? "the built-in console needs a plaintext client port, and this server" + " has none"
                                 : "this application does not include the console");
             }
-            HostPort here = client.host().equals("0.0.0.0") ? new HostPort("127.0.0.1", client.port()) : client;
+            HostPort here = client.host().equals("0.0.0.0") ? new HostPort(LOOPBACK, client.port()) : client;
             open = found.next()
                     .open(PATH, new ConsoleBackend(server, here), settings.console(), settings.tls() != null);
             page = open;

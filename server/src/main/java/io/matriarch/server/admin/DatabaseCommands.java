@@ -1,15 +1,12 @@
 package io.matriarch.server.admin;
 
-import io.matriarch.core.request.OperatorAccess;
-import io.matriarch.core.request.OperatorAccess.Verdict;
-import io.matriarch.core.tree.Znode;
+import io.matriarch.core.tree.AclRestrictions;
+import io.matriarch.core.tree.DataTree;
 import io.matriarch.server.config.AdminSettings;
-import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.http.BlockingWork;
 import io.matriarch.server.http.HttpAnswer;
 import io.matriarch.server.http.HttpRequest;
 import io.matriarch.server.metrics.Metrics;
-import io.matriarch.wire.Permission;
 import io.matriarch.wire.Zxid;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,13 +17,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The snapshot and restore commands. The caller needs all permissions on the root znode, and authenticates with {@code Authorization:
- * digest user:password} or {@code Authorization: ip}.
+ * digest user:password} or {@code Authorization: ip}. Deviation: {@link AdminCaller} also denies what the client port would deny.
  *
  * <p>Compat: the status codes, which are all that scripts check. Deviation: the error field describes the problem, where ZooKeeper's is
  * null.
@@ -69,49 +67,37 @@ final class DatabaseCommands {
      */
     @SuppressWarnings("FutureReturnValueIgnored") // the caller waits for the inner future
     CompletableFuture<HttpAnswer> answer(String name, HttpRequest request, AskedServer server) {
-        String proof = request.header("Authorization");
         return Command.ask(server, now -> {
-                    HttpAnswer refusal = refusal(name, proof, request, now);
+                    AdminCaller caller = AdminCaller.at(now.config(), request);
+                    HttpAnswer refusal = refusal(name, request.header("Authorization"), caller, now);
                     return refusal != null
                             ? CompletableFuture.completedFuture(refusal)
-                            : permitted(String.valueOf(named(name)), request, server, now);
+                            : permitted(String.valueOf(named(name)), request, caller, server, now);
                 })
                 .thenCompose(answer -> answer);
     }
 
-    private @Nullable HttpAnswer refusal(
-            String name, @Nullable String proof, HttpRequest request, AskedServer.Now now) {
+    private static @Nullable HttpAnswer refusal(
+            String name, @Nullable String proof, AdminCaller caller, AskedServer.Now now) {
         if (!Command.isServing(now)) {
             return error(200, name, Command.NOT_SERVING);
         }
         if (proof == null) {
             return error(401, name, "Auth info is missing for the command");
         }
-        Verdict verdict = judge(proof.split(" "), request, now);
-        if (verdict == Verdict.UNKNOWN) {
+        if (!caller.authenticate(proof)) {
             return error(401, name, "Not authenticated");
         }
-        return verdict == Verdict.REFUSED ? error(403, name, "Not authorized") : null;
-    }
-
-    private Verdict judge(String[] words, HttpRequest request, AskedServer.Now now) {
-        Znode root = now.inspection().tree().find("/");
-        if (words.length < 1 || words.length > 2 || root == null) {
-            return Verdict.UNKNOWN;
+        DataTree tree = now.inspection().tree();
+        if (!caller.controlsRoot(tree)) {
+            return error(403, name, "Not authorized");
         }
-        ServerConfig config = now.config();
-        return new OperatorAccess(config.znodes(), config.clientAccess().rules())
-                .judge(root.acl(), Permission.ALL, words[0], words.length == 2 ? words[1] : null, addressOf(request));
-    }
-
-    /** Returns the caller's address. Compat: a trusted proxy may supply it in X-Forwarded-For. */
-    private String addressOf(HttpRequest request) {
-        String forwarded = settings.isForwardedTrusted() ? request.header("X-Forwarded-For") : null;
-        return forwarded == null ? request.remote().getAddress().getHostAddress() : forwarded.split(",", 2)[0].strip();
+        String reason = "snapshot".equals(named(name)) ? caller.whyNotReadAll(tree) : caller.whyNotChangeAll(tree);
+        return reason == null ? null : error(403, name, AdminCaller.denial(reason));
     }
 
     private CompletableFuture<HttpAnswer> permitted(
-            String name, HttpRequest request, AskedServer server, AskedServer.Now now) {
+            String name, HttpRequest request, AdminCaller caller, AskedServer server, AskedServer.Now now) {
         boolean isSnapshot = name.equals("snapshot");
         AdminSettings.Limits limits = settings.limits();
         HttpAnswer refusal = null;
@@ -126,7 +112,7 @@ final class DatabaseCommands {
         if (refusal != null) {
             return CompletableFuture.completedFuture(refusal);
         }
-        return isSnapshot ? snapshot(request, server) : restore.answer(request, server, now);
+        return isSnapshot ? snapshot(request, caller, server, now) : restore.answer(request, caller, server, now);
     }
 
     static HttpAnswer rateLimited(String name) {
@@ -134,19 +120,45 @@ final class DatabaseCommands {
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the caller waits for the inner future
-    private CompletableFuture<HttpAnswer> snapshot(HttpRequest request, AskedServer server) {
+    private CompletableFuture<HttpAnswer> snapshot(
+            HttpRequest request, AdminCaller caller, AskedServer server, AskedServer.Now now) {
         String streaming = request.parameter("streaming");
         boolean isSent = streaming == null || Boolean.parseBoolean(streaming);
+        Predicate<DataTree> isStillAllowed =
+                snapshotCheck(caller, now.inspection().tree());
         return Command.ask(server, AskedServer.Now::snapshot)
                 .thenCompose(taken -> taken)
+                .thenCompose(zxid -> Command.ask(server, later -> {
+                    if (!isStillAllowed.test(later.inspection().tree())) {
+                        throw new AdminCaller.DeniedException(
+                                "znodes may have been restricted while the snapshot was taken");
+                    }
+                    return zxid;
+                }))
                 .thenApplyAsync(
                         zxid -> answerOf(DirectoryFacts.snapshotAt(server.config(), zxid), zxid, isSent),
                         BlockingWork.THREADS)
                 .exceptionally(failure -> {
+                    if (failure.getCause() instanceof AdminCaller.DeniedException denied) {
+                        return error(403, "snapshot", denied.getMessage());
+                    }
                     updateMetrics(counts -> counts.failed(true));
                     LOG.warn("the snapshot command failed: {}", failure.getMessage());
                     return error(500, "snapshot", "the snapshot failed; see the server log for the cause");
                 });
+    }
+
+    /**
+     * Returns the check to repeat when the snapshot is complete. The snapshot can show any state since {@code tree}, so the check fails if
+     * a znode was confidential at any time in between, or if the leader replaced the tree.
+     */
+    private static Predicate<DataTree> snapshotCheck(AdminCaller caller, DataTree tree) {
+        if (caller.isExempt(tree) || !caller.checksAcls()) {
+            return later -> true;
+        }
+        AclRestrictions restrictions = tree.aclRestrictions();
+        long before = restrictions.confidentialAdded();
+        return later -> later.aclRestrictions().equals(restrictions) && restrictions.confidentialAdded() == before;
     }
 
     private void updateMetrics(Consumer<SnapshotRestoreMeter> counts) {

@@ -26,7 +26,7 @@ public interface PageServer {
     /** The result of a request to close a session. */
     enum End {
         BEGUN,
-        /** The caller does not have all permissions on the root znode. */
+        /** The caller lacks a permission on the root znode, or access is restricted and the caller is not an administrator. */
         REFUSED,
         /** The session does not exist. */
         UNKNOWN
@@ -46,7 +46,7 @@ public interface PageServer {
     /** Returns the changes to {@code path} and its descendants after {@code from} that {@code caller} is allowed to see. */
     CompletableFuture<ChangeHistory.Page> changes(List<Proof> caller, String path, ChangeHistory.Position from);
 
-    /** Returns a bounded list of the paths that a session watches, or null if its client is not connected to this server. */
+    /** Returns a bounded list of the public paths that a session watches, or null if its client is not connected to this server. */
     CompletableFuture<@Nullable List<String>> watchesOf(long sessionId);
 
     /** Closes a session, whichever server its client is connected to. */

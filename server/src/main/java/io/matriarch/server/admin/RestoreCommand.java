@@ -71,7 +71,8 @@ final class RestoreCommand {
 
     /** Completes when the outcome is known, or known to be uncertain. Call on the event loop. */
     @SuppressWarnings("FutureReturnValueIgnored") // the caller waits for the inner future
-    CompletableFuture<HttpAnswer> answer(HttpRequest request, AskedServer server, AskedServer.Now now) {
+    CompletableFuture<HttpAnswer> answer(
+            HttpRequest request, AdminCaller caller, AskedServer server, AskedServer.Now now) {
         HttpAnswer refusal = refusal(now);
         if (refusal != null) {
             return CompletableFuture.completedFuture(refusal);
@@ -91,9 +92,20 @@ final class RestoreCommand {
         return CompletableFuture.runAsync(() -> requireSpace(request, file), BlockingWork.THREADS)
                 .thenCompose(fits -> request.saveBody(file))
                 .thenApplyAsync(saved -> load(file, heapLimitBytes), BlockingWork.THREADS)
-                .thenCompose(tree -> Command.ask(server, later -> later.restore(tree)))
+                .thenCompose(tree -> Command.ask(server, later -> install(tree, caller, later)))
                 .thenCompose(restored -> restored)
                 .handle((zxid, failure) -> finish(zxid, failure, beganNanos));
+    }
+
+    /** Checks the caller again, because the ACLs may have changed during the upload. */
+    private static CompletableFuture<Zxid> install(DataTree uploaded, AdminCaller caller, AskedServer.Now now) {
+        DataTree current = now.inspection().tree();
+        String reason =
+                caller.controlsRoot(current) ? caller.whyNotReplace(current, uploaded) : "the ACL of / has changed";
+        if (reason != null) {
+            throw new AdminCaller.DeniedException(reason);
+        }
+        return now.restore(uploaded);
     }
 
     /** The new tree must be within every member's limit, and both trees within two thirds of this server's heap. */
@@ -168,6 +180,8 @@ final class RestoreCommand {
             status = 507;
         } else if (cause instanceof UploadedSnapshot.TooLargeException) {
             status = 413;
+        } else if (cause instanceof AdminCaller.DeniedException) {
+            status = 403;
         }
         // The message of a plain IOException is often just a path.
         String why = status == 500 && cause instanceof IOException ? cause.toString() : cause.getMessage();

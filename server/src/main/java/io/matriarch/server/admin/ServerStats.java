@@ -35,7 +35,7 @@ final class ServerStats {
                 now -> new Sample(
                         now.figures(),
                         now.connections().size(),
-                        withConnections ? ConnectionFacts.fields(now, true) : Map.of()));
+                        withConnections ? ConnectionFacts.fields(now, ConnectionFacts.Detail.BRIEF) : Map.of()));
         return server.measured()
                 .readings()
                 .thenCombine(look, (readings, seen) -> new ServerStats(readings.monitorFields()).page(seen))

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** Reports sessions, ephemeral znodes and watches for admin commands. */
 final class SessionFacts {
@@ -24,6 +25,15 @@ final class SessionFacts {
         private final Map<K, List<V>> byKey = new LinkedHashMap<>();
         private int entries;
         private long leftOut;
+        private long hidden;
+
+        void addIf(boolean isVisible, K key, V value) {
+            if (isVisible) {
+                add(key, value);
+            } else {
+                hidden++;
+            }
+        }
 
         void add(K key, V value) {
             if (entries < MAX_ENTRIES) {
@@ -37,6 +47,9 @@ final class SessionFacts {
         Map<String, Object> as(String field) {
             Map<String, Object> fields = new LinkedHashMap<>();
             fields.put(field, byKey);
+            if (hidden > 0) {
+                fields.put("hidden_entries", hidden);
+            }
             if (leftOut > 0) {
                 fields.put(Command.ERROR, leftOut + " more entries omitted");
             }
@@ -44,7 +57,7 @@ final class SessionFacts {
         }
     }
 
-    static Map<String, Object> dump(AskedServer.Now now) {
+    static Map<String, Object> dump(AskedServer.Now now, Predicate<String> isVisible) {
         PeerInspection inspection = now.inspection();
         Lists<Long, Long> expiring = new Lists<>();
         List<Expiry> local = inspection.clients().localExpiries();
@@ -58,7 +71,7 @@ final class SessionFacts {
         DataTree tree = inspection.tree();
         Lists<Long, String> owned = new Lists<>();
         for (long owner : tree.ephemeralOwners()) {
-            tree.ephemerals(owner).forEach(path -> owned.add(owner, path));
+            tree.ephemerals(owner).forEach(path -> owned.addIf(isVisible.test(path), owner, path));
         }
         Map<String, Object> fields = expiring.as("expiry_time_to_session_ids");
         fields.putAll(owned.as("session_id_to_ephemeral_paths"));
@@ -90,15 +103,19 @@ final class SessionFacts {
         return fields;
     }
 
-    static Map<String, Object> watches(AskedServer.Now now) {
+    static Map<String, Object> watches(AskedServer.Now now, Predicate<String> isVisible) {
         Lists<Long, String> watched = new Lists<>();
-        now.inspection().clients().visitWatches(watched::add);
+        now.inspection()
+                .clients()
+                .visitWatches((sessionId, path) -> watched.addIf(isVisible.test(path), sessionId, path));
         return watched.as("session_id_to_watched_paths");
     }
 
-    static Map<String, Object> watchesByPath(AskedServer.Now now) {
+    static Map<String, Object> watchesByPath(AskedServer.Now now, Predicate<String> isVisible) {
         Lists<String, Long> watching = new Lists<>();
-        now.inspection().clients().visitWatchesByPath((sessionId, path) -> watching.add(path, sessionId));
+        now.inspection()
+                .clients()
+                .visitWatchesByPath((sessionId, path) -> watching.addIf(isVisible.test(path), path, sessionId));
         return watching.as("path_to_session_ids");
     }
 }

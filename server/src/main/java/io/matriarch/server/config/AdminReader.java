@@ -47,7 +47,8 @@ final class AdminReader {
                                 AdminSettings.Limits.DEFAULT.intervalMillis(),
                                 Integer.MAX_VALUE)),
                 console(),
-                isOn("IPAuthenticationProvider.usexforwardedfor", false));
+                isOn("IPAuthenticationProvider.usexforwardedfor", false),
+                isOn("admin.enforceClientAccess", true));
     }
 
     private AdminSettings.Console console() {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param limits the limits of the snapshot and restore commands
  * @param console the settings of the web console
  * @param isForwardedTrusted whether the client address is taken from the X-Forwarded-For header
+ * @param enforcesClientAccess whether callers are limited to what the client port would give them; false for ZooKeeper's behavior
  */
 public record AdminSettings(
         boolean isEnabled,
@@ -26,7 +27,8 @@ public record AdminSettings(
         @Nullable QuorumTls tls,
         Limits limits,
         Console console,
-        boolean isForwardedTrusted) {
+        boolean isForwardedTrusted,
+        boolean enforcesClientAccess) {
     /** Compat: ZooKeeper's default, which existing probes and scripts use. */
     public static final int DEFAULT_PORT = 8080;
 
@@ -44,6 +46,21 @@ public record AdminSettings(
             null,
             Limits.DEFAULT,
             false);
+
+    /** Creates settings that limit callers to what the client port would give them. */
+    public AdminSettings(
+            boolean isEnabled,
+            String host,
+            int port,
+            boolean isChosen,
+            String commandUrl,
+            int idleMillis,
+            @Nullable QuorumTls tls,
+            Limits limits,
+            Console console,
+            boolean isForwardedTrusted) {
+        this(isEnabled, host, port, isChosen, commandUrl, idleMillis, tls, limits, console, isForwardedTrusted, true);
+    }
 
     /** Creates settings with the console disabled. */
     public AdminSettings(

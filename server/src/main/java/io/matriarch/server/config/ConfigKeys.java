@@ -71,7 +71,7 @@ final class ConfigKeys {
             "admin.restore.enabled admin.rateLimiterIntervalInMS IPAuthenticationProvider.usexforwardedfor",
             // Matriarch only
             ClientReader.FRESH_READS,
-            "console.enabled console.allowWrites console.passwordPath",
+            "admin.enforceClientAccess console.enabled console.allowWrites console.passwordPath",
             LeadershipSettings.MIN_KEY,
             LeadershipSettings.MAX_KEY,
             LeadershipSettings.PRIORITY_KEY,

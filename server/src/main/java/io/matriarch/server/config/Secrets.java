@@ -19,12 +19,24 @@ public final class Secrets {
     /** Key groups that include secrets. An unknown key in such a group could be a misspelled secret. */
     private static final Pattern WITH_SECRETS = Pattern.compile("^ssl\\.|^admin\\.|AuthenticationProvider\\.");
 
+    /** Further names of credentials, which other libraries in the same JVM use. */
+    private static final Pattern FOREIGN_SECRET = Pattern.compile("token|(api|access|private|license).?key");
+
+    /** A credential inside a longer value, such as a command line, a JAAS entry or a URL. */
+    private static final Pattern EMBEDDED_SECRET = Pattern.compile(
+            "(pas+w|pwd|secret|credential|superdigest|token|(api|access|private).?key)[\\w.-]{0,40}[=: ]|://[^/@:]*:[^/@]*@");
+
     private Secrets() {}
 
     /** Returns the value of any system property, including the JVM's own, masked if it could be a secret. */
     public static String shownProperty(String name, String value) {
-        boolean isOfServer = name.startsWith(Settings.PREFIX);
-        return isOfServer || SECRET.matcher(name.toLowerCase(Locale.ROOT)).find() ? shown(name, value) : value;
+        String key = name.toLowerCase(Locale.ROOT);
+        if (name.startsWith(Settings.PREFIX) || SECRET.matcher(key).find()) {
+            return shown(name, value);
+        }
+        boolean isSecret = FOREIGN_SECRET.matcher(key).find()
+                || EMBEDDED_SECRET.matcher(value.toLowerCase(Locale.ROOT)).find();
+        return isSecret ? HIDDEN : value;
     }
 
     /** Returns the text of a configuration file with secrets masked. */

@@ -217,6 +217,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
                     head.uri(),
                     head.headers(),
                     (InetSocketAddress) channel.remoteAddress(),
+                    channel.pipeline().get(SslHandler.class) != null,
                     bodyAfter(head, reservation),
                     reservation);
         } catch (IllegalArgumentException e) {

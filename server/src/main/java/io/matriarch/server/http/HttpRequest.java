@@ -17,6 +17,7 @@ public final class HttpRequest {
     private final Map<String, List<String>> parameters;
     private final HttpHeaders headers;
     private final InetSocketAddress remote;
+    private final boolean isTls;
     private final Body body;
     private final RequestBudget.Reservation reservation;
 
@@ -37,6 +38,7 @@ public final class HttpRequest {
             String target,
             HttpHeaders headers,
             InetSocketAddress remote,
+            boolean isTls,
             Body body,
             RequestBudget.Reservation reservation) {
         QueryStringDecoder decoder = new QueryStringDecoder(target);
@@ -45,6 +47,7 @@ public final class HttpRequest {
         this.parameters = decoder.parameters();
         this.headers = headers;
         this.remote = remote;
+        this.isTls = isTls;
         this.body = body;
         this.reservation = reservation;
     }
@@ -73,6 +76,11 @@ public final class HttpRequest {
     /** Returns the client's address. */
     public InetSocketAddress remote() {
         return remote;
+    }
+
+    /** Returns whether the request arrived over TLS. A port can accept both TLS and plaintext. */
+    public boolean isTls() {
+        return isTls;
     }
 
     /**

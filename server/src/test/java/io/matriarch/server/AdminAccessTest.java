@@ -1,0 +1,400 @@
+package io.matriarch.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.matriarch.server.config.KeyStoreFile;
+import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.tls.Certificates;
+import io.matriarch.wire.Acl;
+import io.matriarch.wire.Bytes;
+import io.matriarch.wire.Id;
+import io.matriarch.wire.Permission;
+import io.matriarch.wire.client.OpCode;
+import io.matriarch.wire.client.Request;
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The admin port never gives a caller more than the client port would (SURFACE-4). */
+@Timeout(60)
+class AdminAccessTest {
+    private static final String STRANGER = "digest nobody:wrong";
+    private static final String SUPER = "digest super:secret";
+    private static final String OWNER = "digest owner:secret";
+    private static final String REQUIRED = "enforce.auth.enabled=true\nenforce.auth.schemes=digest";
+    private static final String BEHIND_PROXY = "IPAuthenticationProvider.usexforwardedfor=true";
+    private static final int EPHEMERAL = 1;
+    private static final List<String> OPERATOR_COMMANDS =
+            List.of("envi", "sysp", "icfg", "srst", "crst", "orst", "stmk?traceMask=1");
+    private static final List<String> MONITORING_COMMANDS = List.of(
+            "ruok", "mntr", "srvr", "stat", "cons", "conf", "dirs", "isro", "lead", "wchs", "zabstate", "hash", "lsnp");
+
+    @TempDir
+    Path dir;
+
+    private final HttpClient http = HttpClient.newHttpClient();
+    private final BlockingFileSystem disk = new BlockingFileSystem();
+    private final List<BlockingClient> clients = new ArrayList<>();
+    private MatriarchServer server;
+    private @Nullable String forwardedFor;
+    private int intervalMillis;
+
+    private void start(String... lines) throws Exception {
+        startWith("clientPort=0\nclientPortAddress=127.0.0.1\n" + String.join("\n", lines));
+    }
+
+    private void startWith(String lines) throws Exception {
+        Path file = Files.writeString(dir.resolve("zoo.cfg"), """
+                dataDir=%s
+                admin.serverAddress=127.0.0.1
+                admin.serverPort=0
+                admin.rateLimiterIntervalInMS=%d
+                DigestAuthenticationProvider.superDigest=%s
+                %s
+                """.formatted(
+                        Files.createDirectories(dir.resolve("data")),
+                        intervalMillis,
+                        digest("super").id(),
+                        lines));
+        server = MatriarchServer.startOn(disk, null, ServerConfig.load(file));
+        assertThat(server.awaitServing(Duration.ofSeconds(30))).isTrue();
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        disk.letGo();
+        for (BlockingClient client : clients) {
+            client.close();
+        }
+        server.kill();
+    }
+
+    private static Id digest(String user) throws Exception {
+        byte[] hash = MessageDigest.getInstance("SHA-1").digest((user + ":secret").getBytes(StandardCharsets.UTF_8));
+        return new Id("digest", user + ":" + Base64.getEncoder().encodeToString(hash));
+    }
+
+    private static Acl owner(int permissions) throws Exception {
+        return new Acl(permissions, digest("owner"));
+    }
+
+    private static Acl world(int permissions) {
+        return new Acl(permissions, Id.ANYONE);
+    }
+
+    private BlockingClient connect(String user) throws Exception {
+        BlockingClient client = new BlockingClient(server.clientPort(), 30_000);
+        clients.add(client);
+        client.ask(new Request.Auth(0, "digest", Bytes.utf8(user + ":secret")));
+        return client;
+    }
+
+    private static Request create(String path, int flags, Acl... acl) {
+        return new Request.Create(OpCode.CREATE, path, Bytes.utf8("confidential"), List.of(acl), flags, 0);
+    }
+
+    private HttpRequest.Builder request(String path, @Nullable String authorization) {
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.adminPort() + path));
+        if (forwardedFor != null) {
+            request.header("X-Forwarded-For", forwardedFor);
+        }
+        return authorization == null ? request : request.header("Authorization", authorization);
+    }
+
+    private HttpResponse<String> get(String command, @Nullable String authorization) throws Exception {
+        return http.send(request("/commands/" + command, authorization).build(), BodyHandlers.ofString());
+    }
+
+    private int status(String command, @Nullable String authorization) throws Exception {
+        return get(command, authorization).statusCode();
+    }
+
+    private byte[] backup() throws Exception {
+        HttpResponse<byte[]> response =
+                http.send(request("/commands/snapshot", SUPER).build(), BodyHandlers.ofByteArray());
+        assertThat(response.statusCode()).isEqualTo(200);
+        return response.body();
+    }
+
+    private int restore(byte[] backup, String authorization) throws Exception {
+        HttpRequest upload = request("/commands/restore", authorization)
+                .POST(BodyPublishers.ofByteArray(backup))
+                .build();
+        return http.send(upload, BodyHandlers.ofString()).statusCode();
+    }
+
+    @Test
+    void aRestrictedZnodeReservesSnapshotAndRestoreForAdministrators() throws Exception {
+        start();
+        byte[] empty = backup();
+        BlockingClient owner = connect("owner");
+        owner.ask(create("/private", 0, owner(Permission.ALL)));
+        HttpResponse<String> refused = get("snapshot", STRANGER);
+        assertThat(refused.statusCode()).isEqualTo(403);
+        assertThat(refused.body()).contains("superDigest", "admin.enforceClientAccess");
+        assertThat(List.of(status("snap", "ip"), status("snap", OWNER), restore(empty, STRANGER)))
+                .containsOnly(403);
+        assertThat(get("snapshot", SUPER).body()).contains("confidential");
+
+        owner.ask(new Request.SetAcl("/", List.of(world(Permission.ALL), owner(Permission.READ)), -1));
+        assertThat(status("snapshot", OWNER)).isEqualTo(403);
+        owner.ask(new Request.SetAcl("/", List.of(world(Permission.ALL), owner(Permission.ALL)), -1));
+        assertThat(status("snapshot", STRANGER)).isEqualTo(403);
+        assertThat(status("snapshot", OWNER)).isEqualTo(200);
+        assertThat(restore(empty, OWNER)).isEqualTo(200);
+    }
+
+    @Test
+    void aReadOnlyZnodeCanBeCopiedButNotReplacedAndPasswordHashesStayHidden() throws Exception {
+        start();
+        byte[] empty = backup();
+        BlockingClient owner = connect("owner");
+        owner.ask(create("/readable", 0, world(Permission.READ)));
+        assertThat(status("snapshot", STRANGER)).isEqualTo(200);
+        assertThat(restore(empty, STRANGER)).isEqualTo(403);
+        owner.ask(create("/hashed", 0, world(Permission.READ), owner(Permission.ALL)));
+        assertThat(status("snapshot", STRANGER)).isEqualTo(403);
+        owner.ask(new Request.Delete("/hashed", -1));
+        owner.ask(new Request.Delete("/readable", -1));
+        assertThat(status("snapshot", STRANGER)).isEqualTo(200);
+        assertThat(restore(empty, STRANGER)).isEqualTo(200);
+    }
+
+    @Test
+    void oneSettingRestoresZooKeepersBehavior() throws Exception {
+        start(REQUIRED, "admin.enforceClientAccess=false");
+        byte[] empty = backup();
+        BlockingClient owner = connect("owner");
+        owner.ask(create("/private", EPHEMERAL, owner(Permission.ALL)));
+        assertThat(get("snapshot", STRANGER).body()).contains("confidential");
+        assertThat(get("dump", null).body()).contains("/private");
+        assertThat(status("sysp", null)).isEqualTo(200);
+        assertThat(restore(empty, STRANGER)).isEqualTo(200);
+    }
+
+    @Test
+    void aclsThatTheClientPortSkipsRestrictNothing() throws Exception {
+        start("skipACL=yes");
+        connect("owner").ask(create("/private", 0, owner(Permission.ALL)));
+        assertThat(restore(backup(), STRANGER)).isEqualTo(200);
+    }
+
+    @Test
+    void requiredAuthenticationLeavesOnlyMonitoringOpenEvenIfAclsAreSkipped() throws Exception {
+        start(REQUIRED, "skipACL=yes");
+        connect("owner");
+        assertOnlyMonitoringIsOpen();
+        assertThat(get("cons", null).body()).contains("remote_socket_address").doesNotContain("session_id");
+        assertThat(get("cons", SUPER).body()).contains("session_id");
+    }
+
+    @Test
+    void requiredClientCertificatesLeaveOnlyMonitoringOpenDespiteTheWhitelist() throws Exception {
+        startWith(tlsPort("need") + "4lw.commands.whitelist=*");
+        assertOnlyMonitoringIsOpen();
+    }
+
+    @Test
+    void aTlsPortThatAdmitsEveryoneRestrictsNothing() throws Exception {
+        startWith(tlsPort("want"));
+        assertThat(status("snapshot", STRANGER)).isEqualTo(200);
+    }
+
+    @Test
+    void aClientPortOnLoopbackLeavesOnlyMonitoringOpenToOtherHosts() throws Exception {
+        start(BEHIND_PROXY, "4lw.commands.whitelist=*");
+        assertThat(status("snapshot", STRANGER)).isEqualTo(200);
+        forwardedFor = "192.0.2.7";
+        assertOnlyMonitoringIsOpen();
+    }
+
+    private String tlsPort(String clientAuth) throws Exception {
+        return "secureClientPort=0\nsecureClientPortAddress=127.0.0.1\nssl.clientAuth=" + clientAuth + "\n"
+                + stores("ssl.");
+    }
+
+    private String stores(String prefix) throws Exception {
+        Certificates certificates = new Certificates(dir);
+        KeyStoreFile key = certificates.key("zk", "ip:127.0.0.1");
+        KeyStoreFile trust = certificates.trusting("trust", key);
+        return """
+                %1$skeyStore.location=%2$s
+                %1$skeyStore.password=%3$s
+                %1$strustStore.location=%4$s
+                %1$strustStore.password=%5$s
+                """.formatted(prefix, key.location(), key.password(), trust.location(), trust.password());
+    }
+
+    private void assertOnlyMonitoringIsOpen() throws Exception {
+        assertThat(status("snapshot", STRANGER)).isEqualTo(403);
+        assertThat(restore(backup(), "ip")).isEqualTo(403);
+        List<String> closed = new ArrayList<>(OPERATOR_COMMANDS);
+        closed.addAll(List.of("dump", "wchc", "wchp"));
+        for (String command : closed) {
+            assertThat(List.of(status(command, null), status(command, STRANGER), status(command, SUPER)))
+                    .as(command)
+                    .containsExactly(401, 403, 200);
+        }
+        for (String command : MONITORING_COMMANDS) {
+            assertThat(status(command, null)).as(command).isEqualTo(200);
+        }
+        for (String path : List.of("/livez", "/readyz", "/leader", "/metrics")) {
+            assertThat(http.send(request(path, null).build(), BodyHandlers.discarding())
+                            .statusCode())
+                    .as(path)
+                    .isEqualTo(200);
+        }
+    }
+
+    @Test
+    void aProtectedRootReservesOperatorCommandsUnlessTheyAreWhitelisted() throws Exception {
+        start("4lw.commands.whitelist=srst");
+        connect("owner").ask(new Request.SetAcl("/", List.of(world(Permission.READ), owner(Permission.ALL)), -1));
+        for (String command : OPERATOR_COMMANDS) {
+            assertThat(status(command, null)).as(command).isEqualTo(command.equals("srst") ? 200 : 401);
+            assertThat(status(command, OWNER)).as(command).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void forwardedAddressesCountOnlyIfTheProxyIsTrusted() throws Exception {
+        start();
+        Acl office = new Acl(Permission.ALL, new Id("ip", "192.0.2.0/24"));
+        connect("owner").ask(new Request.SetAcl("/", List.of(office), -1));
+        forwardedFor = "192.0.2.7";
+        assertThat(status("snapshot", "ip")).isEqualTo(403);
+        server.kill();
+        start(BEHIND_PROXY);
+        assertThat(status("snapshot", "ip")).isEqualTo(200);
+    }
+
+    @Test
+    void listingsOmitPathsThatTheCallerCannotReadUnlessTheyAreWhitelisted() throws Exception {
+        start("4lw.commands.whitelist=wchp");
+        BlockingClient owner = connect("owner");
+        owner.ask(create("/private", 0, owner(Permission.ALL)));
+        owner.ask(create("/private/open", 0, world(Permission.ALL)));
+        for (String path : List.of("/public", "/private/open/lock")) {
+            owner.ask(create(path, EPHEMERAL, world(Permission.ALL)));
+            owner.ask(new Request.Exists(path, true));
+        }
+        for (String command : List.of("dump", "watches")) {
+            assertThat(get(command, null).body())
+                    .contains("/public", "\"hidden_entries\" : 1", "\"error\" : null")
+                    .doesNotContain("/private");
+            assertThat(get(command, OWNER).body())
+                    .contains("/private/open/lock")
+                    .doesNotContain("hidden_entries");
+        }
+        assertThat(get("watches_by_path", null).body()).contains("/private/open/lock");
+    }
+
+    @Test
+    void aZnodeThatIsRestrictedOnlyWhileTheSnapshotIsTakenIsNotDisclosed() throws Exception {
+        intervalMillis = 1_000_000_000;
+        start();
+        BlockingClient owner = connect("owner");
+        // A blocked fsync holds the snapshot back, and the writes queue up behind it.
+        disk.hold();
+        owner.send(create("/private", 0, owner(Permission.ALL)));
+        owner.send(new Request.Delete("/private", -1));
+        owner.flush();
+        disk.awaitForce();
+        HttpRequest request = request("/commands/snapshot", STRANGER).build();
+        CompletableFuture<HttpResponse<String>> first = http.sendAsync(request, BodyHandlers.ofString());
+        CompletableFuture<HttpResponse<String>> second = http.sendAsync(request, BodyHandlers.ofString());
+        // One request hits the rate limit, which shows that the other one has passed its first check.
+        assertThat(first.applyToEither(second, HttpResponse::statusCode).get()).isEqualTo(429);
+        disk.letGo();
+        assertThat(List.of(first.get().statusCode(), second.get().statusCode())).containsExactlyInAnyOrder(403, 429);
+    }
+
+    @Test
+    void aZnodeThatIsRestrictedDuringTheUploadIsNotReplaced() throws Exception {
+        start();
+        byte[] empty = backup();
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.adminPort())) {
+            BufferedReader in =
+                    new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII));
+            socket.getOutputStream()
+                    .write(
+                            ("POST /commands/restore HTTP/1.1\r\nHost: x\r\nExpect: 100-continue\r\nAuthorization: ip\r\n"
+                                            + "Content-Length: " + empty.length + "\r\n\r\n")
+                                    .getBytes(StandardCharsets.US_ASCII));
+            assertThat(in.readLine()).contains(" 100 ");
+            connect("owner").ask(create("/private", 0, owner(Permission.ALL)));
+            socket.getOutputStream().write(empty);
+            assertThat(in.lines().filter(line -> line.startsWith("HTTP/")).findFirst())
+                    .hasValueSatisfying(line -> assertThat(line).contains(" 403 "));
+        }
+    }
+
+    /** This module lacks the console, so a request that passes the admin port's checks gets 501. */
+    private int consoleStatus() throws Exception {
+        return http.send(request("/console/api/v1/znode", null).build(), BodyHandlers.discarding())
+                .statusCode();
+    }
+
+    @Test
+    void theConsoleDoesNotLendTheServersAddressToARemoteCaller() throws Exception {
+        Path password = Files.writeString(dir.resolve("password"), "secret");
+        start(BEHIND_PROXY, "console.enabled=true", "console.passwordPath=" + password);
+        BlockingClient owner = connect("owner");
+        owner.ask(create("/office", 0, new Acl(Permission.ALL, new Id("ip", "198.51.100.0/24"))));
+        forwardedFor = "192.0.2.7";
+        assertThat(consoleStatus()).isEqualTo(501);
+        owner.ask(create("/local", 0, new Acl(Permission.ALL, new Id("ip", "127.0.0.1"))));
+        assertThat(consoleStatus()).isEqualTo(403);
+        forwardedFor = null;
+        assertThat(consoleStatus()).isEqualTo(501);
+        owner.ask(new Request.Delete("/local", -1));
+        forwardedFor = "192.0.2.7";
+        assertThat(consoleStatus()).isEqualTo(501);
+    }
+
+    @Test
+    void aUnifiedPortDoesNotOpenTheConsoleToRemotePlaintext() throws Exception {
+        start(
+                BEHIND_PROXY,
+                "console.enabled=true",
+                "admin.portUnification=true",
+                "admin.needClientAuth=true",
+                stores("ssl.quorum."));
+        assertThat(consoleStatus()).isEqualTo(501);
+        forwardedFor = "192.0.2.7";
+        assertThat(consoleStatus()).isEqualTo(403);
+    }
+
+    @Test
+    void aRestoreCannotGrantThePermissionToReconfigure() throws Exception {
+        start("reconfigEnabled=true");
+        BlockingClient administrator = connect("super");
+        administrator.ask(new Request.SetAcl("/zookeeper/config", Acl.OPEN, -1));
+        byte[] reconfigurable = backup();
+        administrator.ask(new Request.SetAcl("/zookeeper/config", Acl.READ, -1));
+        assertThat(restore(reconfigurable, STRANGER)).isEqualTo(403);
+        assertThat(restore(backup(), STRANGER)).isEqualTo(200);
+    }
+}
