@@ -70,23 +70,23 @@ echo 'JAVA_OPTS="-Djute.maxbuffer=3000000"' >> /etc/default/zookeeper
 systemctl restart zookeeper
 . /etc/zookeeper/conf/environment
 for _ in $(seq 60); do
-    $JAVA -cp "$CLASSPATH" org.apache.zookeeper.ZooKeeperMain create /old theirs 2>&1 | grep -q 'Created /old' && break
+    $JAVA -cp "$CLASSPATH" org.apache.zookeeper.ZooKeeperMain create /old existing 2>&1 | grep -q 'Created /old' && break
     sleep 1
 done
 
 check "is installed in the place of zookeeperd" "apt-get install -y /matriarch.deb"
-check "has its data" '[ "$(ask get /old)" = theirs ]'
+check "has its data" '[ "$(ask get /old)" = existing ]'
 check "has its configuration and options" 'grep -qx 7 /var/lib/zookeeper/myid && tr "\0" "\n" < /proc/$(systemctl show -P MainPID matriarch)/cmdline | grep -qx -- -Djute.maxbuffer=3000000'
 check "answers by its names" 'systemctl is-active zookeeper && /usr/share/zookeeper/bin/zkServer.sh status'
-check "survives the purge of the former packages" 'dpkg --purge zookeeperd zookeeper && systemctl restart matriarch && [ "$(ask get /old)" = theirs ]'
+check "survives the purge of the former packages" 'dpkg --purge zookeeperd zookeeper && systemctl restart matriarch && [ "$(ask get /old)" = existing ]'
 
-ask create /new ours
-check "is upgraded with data in place" 'dpkg -i /later.deb && [ "$(dpkg-query -f "\${Version}" -W matriarch)" = 999 ] && [ "$(ask get /new)" = ours ]'
+ask create /new added
+check "is upgraded with data in place" 'dpkg -i /later.deb && [ "$(dpkg-query -f "\${Version}" -W matriarch)" = 999 ] && [ "$(ask get /new)" = added ]'
 check "keeps a changed configuration" 'grep -q ^dataDir=/var/lib/zookeeper /etc/zookeeper/conf/zoo.cfg'
-check "is removed and comes back, after the files were another's" 'dpkg -r matriarch && chown -R daemon: /var/lib/matriarch && dpkg -i /later.deb && [ "$(ask get /new)" = ours ]'
+check "is removed and comes back, after the files were another's" 'dpkg -r matriarch && chown -R daemon: /var/lib/matriarch && dpkg -i /later.deb && [ "$(ask get /new)" = added ]'
 check "is purged" 'dpkg --purge matriarch && [ ! -e /usr/share/matriarch ] && ! systemctl is-active matriarch'
 check "keeps data and configuration after a purge" '[ -d /var/lib/matriarch/version-2 ] && grep -q ^dataDir=/var/lib/zookeeper /etc/zookeeper/matriarch/zoo.cfg && grep -q jute.maxbuffer /etc/default/matriarch'
-check "is installed again after a purge" 'dpkg -i /later.deb && [ "$(ask get /new)" = ours ]'
+check "is installed again after a purge" 'dpkg -i /later.deb && [ "$(ask get /new)" = added ]'
 LOOK
 } | boot replaced
 
