@@ -91,6 +91,20 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} rejected connections because it reached maxClientCnxns, maxCnxns or ulimit -n"
 
+      - alert: ZooKeeperCertificateExpiring
+        expr: matriarch_certificate_expiry_timestamp_seconds - time() < 30 * 86400
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "A certificate on the {{ $labels.key }} port of {{ $labels.instance }} expires within 30 days or has expired; see its log"
+
+      - alert: ZooKeeperTlsFailing
+        expr: matriarch_tls_failing > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The TLS files for the {{ $labels.key }} port of {{ $labels.instance }} are unusable; read its log before you restart it"
+
       - alert: ZooKeeperMemory
         expr: jvm_memory_bytes_used{area="heap"} / jvm_memory_bytes_max{area="heap"} > 0.9 and on (job, instance) znode_count
         for: 10m
