@@ -41,7 +41,9 @@ class BrokenDatagramElectionsTest {
     /** ZOOKEEPER-480, ZOOKEEPER-975: the others follow a leader that has died. */
     @Test
     void b_aLeaderFollowedWithoutItsOwnWordIsCaught() {
-        isCaught(Defect.answers("election.auth.AuthElectionAttempt.isOwnWord", true), ElectionAlgorithm.DATAGRAMS);
+        isCaught(
+                Defect.answers("election.auth.AuthElectionAttempt.isFromLeaderItself", true),
+                ElectionAlgorithm.DATAGRAMS);
     }
 
     /** ZOOKEEPER-975: it heard all, and they vote for others. */

@@ -143,7 +143,7 @@ class BrokenElectionsTest {
         DefectAssertions.withinSeeds(60)
                 .under(Fault.QUORUM_PORT, Fault.STRAY_TAIL)
                 .by(Invariant.VOTES_RISE, Invariant.VOTE_DURABLE)
-                .isCaught(Defect.changes("election.CandidateFilter.forNobody", ElectionDefects.ForAnyHistory.class));
+                .isCaught(Defect.changes("election.CandidateFilter.abstention", ElectionDefects.ForAnyHistory.class));
     }
 
     /** 4712, 4541 (ZAB-D7): what is appended after LOOKING began. */

@@ -20,14 +20,14 @@ public record LeaderlessPeriod(
 
     /**
      * Returns the periods between consecutive leaderships.
-     * @param reigns the leaderships, ordered by start time
+     * @param leaderships the leaderships, ordered by start time
      * @param disturbances the times at which a fault started or ended, in ascending order
      */
-    static List<LeaderlessPeriod> between(List<LeadershipPeriod> reigns, List<Long> disturbances) {
+    static List<LeaderlessPeriod> between(List<LeadershipPeriod> leaderships, List<Long> disturbances) {
         List<LeaderlessPeriod> found = new ArrayList<>();
-        for (int i = 1; i < reigns.size(); i++) {
-            LeadershipPeriod before = reigns.get(i - 1);
-            LeadershipPeriod next = reigns.get(i);
+        for (int i = 1; i < leaderships.size(); i++) {
+            LeadershipPeriod before = leaderships.get(i - 1);
+            LeadershipPeriod next = leaderships.get(i);
             long from = Math.min(before.ledUntilNanos(), next.fromNanos());
             boolean isSame = before.candidate().equals(next.candidate());
             found.add(of(from, next.fromNanos(), before.reason(), isSame, disturbances));

@@ -17,7 +17,7 @@ import java.util.Optional;
 public final class LeadershipChecker {
     private record Grant(String candidate, long grantedNanos) {}
 
-    private final Map<Grant, LeadershipPeriod> reigns = new LinkedHashMap<>();
+    private final Map<Grant, LeadershipPeriod> leaderships = new LinkedHashMap<>();
     private final List<String> violations = new ArrayList<>();
     private long highestToken = Long.MIN_VALUE;
     private long counter;
@@ -31,15 +31,15 @@ public final class LeadershipChecker {
      */
     public synchronized boolean leads(String candidate, long token, long grantedNanos, long atNanos) {
         Grant grant = new Grant(candidate, grantedNanos);
-        LeadershipPeriod reign = reigns.get(grant);
-        if (reign == null) {
-            reign = new LeadershipPeriod(candidate, token, grantedNanos);
-            reigns.put(grant, reign);
+        LeadershipPeriod leadership = leaderships.get(grant);
+        if (leadership == null) {
+            leadership = new LeadershipPeriod(candidate, token, grantedNanos);
+            leaderships.put(grant, leadership);
         }
-        reign.lastsUntil(atNanos);
-        for (LeadershipPeriod other : reigns.values()) {
-            if (other != reign) {
-                compare(other, reign);
+        leadership.lastsUntil(atNanos);
+        for (LeadershipPeriod other : leaderships.values()) {
+            if (other != leadership) {
+                compare(other, leadership);
             }
         }
         boolean isTaken = write(token);
@@ -60,17 +60,17 @@ public final class LeadershipChecker {
 
     /** Records that a candidate stepped down at {@code atNanos}. */
     public synchronized void ceased(String candidate, long grantedNanos, long atNanos, String reason) {
-        LeadershipPeriod reign = reigns.get(new Grant(candidate, grantedNanos));
-        if (reign != null) {
-            reign.end(atNanos, reason);
+        LeadershipPeriod leadership = leaderships.get(new Grant(candidate, grantedNanos));
+        if (leadership != null) {
+            leadership.end(atNanos, reason);
         }
     }
 
     /** Records that the process of all candidates with this name prefix was killed. */
     public synchronized void killed(String prefix, long atNanos) {
-        for (LeadershipPeriod reign : reigns.values()) {
-            if (reign.candidate().startsWith(prefix)) {
-                reign.end(atNanos, LeadershipPeriod.KILLED);
+        for (LeadershipPeriod leadership : leaderships.values()) {
+            if (leadership.candidate().startsWith(prefix)) {
+                leadership.end(atNanos, LeadershipPeriod.KILLED);
             }
         }
     }
@@ -82,15 +82,15 @@ public final class LeadershipChecker {
 
     /** Returns the latest leader, unless its leadership is known to have ended. */
     public synchronized Optional<String> leader() {
-        return reigns.values().stream()
+        return leaderships.values().stream()
                 .max((a, b) -> Long.compare(a.fromNanos(), b.fromNanos()))
-                .filter(reign -> reign.reason().isEmpty())
+                .filter(leadership -> leadership.reason().isEmpty())
                 .map(LeadershipPeriod::candidate);
     }
 
     /** Returns all leaderships so far, ordered by start time. */
-    public synchronized List<LeadershipPeriod> reigns() {
-        return reigns.values().stream()
+    public synchronized List<LeadershipPeriod> leaderships() {
+        return leaderships.values().stream()
                 .sorted((a, b) -> Long.compare(a.fromNanos(), b.fromNanos()))
                 .map(LeadershipPeriod::copy)
                 .toList();

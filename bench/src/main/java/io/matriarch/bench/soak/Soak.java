@@ -81,7 +81,7 @@ public final class Soak {
                 settings,
                 witness,
                 faults,
-                List.copyOf(LeaderlessPeriod.between(witness.reigns(), faults.moments())),
+                List.copyOf(LeaderlessPeriod.between(witness.leaderships(), faults.moments())),
                 endNanos,
                 isWhole,
                 line.size(),

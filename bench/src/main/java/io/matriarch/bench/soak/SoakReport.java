@@ -91,9 +91,9 @@ public record SoakReport(
     /** Returns a human-readable summary, which ends with the verdict. */
     public String text() {
         StringBuilder text = new StringBuilder();
-        List<LeadershipPeriod> reigns = witness.reigns();
+        List<LeadershipPeriod> leaderships = witness.leaderships();
         long changes = interregna.stream().filter(i -> !i.isSameCandidate()).count();
-        line(text, "leaderships", "%d, including %d changes to another candidate", reigns.size(), changes);
+        line(text, "leaderships", "%d, including %d changes to another candidate", leaderships.size(), changes);
         line(
                 text,
                 "violations",

@@ -47,6 +47,6 @@ class LeaderlessPeriodTest {
     }
 
     private List<LeaderlessPeriod> gaps() {
-        return LeaderlessPeriod.between(witness.reigns(), List.of());
+        return LeaderlessPeriod.between(witness.leaderships(), List.of());
     }
 }

@@ -67,7 +67,7 @@ class LeadershipCheckerTest {
         witness.leads("b/1", 11, 300, 310);
         witness.ceased("b/1", 300, 320, "it resigned");
         assertThat(witness.leader()).isEmpty();
-        assertThat(witness.reigns())
+        assertThat(witness.leaderships())
                 .extracting(LeadershipPeriod::reason)
                 .containsExactly(LeadershipPeriod.KILLED, "it resigned");
     }

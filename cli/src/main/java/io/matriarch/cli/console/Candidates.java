@@ -23,14 +23,14 @@ final class Candidates {
 
     private static final int MAX_CHILDREN = 200;
     private static final int MAX_ELECTIONS = 100;
-    private static final int MAX_REIGNS = 200;
+    private static final int MAX_LEADERSHIPS = 200;
     private static final long SEARCH_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final JsonMapper mapper = new JsonMapper();
     /** Search results by session id, because ACLs give each caller a different view. */
     private final Map<Long, Found> found = new HashMap<>();
 
-    private final Map<String, Deque<LeaderTerm>> reigns = new LinkedHashMap<>();
+    private final Map<String, Deque<LeaderTerm>> leaderships = new LinkedHashMap<>();
 
     private record Found(List<String> paths, boolean isWhole, long atNanos) {}
 
@@ -75,13 +75,13 @@ final class Candidates {
             line.into(node.putObject("leader"), leader);
         }
         ArrayNode seen = node.putArray("reigns");
-        synchronized (reigns) {
-            for (LeaderTerm reign : reigns.getOrDefault(line.path(), new ArrayDeque<>())) {
+        synchronized (leaderships) {
+            for (LeaderTerm leadership : leaderships.getOrDefault(line.path(), new ArrayDeque<>())) {
                 seen.addObject()
-                        .put("name", reign.name())
-                        .put("session", reign.session())
-                        .put("fromMillis", reign.fromMillis())
-                        .put("toMillis", reign.toMillis());
+                        .put("name", leadership.name())
+                        .put("session", leadership.session())
+                        .put("fromMillis", leadership.fromMillis())
+                        .put("toMillis", leadership.toMillis());
             }
         }
     }
@@ -89,11 +89,11 @@ final class Candidates {
     private void note(CandidateQueue line) {
         CandidateQueue.Candidate leader = line.leader();
         long now = System.currentTimeMillis();
-        synchronized (reigns) {
-            if (leader == null || (!reigns.containsKey(line.path()) && reigns.size() >= MAX_ELECTIONS)) {
+        synchronized (leaderships) {
+            if (leader == null || (!leaderships.containsKey(line.path()) && leaderships.size() >= MAX_ELECTIONS)) {
                 return;
             }
-            Deque<LeaderTerm> past = reigns.computeIfAbsent(line.path(), none -> new ArrayDeque<>());
+            Deque<LeaderTerm> past = leaderships.computeIfAbsent(line.path(), none -> new ArrayDeque<>());
             LeaderTerm last = past.peekLast();
             boolean isSame = last != null && last.name().equals(leader.name());
             if (isSame) {
@@ -101,7 +101,7 @@ final class Candidates {
             }
             String session = ZnodeJson.hex(leader.stat().getEphemeralOwner());
             past.addLast(new LeaderTerm(leader.name(), session, last != null && isSame ? last.fromMillis() : now, now));
-            if (past.size() > MAX_REIGNS) {
+            if (past.size() > MAX_LEADERSHIPS) {
                 past.removeFirst();
             }
         }
@@ -110,8 +110,8 @@ final class Candidates {
     /** Polls the known elections, so that leader changes are recorded between API requests. */
     void poll(ZooKeeper client) throws InterruptedException, KeeperException {
         List<String> paths;
-        synchronized (reigns) {
-            paths = List.copyOf(reigns.keySet());
+        synchronized (leaderships) {
+            paths = List.copyOf(leaderships.keySet());
         }
         for (String path : paths) {
             CandidateQueue line = lineOrNull(client, path);
@@ -122,8 +122,8 @@ final class Candidates {
     }
 
     boolean isEmpty() {
-        synchronized (reigns) {
-            return reigns.isEmpty();
+        synchronized (leaderships) {
+            return leaderships.isEmpty();
         }
     }
 

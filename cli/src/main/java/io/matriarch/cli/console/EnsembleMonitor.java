@@ -113,7 +113,7 @@ final class EnsembleMonitor {
         root.put("atMicros", System.currentTimeMillis() * 1000);
         ArrayNode elections = past.list();
         root.set("lastElection", elections.isEmpty() ? null : elections.get(0));
-        root.set("reigns", past.reigns());
+        root.set("reigns", past.leaderships());
         root.set("runs", past.runs());
         hour.into(root.putObject("hour"));
         return root;

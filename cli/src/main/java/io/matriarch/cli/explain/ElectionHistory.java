@@ -95,13 +95,14 @@ public final class ElectionHistory {
     }
 
     /** Returns each leader's time in office, oldest first. The current leader's entry has no end time. */
-    public ArrayNode reigns() {
-        ArrayNode reigns = mapper.createArrayNode();
+    public ArrayNode leaderships() {
+        ArrayNode leaderships = mapper.createArrayNode();
         for (int i = 0; i < elections.size(); i++) {
             Election election = elections.get(i);
             Election next = i + 1 < elections.size() ? elections.get(i + 1) : null;
             if (election.establishedMicros() != null && election.leader() != null) {
-                reigns.addObject()
+                leaderships
+                        .addObject()
                         .put("leader", election.leader())
                         .put("fromMicros", election.establishedMicros())
                         .put("toMicros", next == null ? null : (Long) zeroMicros(next))
@@ -109,7 +110,7 @@ public final class ElectionHistory {
                         .put("election", idOf(election));
             }
         }
-        return reigns;
+        return leaderships;
     }
 
     /** Returns the intervals during which each server was running, according to its journal. A current interval has no end time. */

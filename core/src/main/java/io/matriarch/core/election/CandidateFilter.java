@@ -29,14 +29,14 @@ final class CandidateFilter {
 
     /** The initial vote of each round: for this server, or for nobody while followers could not connect to it. */
     Vote first() {
-        if (!verifier.isVoter(self) || ownVote.isForNobody() || isSelf()) {
+        if (!verifier.isVoter(self) || ownVote.isAbstention() || isSelf()) {
             return ownVote;
         }
-        return forNobody();
+        return abstention();
     }
 
     /** A vote for nobody. It carries this server's history, so that no candidate with an older history beats it (ELECTION-3.6). */
-    private Vote forNobody() {
+    private Vote abstention() {
         return Vote.ofNonVoter(ownVote.zxid(), ownVote.peerEpoch());
     }
 
@@ -93,7 +93,7 @@ final class CandidateFilter {
 
     /** Whether this server considers itself a non-voter and has not adopted a candidate yet (ELECTION-3.12). */
     private boolean isFree(Vote proposal) {
-        return proposal.isForNobody() && !election.membership().isVoter();
+        return proposal.isAbstention() && !election.membership().isVoter();
     }
 
     /**

@@ -39,7 +39,7 @@ public final class ExcludedCandidates {
     private final ServerId self;
     private final Map<ServerId, Failure> failures = new TreeMap<>();
     /** Whether another server also votes for nobody, in which case all servers may be waiting for each other. */
-    private boolean isAnotherForNobody;
+    private boolean hasAnotherAbstained;
 
     ExcludedCandidates(ServerId self) {
         this.self = self;
@@ -75,7 +75,7 @@ public final class ExcludedCandidates {
 
     /** Resets the accumulated connection times, which do not carry over to the next election. */
     void leaderFound() {
-        isAnotherForNobody = false;
+        hasAnotherAbstained = false;
         failures.values().forEach(failure -> failure.triedMillis = 0);
         failures.values().removeIf(failure -> failure.count == 0);
     }
@@ -124,7 +124,7 @@ public final class ExcludedCandidates {
 
     /** Records that another server votes for nobody because it has also withdrawn its candidacy. */
     public void heardOfNoCandidate() {
-        isAnotherForNobody = true;
+        hasAnotherAbstained = true;
     }
 
     /**
@@ -133,7 +133,7 @@ public final class ExcludedCandidates {
      */
     private boolean mayEnd(Map.Entry<ServerId, Failure> entry) {
         return entry.getValue().rounds > 0
-                && (isAnotherForNobody || !entry.getKey().equals(self));
+                && (hasAnotherAbstained || !entry.getKey().equals(self));
     }
 
     /** The time at which the exclusion times out. This server waits longest for its own, so that the others end first. */

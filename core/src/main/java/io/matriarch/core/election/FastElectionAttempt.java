@@ -82,7 +82,7 @@ public final class FastElectionAttempt implements ElectionAttempt {
     @Override
     public void received(Now now, ServerId from, Notification n) {
         if (isNonVoter(from)) {
-            if (n.state() == PeerState.LOOKING && !preferred.isForNobody()) {
+            if (n.state() == PeerState.LOOKING && !preferred.isAbstention()) {
                 // Reply with the current vote and round. Unlike an old decision, they cannot mislead the sender
                 // (ELECTION-3.12).
                 announcements.answerNonVoter(now, from);
@@ -91,8 +91,8 @@ public final class FastElectionAttempt implements ElectionAttempt {
         }
         announcements.heard(from);
         if (!mayLead(n.leader())) {
-            if (Vote.of(n).isForNobody()) {
-                handleVoteForNobody(now, from, n);
+            if (Vote.of(n).isAbstention()) {
+                handleAbstention(now, from, n);
             }
             return;
         }
@@ -229,7 +229,7 @@ public final class FastElectionAttempt implements ElectionAttempt {
             }
         }
         // A server that votes for nobody adopts the sender's round, even a lower one, like a freshly started server.
-        boolean isJoining = preferred.isForNobody() && candidates.beats(received.vote(), candidates.first());
+        boolean isJoining = preferred.isAbstention() && candidates.beats(received.vote(), candidates.first());
         if (received.round() < round && !isJoining) {
             handleOldRoundVote(now, from, received);
             return;
@@ -254,7 +254,7 @@ public final class FastElectionAttempt implements ElectionAttempt {
     }
 
     private void handleOldRoundVote(Now now, ServerId from, ReceivedVote received) {
-        if (preferred.isForNobody()) {
+        if (preferred.isAbstention()) {
             roundVotes.put(from, received);
             evaluate(now);
         } else {
@@ -267,7 +267,7 @@ public final class FastElectionAttempt implements ElectionAttempt {
      * Handles a voter's vote for nobody. The voter has withdrawn its candidacy, because its quorum port is unavailable or no quorum joined
      * it, and knows no other candidate. It needs a candidate, and this server must stop voting for it.
      */
-    private void handleVoteForNobody(Now now, ServerId from, Notification n) {
+    private void handleAbstention(Now now, ServerId from, Notification n) {
         if (n.state() != PeerState.LOOKING || !countsVotes()) {
             return;
         }
@@ -362,7 +362,7 @@ public final class FastElectionAttempt implements ElectionAttempt {
         if (decision != null || !countsVotes()) {
             return;
         }
-        if (preferred.isForNobody()) {
+        if (preferred.isAbstention()) {
             resumeCandidacyIfNeeded(now);
         }
         DecisionRule rule = roundVotes.outcome(now, preferred);
@@ -377,7 +377,7 @@ public final class FastElectionAttempt implements ElectionAttempt {
      */
     private void resumeCandidacyIfNeeded(Now now) {
         boolean isLast = election.canBeFollowed() && verifier.isQuorum(roundVotes::isLooking);
-        if (!ownVote.isForNobody() && (candidates.isSelf() || isLast)) {
+        if (!ownVote.isAbstention() && (candidates.isSelf() || isLast)) {
             election.passedOver().readmit(self);
             adopt(now, ownVote, ownVote.ruleOver(preferred), self);
         }

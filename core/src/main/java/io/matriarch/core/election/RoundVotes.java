@@ -119,7 +119,7 @@ final class RoundVotes {
 
     /** Requires a quorum of matching votes. A response from every voter is not enough (ZOOKEEPER-975; ELECTION-6.5, item 9). */
     private boolean isElected(Vote proposal) {
-        return !proposal.isForNobody() && verifier.isQuorum(voter -> backs(voter, proposal));
+        return !proposal.isAbstention() && verifier.isQuorum(voter -> backs(voter, proposal));
     }
 
     /** A vote from another round never elects this server (ZOOKEEPER-1514; ELECTION-4.5). */

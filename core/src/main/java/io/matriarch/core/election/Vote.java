@@ -41,7 +41,7 @@ public record Vote(ServerId leader, Zxid zxid, long peerEpoch) {
     }
 
     /** Whether this vote names no candidate: the sender is not a voter, or cannot lead and knows no other candidate yet. */
-    public boolean isForNobody() {
+    public boolean isAbstention() {
         return leader.equals(OF_OBSERVER.leader());
     }
 

@@ -24,7 +24,7 @@ public final class ZxidCandidateFilter {
         this.self = membership.self();
         this.membership = membership;
         this.reachability = reachability;
-        this.hasVote = !ownVote.isForNobody() && !ownVote.zxid().equals(Zxid.NONE);
+        this.hasVote = !ownVote.isAbstention() && !ownVote.zxid().equals(Zxid.NONE);
         this.lastZxid = hasVote ? ownVote.zxid() : Zxid.ZERO;
         this.ownVote = hasVote ? ownVote.withEpochInZxid() : Vote.ofZxid(self, Zxid.ZERO);
     }

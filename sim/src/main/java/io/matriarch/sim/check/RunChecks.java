@@ -17,7 +17,7 @@ public final class RunChecks {
     private final DeliveredHistory history;
     private final ClientChecks clients;
     private final VoteChecks.Candidacies candidacies = new VoteChecks.Candidacies();
-    private final StaleLeaderChecks reigns;
+    private final StaleLeaderChecks staleLeaders;
     private final Map<Long, Integer> leaderOfEpoch = new HashMap<>();
     private final Map<Long, Integer> timeouts = new HashMap<>();
     private final Map<Long, Integer> homes = new HashMap<>();
@@ -35,7 +35,7 @@ public final class RunChecks {
             SessionRules sessionRules,
             TxnBounds bounds,
             boolean hasHeartbeats) {
-        this.reigns = new StaleLeaderChecks(hasHeartbeats);
+        this.staleLeaders = new StaleLeaderChecks(hasHeartbeats);
         this.proposals = new Proposals(bounds);
         this.initial = quorums;
         this.servers = epochFiles.size();
@@ -87,7 +87,7 @@ public final class RunChecks {
                 new ExpiryChecks(sid, timeouts),
                 new LocalSessionChecks(sid, sessionRules, history, homes),
                 new ReadOnlyChecks(sid, sessionRules.hasReadOnly()),
-                reigns,
+                staleLeaders,
                 history);
     }
 }

@@ -36,7 +36,7 @@ public final class ServerChecks {
     private final ExpiryChecks expiry;
     private final LocalSessionChecks local;
     private final ReadOnlyChecks readOnly;
-    private final StaleLeaderChecks reigns;
+    private final StaleLeaderChecks staleLeaders;
     private final DeliveredHistory history;
     private final DatabaseChecks database;
     private final LeaderConnectChecks approach;
@@ -74,7 +74,7 @@ public final class ServerChecks {
             ExpiryChecks expiry,
             LocalSessionChecks local,
             ReadOnlyChecks readOnly,
-            StaleLeaderChecks reigns,
+            StaleLeaderChecks staleLeaders,
             DeliveredHistory history) {
         this.sid = sid;
         this.quorums = quorums;
@@ -85,7 +85,7 @@ public final class ServerChecks {
         this.expiry = expiry;
         this.local = local;
         this.readOnly = readOnly;
-        this.reigns = reigns;
+        this.staleLeaders = staleLeaders;
         this.history = history;
         this.database = new DatabaseChecks(sid, history);
         this.approach = new LeaderConnectChecks(sid);
@@ -104,7 +104,7 @@ public final class ServerChecks {
         approach.restarted();
         attempt.ended();
         leftLeader();
-        reigns.ended(sid);
+        staleLeaders.ended(sid);
         isServing = false;
         isLeading = false;
         mayHaveAnswered = false;
@@ -177,9 +177,9 @@ public final class ServerChecks {
     }
 
     private void leftLeader() {
-        reigns.left(servedEpoch);
-        reigns.left(epochs.current());
-        reigns.left(epochs.accepted());
+        staleLeaders.left(servedEpoch);
+        staleLeaders.left(epochs.current());
+        staleLeaders.left(epochs.accepted());
     }
 
     /** Records that the leader has completed discovery. A learner that joins later with a newer history is truncated. */
@@ -297,7 +297,7 @@ public final class ServerChecks {
             local.welcomed(
                     send.link(), response.sessionId(), response.timeoutMillis(), response.readOnly(), localNanos);
         } else if (effect instanceof Effect.SendReply && isClientSpeaking && isLeading) {
-            reigns.answered(sid);
+            staleLeaders.answered(sid);
         } else if (effect instanceof Effect.SendNotification send) {
             votes.sent(send.to(), send.notification());
             if (isServing) {
@@ -351,12 +351,12 @@ public final class ServerChecks {
             mayHaveAnswered = true; // even if the newly committed configuration makes it step down immediately
         } else if (event instanceof TraceEvent.EpochRolledOver rolled) {
             servedEpoch = rolled.epoch();
-            reigns.leads(sid, servedEpoch);
+            staleLeaders.leads(sid, servedEpoch);
         } else if (event instanceof TraceEvent.RoleChanged changed) {
             if (changed.from() == PeerState.LEADING) {
                 wire.roleEnded(isServing);
                 votes.leadershipEnded();
-                reigns.ended(sid);
+                staleLeaders.ended(sid);
             } else if (changed.from() == PeerState.FOLLOWING && !isOfSilence(changed.reason())) {
                 leftLeader();
             }
@@ -408,7 +408,7 @@ public final class ServerChecks {
             isLeading = role == PeerState.LEADING;
             if (isLeading) {
                 expiry.leads(localNanos);
-                reigns.leads(sid, servedEpoch);
+                staleLeaders.leads(sid, servedEpoch);
             }
         } else if (applied == verified) {
             return;

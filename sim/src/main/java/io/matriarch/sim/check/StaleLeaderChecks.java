@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * reason, such as a broken connection or a crash, made no promise to wait, so the check is then skipped.
  */
 final class StaleLeaderChecks {
-    private final Map<Integer, Reign> reigns = new TreeMap<>();
+    private final Map<Integer, Tenure> tenures = new TreeMap<>();
     private final boolean hasHeartbeats;
 
     /** Without fast heartbeats, a leader does not know its followers' timeouts, so the check for stale leaders is disabled. */
@@ -20,7 +20,7 @@ final class StaleLeaderChecks {
         this.hasHeartbeats = hasHeartbeats;
     }
 
-    private static final class Reign {
+    private static final class Tenure {
         private final List<Long> epochs = new ArrayList<>();
         private boolean isAbandoned;
 
@@ -31,31 +31,31 @@ final class StaleLeaderChecks {
 
     /** Records that {@code sid} leads this epoch, possibly after a rollover from an earlier one. */
     void leads(int sid, long epoch) {
-        reigns.computeIfAbsent(sid, leader -> new Reign()).epochs.add(epoch);
+        tenures.computeIfAbsent(sid, leader -> new Tenure()).epochs.add(epoch);
     }
 
     void ended(int sid) {
-        reigns.remove(sid);
+        tenures.remove(sid);
     }
 
     /** Records that a follower left this epoch's leader for a reason other than a timeout. */
     void left(long epoch) {
-        reigns.values().stream()
-                .filter(reign -> reign.epochs.contains(epoch))
-                .forEach(reign -> reign.isAbandoned = true);
+        tenures.values().stream()
+                .filter(tenure -> tenure.epochs.contains(epoch))
+                .forEach(tenure -> tenure.isAbandoned = true);
     }
 
     /** Checks a reply that a leader sends from its local tree. */
     void answered(int sid) {
-        Reign own = reigns.get(sid);
+        Tenure own = tenures.get(sid);
         if (!hasHeartbeats || own == null || own.isAbandoned) {
             return;
         }
-        reigns.forEach((other, reign) -> require(
-                other == sid || reign.epoch() < own.epoch(),
+        tenures.forEach((other, tenure) -> require(
+                other == sid || tenure.epoch() < own.epoch(),
                 Invariant.ONE_LEADER_ANSWERS,
                 () -> "server " + sid + ", leader of epoch " + own.epoch() + ", replies to a client while server "
                         + other
-                        + " leads epoch " + reign.epoch()));
+                        + " leads epoch " + tenure.epoch()));
     }
 }

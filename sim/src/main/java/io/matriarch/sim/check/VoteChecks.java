@@ -104,11 +104,11 @@ public final class VoteChecks {
             return;
         }
         // A non-voter that voted for no candidate is bound neither to a vote nor to that round.
-        boolean isFree = last != null && isForNobody(last) && !quorums.isVoter(sid);
+        boolean isFree = last != null && isAbstention(last) && !quorums.isVoter(sid);
         Notification before = isFree ? null : last;
         // A voter that has not voted for a candidate yet may join the others' round, with a vote no lower than its own
         // history.
-        boolean isFirst = before != null && isForNobody(before) && !isForNobody(vote) && quorums.isVoter(sid);
+        boolean isFirst = before != null && isAbstention(before) && !isAbstention(vote) && quorums.isVoter(sid);
         require(
                 before == null || (vote.round() > before.round() && !isFirst) || compare(vote, before) >= 0,
                 Invariant.VOTES_RISE,
@@ -119,7 +119,7 @@ public final class VoteChecks {
                 () -> "server " + sid + " goes back from round " + (before == null ? 0 : before.round()) + " to "
                         + vote.round());
         last = vote;
-        boolean isOwn = vote.leader().value() == sid || isForNobody(vote);
+        boolean isOwn = vote.leader().value() == sid || isAbstention(vote);
         require(
                 vote.leader().value() != sid || quorums.isVoter(sid),
                 Invariant.NO_INVENTED_VOTE,
@@ -140,7 +140,7 @@ public final class VoteChecks {
         }
     }
 
-    private static boolean isForNobody(Notification vote) {
+    private static boolean isAbstention(Notification vote) {
         return vote.leader().value() == Long.MIN_VALUE;
     }
 
@@ -216,7 +216,7 @@ public final class VoteChecks {
                     && !followers.contains(voter)
                     && (word.state() == PeerState.LOOKING ? word.round() >= decidedRound : isSettled(word))
                     && word.leader().value() != sid
-                    && (quorums.isVoter(voter) || !isForNobody(word));
+                    && (quorums.isVoter(voter) || !isAbstention(word));
             return !isElsewhere;
         });
     }

@@ -88,7 +88,7 @@ public final class ElectionDefects {
         }
     }
 
-    /** In Candidates.forNobody. */
+    /** In CandidateFilter.abstention. */
     public static final class ForAnyHistory {
         @Advice.OnMethodExit
         static void end(@Advice.Return(readOnly = false) Vote vote) {

@@ -364,27 +364,27 @@ final class AuthElectionAttempt implements ElectionAttempt {
     /** Returns a server's own report that it leads, if a quorum (which may include this server) supports it; otherwise null. */
     private @Nullable VoteDatagram confirmedLeader() {
         for (Map.Entry<ServerId, VoteDatagram> entry : settled.entrySet()) {
-            VoteDatagram word = entry.getValue();
-            ServerId leader = word.leader();
-            if (isOwnWord(entry.getKey(), word) && verifier.isQuorum(voter -> follows(voter, leader))) {
-                return word;
+            VoteDatagram report = entry.getValue();
+            ServerId leader = report.leader();
+            if (isFromLeaderItself(entry.getKey(), report) && verifier.isQuorum(voter -> follows(voter, leader))) {
+                return report;
             }
         }
         return null;
     }
 
     /** Reports from followers are not enough, because they may not have noticed that their leader crashed. */
-    private static boolean isOwnWord(ServerId from, VoteDatagram word) {
-        return word.state() == PeerState.LEADING && word.leader().equals(from);
+    private static boolean isFromLeaderItself(ServerId from, VoteDatagram report) {
+        return report.state() == PeerState.LEADING && report.leader().equals(from);
     }
 
     private boolean follows(ServerId voter, ServerId leader) {
         if (voter.equals(self)) {
             return !candidates.isPassedOver(leader);
         }
-        VoteDatagram word = settled.get(voter);
+        VoteDatagram report = settled.get(voter);
         Vote vote = votes.get(voter);
-        return (word != null && word.leader().equals(leader))
+        return (report != null && report.leader().equals(leader))
                 || (vote != null && vote.leader().equals(leader));
     }
 
