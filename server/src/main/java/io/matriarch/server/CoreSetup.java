@@ -45,6 +45,7 @@ final class CoreSetup {
                         config.minSessionTimeoutMillis(),
                         config.maxSessionTimeoutMillis())
                 .withRules(config.clientAccess().rules(), config.znodes())
+                .withHandshakeMillis(config.floods().sessionlessTimeoutMillis())
                 .withAudit(config.isAudited())
                 .withBounds(ClientQueueLimits.within(config.memory().heapBytes())
                         .withThrottle(

@@ -3,6 +3,7 @@ package io.matriarch.server;
 import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.core.request.ClientStats;
 import io.matriarch.server.client.ServerFigures;
+import io.matriarch.server.metrics.Sizes;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.PeerState;
@@ -15,7 +16,7 @@ final class CoreStatistics {
 
     private CoreStatistics() {}
 
-    static ServerFigures of(@Nullable PeerStatus status, long slowForces) {
+    static ServerFigures of(@Nullable PeerStatus status, long slowForces, Sizes proposals) {
         if (status == null) {
             return new ServerFigures(
                     false,
@@ -63,13 +64,13 @@ final class CoreStatistics {
                 status.digestMismatches(),
                 slowForces,
                 traffic,
-                leaderOf(status),
+                leaderOf(status, proposals),
                 status.isStandalone() ? "" : status.configuration().text(),
                 status.role() == PeerState.FOLLOWING ? status.syncedObservers() : null,
                 status.role() == PeerState.OBSERVING && master != null ? master.value() : null);
     }
 
-    private static ServerFigures.@Nullable Leader leaderOf(PeerStatus status) {
+    private static ServerFigures.@Nullable Leader leaderOf(PeerStatus status, Sizes proposals) {
         if (status.isStandalone() || status.role() != PeerState.LEADING) {
             return null;
         }
@@ -79,7 +80,10 @@ final class CoreStatistics {
                 status.syncedObservers(),
                 status.configuration().participants().size(),
                 status.outstandingProposals(),
-                status.pendingSyncs());
+                status.pendingSyncs(),
+                proposals.last(),
+                proposals.min(),
+                proposals.max());
     }
 
     private static String modeOf(PeerStatus status) {

@@ -79,7 +79,8 @@ final class FourLetterWordSource implements ClientPort.Answers {
 
     @Override
     public ServerFigures figures() {
-        return CoreStatistics.of(core.status(), forceTimes.latency().slow());
+        return CoreStatistics.of(
+                core.status(), forceTimes.latency().slow(), meters.disk().proposals());
     }
 
     @Override

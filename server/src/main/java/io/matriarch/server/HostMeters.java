@@ -37,6 +37,7 @@ record HostMeters(
         ServerWarnings warnings = new ServerWarnings();
         warnings.register(room::warnings);
         traces.addListener(new SnapshotMeter(metrics));
+        traces.addListener(new QuotaMetrics(metrics));
         if (config.isStandalone()) {
             long begunNanos = System.nanoTime();
             metrics.gauge(

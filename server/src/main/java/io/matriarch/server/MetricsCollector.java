@@ -89,7 +89,12 @@ final class MetricsCollector implements MeasuredServer {
             return new CoreSample(CoreGauges.facts(current), List.of());
         }
         List<Family> families = CoreGauges.of(current);
-        families.addAll(TreeMemoryMetrics.families(inspection.get()));
+        PeerInspection details = inspection.get();
+        families.addAll(TreeMemoryMetrics.families(details));
+        if (details != null) {
+            families.addAll(QuotaMetrics.families(details.tree().quotas()));
+            families.addAll(SequenceMonitor.families(details.tree().sequences()));
+        }
         if (!now.isStandalone()) {
             int voters = now.configuration().participants().size();
             families.add(Family.gauge("quorum_size", "number of voters in the ensemble", voters));

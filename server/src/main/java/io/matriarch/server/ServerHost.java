@@ -129,6 +129,7 @@ final class ServerHost implements CoreLoop.Owner {
                 .orElse(null);
         FsyncWatchdog.begin(transport.loop(), storage.forceTimes(), config.dataLogDir(), coreLoop::trace);
         this.waiting = quorumPort == null || election == null ? null : waitWatch(quorumPort, election);
+        SequenceMonitor.start(transport.loop(), coreLoop::inspection, meters.warnings(), coreLoop::trace);
         IntegrityMeter.register(meters, transport.loop(), coreLoop::status);
         traces.begin();
     }

@@ -428,6 +428,14 @@ public sealed interface TraceEvent {
         }
     }
 
+    /** The leader rejected one write because of the hard quota of {@code path}. */
+    record QuotaRejected(String path) implements OfSession, AtDebug {
+        @Override
+        public String sentence() {
+            return "rejects a write that exceeds the quota of " + path;
+        }
+    }
+
     /** The server entered or left read-only mode. */
     record ReadOnlyChanged(boolean isReadOnly) implements OfSession {
         @Override

@@ -104,6 +104,22 @@ public record ClientServiceConfig(
                 isAudited);
     }
 
+    /** Returns a copy with the given timeout for the connect request. */
+    public ClientServiceConfig withHandshakeMillis(int millis) {
+        return new ClientServiceConfig(
+                self,
+                tickMillis,
+                minSessionTimeoutMillis,
+                maxSessionTimeoutMillis,
+                millis,
+                bounds,
+                maxLocalSessions,
+                sessionRules,
+                authentication,
+                znodes,
+                isAudited);
+    }
+
     /** Returns a copy with auditing enabled or disabled. */
     public ClientServiceConfig withAudit(boolean isWanted) {
         return new ClientServiceConfig(

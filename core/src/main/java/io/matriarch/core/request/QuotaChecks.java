@@ -21,6 +21,7 @@ final class QuotaChecks {
     private final boolean isEnforced;
     private final Set<String> reported = new HashSet<>();
     private Consumer<Quotas.Excess> report = excess -> {};
+    private Consumer<String> reportRejection = path -> {};
 
     QuotaChecks(DataTree tree, boolean isEnforced) {
         this.quotas = tree.quotas();
@@ -29,6 +30,10 @@ final class QuotaChecks {
 
     void reportTo(Consumer<Quotas.Excess> listener) {
         report = listener;
+    }
+
+    void reportRejectionsTo(Consumer<String> listener) {
+        reportRejection = listener;
     }
 
     /** Whether the quota allows creating a znode with this data. */
@@ -56,7 +61,11 @@ final class QuotaChecks {
         if (reported.add(prefix)) {
             excesses.forEach(report);
         }
-        return !isEnforced || excesses.stream().noneMatch(Quotas.Excess::isHard);
+        boolean isRejected = isEnforced && excesses.stream().anyMatch(Quotas.Excess::isHard);
+        if (isRejected) {
+            reportRejection.accept(prefix);
+        }
+        return !isRejected;
     }
 
     private static int length(@Nullable Bytes data) {

@@ -139,6 +139,11 @@ public final class TxnPreparation {
         quotas.reportTo(listener);
     }
 
+    /** Sets the listener for writes that a hard quota rejects. It receives the path that has the quota, once for each write. */
+    public void reportQuotaRejections(Consumer<String> listener) {
+        quotas.reportRejectionsTo(listener);
+    }
+
     /** Rejects what exceeds {@code limits}, and warns through {@code out}. Call it before the first transaction. */
     public void limitMemory(MemoryLimits limits, EffectSink out) {
         admission = new WriteAdmission(tree, limits, out);

@@ -2,6 +2,7 @@ package io.matriarch.core.request;
 
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.NodeOwner;
+import io.matriarch.core.tree.SequenceCounters;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.Permission;
@@ -169,7 +170,7 @@ final class ZnodeChanges {
 
     /** Deviation: ZooKeeper's counter also stops at the maximum, but it can then reuse a number. Matriarch rejects the create. */
     private static boolean isExhausted(PendingNode parent) {
-        return parent.createdChildren == Integer.MAX_VALUE || parent.createdChildren < 0;
+        return SequenceCounters.isExhausted(parent.createdChildren);
     }
 
     private static String sequence(int number) {

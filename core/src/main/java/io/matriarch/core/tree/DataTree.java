@@ -41,6 +41,7 @@ public final class DataTree {
     private final List<FrozenTree> frozen = new ArrayList<>();
     private final TxnApplier applier = new TxnApplier(this);
     private final Quotas quotas = new Quotas(this);
+    private final SequenceCounters sequences = new SequenceCounters();
     private final DigestCheck digestCheck = new DigestCheck();
     private final DigestLog digestLog = new DigestLog();
 
@@ -243,6 +244,11 @@ public final class DataTree {
     /** Returns the quota limits and usage. */
     public Quotas quotas() {
         return quotas;
+    }
+
+    /** Returns the sequence counters that have reached a high value. */
+    public SequenceCounters sequences() {
+        return sequences;
     }
 
     public boolean hasSession(long sessionId) {
@@ -480,11 +486,13 @@ public final class DataTree {
         digest -= digests.of(root, "");
         znodeHeapBytes += HeapEstimate.ofZnode("", like) - HeapEstimate.ofZnode("", root);
         root.become(like);
+        sequences.update(root);
         dataBytes += root.dataLength();
         digest += digests.of(root, "");
     }
 
     private void register(Znode node) {
+        sequences.update(node);
         long owner = node.owner();
         if (owner == 0) {
             return;
@@ -499,6 +507,7 @@ public final class DataTree {
     }
 
     private void unregister(Znode node) {
+        sequences.remove(node);
         long owner = node.owner();
         if (owner == 0) {
             return;

@@ -59,6 +59,11 @@ final class QuotaText {
         return numbers.getOrDefault(key, NONE);
     }
 
+    /** Returns the hard limit if it is set, or else the soft limit. */
+    long limit(String hardKey, String softKey) {
+        return get(get(hardKey) > NONE ? hardKey : softKey);
+    }
+
     void add(String key, long difference) {
         numbers.put(key, get(key) + difference);
     }

@@ -23,6 +23,9 @@ public final class Quotas {
     /** The paths that have a quota. */
     private final Set<String> limited = new HashSet<>();
 
+    private final QuotaTotals limitTotals = new QuotaTotals();
+    private final QuotaTotals usageTotals = new QuotaTotals();
+
     /**
      * A quota violation, actual or prospective.
      *
@@ -35,6 +38,16 @@ public final class Quotas {
 
     Quotas(DataTree tree) {
         this.tree = tree;
+    }
+
+    /** Returns the sums of the limits in effect. */
+    public QuotaTotals limits() {
+        return limitTotals;
+    }
+
+    /** Returns the sums of the usage. */
+    public QuotaTotals usage() {
+        return usageTotals;
     }
 
     /** Returns the nearest path with a quota at or above {@code path}, or null if there is none. A quota on the root is ignored. */
@@ -98,6 +111,7 @@ public final class Quotas {
             count(stats);
         }
         add(path, bytes, 1);
+        updateTotals(path);
     }
 
     /** Called after a znode with {@code bytes} of data is deleted. */
@@ -107,11 +121,43 @@ public final class Quotas {
             limited.remove(limits);
         }
         add(path, -bytes, -1);
+        updateTotals(path);
     }
 
     /** Called after the data size of a znode changes by {@code bytes}. */
     void changed(String path, int bytes) {
         add(path, bytes, 0);
+        updateTotals(path);
+    }
+
+    /** Updates the totals after a client's change. The parent is included, because it may have gained or lost its only child. */
+    private void updateTotals(String path) {
+        if (path.startsWith(PREFIX)) {
+            updateShare(path);
+            updateShare(path.substring(0, path.lastIndexOf('/')));
+        }
+    }
+
+    /** Compat: every limits or stats znode counts, unless it has children or null data. */
+    private void updateShare(String path) {
+        boolean isLimits = path.endsWith(LIMITS);
+        if (!isLimits && !path.endsWith(STATS)) {
+            return;
+        }
+        Znode node = tree.find(path);
+        if (node == null || node.childCount() > 0 || node.data() == null) {
+            (isLimits ? limitTotals : usageTotals).remove(path);
+            return;
+        }
+        QuotaText text = QuotaText.parse(node.data());
+        if (isLimits) {
+            limitTotals.put(
+                    path,
+                    text.limit(QuotaText.COUNT_HARD_LIMIT, QuotaText.COUNT),
+                    text.limit(QuotaText.BYTE_HARD_LIMIT, QuotaText.BYTES));
+        } else {
+            usageTotals.put(path, text.get(QuotaText.COUNT), text.get(QuotaText.BYTES));
+        }
     }
 
     /** Recomputes all usage after loading, because the usage in a snapshot may be older or newer than its znodes. */
@@ -131,6 +177,7 @@ public final class Quotas {
                 limited.add(path);
                 count(path);
             }
+            updateShare(at.path());
             at = after(at, root);
         }
     }
@@ -185,6 +232,9 @@ public final class Quotas {
             tree.beforeChange(node, path);
             tree.putData(node, text);
             tree.afterChange(node, path);
+            if (node.childCount() == 0) {
+                usageTotals.put(path, usage.get(QuotaText.COUNT), usage.get(QuotaText.BYTES));
+            }
         }
     }
 }

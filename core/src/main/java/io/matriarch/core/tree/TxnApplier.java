@@ -132,6 +132,7 @@ final class TxnApplier {
             parent.mutableDetails().cversion = cversion;
             parent.mutableDetails().pzxid = zxid;
             tree.afterChange(parent, path);
+            tree.sequences().update(parent);
         }
     }
 

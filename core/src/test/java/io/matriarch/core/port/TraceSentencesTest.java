@@ -154,6 +154,7 @@ class TraceSentencesTest {
                         Level.WARN,
                         "detects a write that takes /a beyond its hard quota: 11 znodes, and the limit is 10;"
                                 + " delete data under that path, or raise the quota with setquota"),
+                said(new TraceEvent.QuotaRejected("/a"), Level.DEBUG, "rejects a write that exceeds the quota of /a"),
                 said(new TraceEvent.ReadOnlyChanged(true), Level.INFO, "has no quorum and enters read-only mode"),
                 said(new TraceEvent.SnapshotTaken(LAST, true), Level.INFO, "has written a snapshot at 0x500000003"),
                 said(

@@ -81,7 +81,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
 
     private long framesReceived;
     private long framesSent;
-    private int timeoutMillis = ClientPort.FIRST_BYTES_MILLIS;
+    private int timeoutMillis;
     /** The number of requests in flight. */
     private int unanswered;
     /** Whether the client has shut down its output or disconnected. */
@@ -101,6 +101,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         this.port = port;
         this.conduit = conduit;
         this.ip = ip;
+        this.timeoutMillis = port.sessionlessTimeoutMillis();
         this.outbox = new Outbox(conduit, port.touched());
     }
 
@@ -221,9 +222,9 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         }
         if (phase != Phase.CLOSING
                 && framesReceived == 0
-                && nowNanos - sinceNanos >= TimeUnit.MILLISECONDS.toNanos(ClientPort.FIRST_BYTES_MILLIS)) {
+                && nowNanos - sinceNanos >= TimeUnit.MILLISECONDS.toNanos(port.sessionlessTimeoutMillis())) {
             port.meter().silent.increment();
-            fail("sent no handshake within " + ClientPort.FIRST_BYTES_MILLIS + " ms");
+            fail("sent no handshake within " + port.sessionlessTimeoutMillis() + " ms");
         }
         long stalledMillis = outbox.stalledMillis(nowNanos);
         boolean isStalled = stalledMillis > timeoutMillis;

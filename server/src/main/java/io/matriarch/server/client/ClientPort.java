@@ -44,9 +44,6 @@ import org.jspecify.annotations.Nullable;
 /** Accepts and manages client connections. Core thread only. */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write or close closes the channel, which is handled
 public final class ClientPort {
-    /** How long a new connection may take to send its first complete frame. */
-    static final int FIRST_BYTES_MILLIS = 10_000;
-
     private static final int STALL_SCAN_MILLIS = 1000;
     private static final int MIN_SPARE_BYTES = 1024;
 
@@ -136,7 +133,7 @@ public final class ClientPort {
                         transport.loop(),
                         RepeatedWarnings.ofClients(events),
                         meter.security.handshakes(),
-                        FIRST_BYTES_MILLIS);
+                        config.floods().sessionlessTimeoutMillis());
         transport.atEnd(() -> connections.copy().forEach(link -> link.conduit.close()));
         int backlog = config.clientPortListenBacklog();
         this.clear = new ClientSocket(
@@ -310,6 +307,11 @@ public final class ClientPort {
 
     int maxFrameBytes() {
         return config.juteMaxBuffer();
+    }
+
+    /** Returns how long a new connection may take to send its first complete frame. */
+    int sessionlessTimeoutMillis() {
+        return config.floods().sessionlessTimeoutMillis();
     }
 
     ClientProofs proofs() {

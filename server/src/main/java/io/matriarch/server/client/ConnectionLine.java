@@ -60,9 +60,9 @@ public record ConnectionLine(
     }
 
     /** Returns when the connection will be closed if it stays idle. Without a session, the handshake timeout applies. */
-    long silentUntilNanos(long nowNanos) {
+    long silentUntilNanos(long nowNanos, int sessionlessTimeoutMillis) {
         long heardNanos = core == null ? nowNanos : core.lastHeardNanos();
-        int millis = sessionId() == 0 ? ClientPort.FIRST_BYTES_MILLIS : core.timeoutMillis();
+        int millis = sessionId() == 0 ? sessionlessTimeoutMillis : core.timeoutMillis();
         return heardNanos + TimeUnit.MILLISECONDS.toNanos(millis);
     }
 

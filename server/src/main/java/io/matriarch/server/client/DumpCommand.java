@@ -26,6 +26,7 @@ final class DumpCommand {
 
     private final Now now;
     private final ZoneId zone;
+    private final int sessionlessTimeoutMillis;
     private final TruncatedText text = new TruncatedText();
 
     /**
@@ -33,9 +34,10 @@ final class DumpCommand {
      *
      * @param zone the time zone for dates
      */
-    DumpCommand(Now now, ZoneId zone) {
+    DumpCommand(Now now, ZoneId zone, int sessionlessTimeoutMillis) {
         this.now = now;
         this.zone = zone;
+        this.sessionlessTimeoutMillis = sessionlessTimeoutMillis;
     }
 
     String of(PeerInspection inspection, List<ConnectionLine> connections) {
@@ -85,7 +87,8 @@ final class DumpCommand {
     private void connections(List<ConnectionLine> connections) {
         Map<Long, List<ConnectionLine>> bySecond = new TreeMap<>();
         for (ConnectionLine line : connections) {
-            long second = TimeUnit.NANOSECONDS.toSeconds(line.silentUntilNanos(now.nanos()) - now.nanos());
+            long second = TimeUnit.NANOSECONDS.toSeconds(
+                    line.silentUntilNanos(now.nanos(), sessionlessTimeoutMillis) - now.nanos());
             bySecond.computeIfAbsent(second, end -> new ArrayList<>()).add(line);
         }
         text.line("Connections Sets (" + bySecond.size() + ")/(" + connections.size() + "):");

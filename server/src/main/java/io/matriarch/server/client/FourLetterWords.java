@@ -136,7 +136,10 @@ final class FourLetterWords {
             }
             case "conf" -> configuration(sources, stats.membership());
             case "dump" ->
-                new DumpCommand(new Now(System.nanoTime(), System.currentTimeMillis()), ZoneId.systemDefault())
+                new DumpCommand(
+                                new Now(System.nanoTime(), System.currentTimeMillis()),
+                                ZoneId.systemDefault(),
+                                config.floods().sessionlessTimeoutMillis())
                         .of(sources.inspection(), sources.connections());
             case "hash" -> digests(sources.inspection().tree().digestLog());
             case "wchs" -> WatchCommands.summary(sources.inspection().clients());
@@ -203,8 +206,15 @@ final class FourLetterWords {
                 .append("\nNode count: ")
                 .append(stats.nodeCount())
                 .append('\n');
-        if (stats.leader() != null) {
-            text.append("Proposal sizes last/min/max: -1/-1/-1\n");
+        ServerFigures.Leader leader = stats.leader();
+        if (leader != null) {
+            text.append("Proposal sizes last/min/max: ")
+                    .append(leader.lastProposalBytes())
+                    .append('/')
+                    .append(leader.minProposalBytes())
+                    .append('/')
+                    .append(leader.maxProposalBytes())
+                    .append('\n');
         }
         return text.toString();
     }

@@ -59,12 +59,35 @@ public record ServerFigures(
         }
     }
 
-    /** The statistics that only a leader has. */
+    /** The statistics that only a leader has. The proposal sizes are -1 before the first proposal. */
     public record Leader(
             int learners,
             int syncedFollowers,
             int syncedObservers,
             int quorumSize,
             int outstandingProposals,
-            int pendingSyncs) {}
+            int pendingSyncs,
+            int lastProposalBytes,
+            int minProposalBytes,
+            int maxProposalBytes) {
+        /** Creates the statistics of a leader that has made no proposal. */
+        public Leader(
+                int learners,
+                int syncedFollowers,
+                int syncedObservers,
+                int quorumSize,
+                int outstandingProposals,
+                int pendingSyncs) {
+            this(
+                    learners,
+                    syncedFollowers,
+                    syncedObservers,
+                    quorumSize,
+                    outstandingProposals,
+                    pendingSyncs,
+                    -1,
+                    -1,
+                    -1);
+        }
+    }
 }

@@ -34,7 +34,7 @@ final class ConfigKeys {
             "connection_throttle_freeze_time connection_throttle_drop_increase connection_throttle_drop_decrease",
             "connection_throttle_decrease_ratio connection_throttle_weight_enabled",
             "connection_throttle_global_session_weight connection_throttle_local_session_weight",
-            "connection_throttle_renew_session_weight",
+            "connection_throttle_renew_session_weight nio.sessionlessCnxnTimeout",
             // the tree
             "skipACL extendedTypesEnabled enforceQuota treeHeapPercent",
             // observers

@@ -9,10 +9,19 @@ import io.matriarch.core.request.ThrottleRules;
  *     for a response
  * @param requests the rules for queuing and rejecting requests
  * @param handshakes the rate limit for establishing sessions
+ * @param sessionlessTimeoutMillis how long a new connection may take to send its first complete request
  */
-public record FloodSettings(int outstandingRequests, ThrottleRules requests, HandshakeLimits handshakes) {
+public record FloodSettings(
+        int outstandingRequests, ThrottleRules requests, HandshakeLimits handshakes, int sessionlessTimeoutMillis) {
+    private static final int DEFAULT_SESSIONLESS_TIMEOUT_MILLIS = 10_000;
+
     /** The zoo.cfg defaults. */
     public static final FloodSettings DEFAULT = new FloodSettings(1000, ThrottleRules.DEFAULT, HandshakeLimits.NONE);
+
+    /** Creates settings with the default timeout for connections without a session. */
+    public FloodSettings(int outstandingRequests, ThrottleRules requests, HandshakeLimits handshakes) {
+        this(outstandingRequests, requests, handshakes, DEFAULT_SESSIONLESS_TIMEOUT_MILLIS);
+    }
 
     /** Returns one server's share of globalOutstandingLimit. Compat: the limit is divided among the followers, excluding the leader. */
     public int outstandingRequests(int voters) {
@@ -34,6 +43,7 @@ public record FloodSettings(int outstandingRequests, ThrottleRules requests, Han
                 largeBytes > 0 ? largeBytes : -1,
                 largeBytesInAll > 0 ? largeBytesInAll : usual.largeBytesInAll());
         int outstanding = settings.number("globalOutstandingLimit", DEFAULT.outstandingRequests);
-        return new FloodSettings(Math.max(1, outstanding), rules, HandshakeLimits.read(settings));
+        int sessionlessMillis = settings.atLeast(1, "nio.sessionlessCnxnTimeout", DEFAULT_SESSIONLESS_TIMEOUT_MILLIS);
+        return new FloodSettings(Math.max(1, outstanding), rules, HandshakeLimits.read(settings), sessionlessMillis);
     }
 }

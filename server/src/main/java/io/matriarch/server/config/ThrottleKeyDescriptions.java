@@ -30,6 +30,10 @@ final class ThrottleKeyDescriptions {
         meanings.put("request_stale_latency_check", ThrottleKeyDescriptions::stale);
         meanings.put("largeRequestThreshold", ThrottleKeyDescriptions::large);
         meanings.put("largeRequestMaxBytes", ThrottleKeyDescriptions::large);
+        meanings.put(
+                "nio.sessionlessCnxnTimeout",
+                c -> "a new connection is closed if it sends no request within "
+                        + KeyDescriptions.time(c.floods().sessionlessTimeoutMillis()));
         meanings.put("connection_throttle_", ThrottleKeyDescriptions::handshakes);
     }
 

@@ -10,7 +10,8 @@ public final class Keyed<F> {
     /** Limits the number of keys, because clients choose znode names. Additional keys share one instance. */
     static final int MAX_KEYS = 200;
 
-    static final String OTHERS = "(others)";
+    /** The key that stands for all additional keys. */
+    public static final String OTHERS = "(others)";
 
     private final Supplier<F> create;
     private final Map<String, F> instances = new ConcurrentHashMap<>();

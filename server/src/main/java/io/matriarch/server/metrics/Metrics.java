@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Metrics {
     /** Compat: the only label name that ZooKeeper uses. */
-    private static final String LABEL = "key";
+    public static final String LABEL = "key";
 
     private final Periods periods = new Periods();
     private final Map<String, Supplier<@Nullable Family>> registered = new ConcurrentSkipListMap<>();

@@ -57,7 +57,7 @@ class FourLetterWordsTest {
                         Zxid: 0x1000000e3
                         Mode: leader
                         Node count: 56
-                        Proposal sizes last/min/max: -1/-1/-1
+                        Proposal sizes last/min/max: 48/36/92
                         """);
     }
 
@@ -246,7 +246,7 @@ class FourLetterWordsTest {
                 "leader",
                 "leading - broadcast",
                 new ServerFigures.Traffic(390, 483, 1, 0, 2.685712, 86),
-                new ServerFigures.Leader(2, 2, 0, 3, 0, 4),
+                new ServerFigures.Leader(2, 2, 0, 3, 0, 4, 48, 36, 92),
                 membership);
     }
 

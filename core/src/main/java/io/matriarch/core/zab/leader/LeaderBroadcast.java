@@ -96,6 +96,7 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
                 new TxnLimit(maxTxnBytes(), this::refusedTooLong),
                 zab.clientService().znodes());
         preparation.reportQuotas(this::beyondQuota);
+        preparation.reportQuotaRejections(path -> zab.out().trace(new TraceEvent.QuotaRejected(path)));
         preparation.limitMemory(zab.history().memory(), zab.out());
         return preparation;
     }
