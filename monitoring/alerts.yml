@@ -112,6 +112,18 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its heap"
 
+      - alert: ZooKeeperSequenceCounterHigh
+        expr: max by (job) (matriarch_sequence_counter_max) > 0.75 * 2147483647
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }} has a znode that used 75% of its sequence numbers; the servers' logs name it"
+
+      - alert: ZooKeeperSequenceCounterExhausted
+        expr: max by (job) (matriarch_sequence_counters_exhausted) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.job }} has a znode under which sequential creates fail; see docs/operations.md"
+
       - alert: ZooKeeperDifferentData
         expr: increase(digest_mismatches_count[10m]) > 0
         labels: {severity: critical}
