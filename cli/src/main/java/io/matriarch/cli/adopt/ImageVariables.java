@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The environment variables from which the official ZooKeeper image generates zoo.cfg, read from an {@code --env-file} file. */
@@ -20,6 +21,12 @@ final class ImageVariables {
         {"standaloneEnabled", "ZOO_STANDALONE_ENABLED", "true"},
         {"admin.enableServer", "ZOO_ADMINSERVER_ENABLED", "true"},
     };
+
+    /** The variables that only the Bitnami image has. Matriarch's entry point, docker-entrypoint.sh, reports the same ones. */
+    private static final Pattern BITNAMI = Pattern.compile("ALLOW_ANONYMOUS_LOGIN|ZOO_("
+            + "SERVER_(ID|USERS|PASSWORDS)|CLIENT_(USER|PASSWORD)|(ENABLE|TLS|QUORUM|ADMIN_SERVER)_\\w+"
+            + "|PORT_NUMBER|PEER_TYPE|HEAP_SIZE|LOG_LEVEL|AUTOPURGE_(INTERVAL|RETAIN_COUNT)|(LISTEN_ALLIPS|RECONFIG)_ENABLED"
+            + "|MAX_CNXNS|MAX_SESSION_TIMEOUT|PRE_ALLOC_SIZE|SNAPCOUNT)(_FILE)?");
 
     private final Map<String, String> variables;
 
@@ -45,9 +52,10 @@ final class ImageVariables {
 
     /** Detects the Bitnami image, which uses different variable names and keeps the zoo.cfg that it generates. */
     boolean isBitnami() {
-        return variables.containsKey("ZOO_SERVER_ID")
-                || variables.containsKey("ZOO_PORT_NUMBER")
-                || variables.containsKey("ALLOW_ANONYMOUS_LOGIN");
+        // Bitnami lists servers as HOST:PORT:PORT, without a key.
+        String servers = valueOf("ZOO_SERVERS", "");
+        return variables.keySet().stream().anyMatch(BITNAMI.asMatchPredicate())
+                || (!servers.isBlank() && !servers.contains("="));
     }
 
     private String valueOf(String name, String otherwise) {
@@ -89,7 +97,8 @@ final class ImageVariables {
         files.put(zooCfg, text.toString());
         Path myid = dataDir.resolve("myid");
         if (!Files.exists(myid)) {
-            files.put(myid, valueOf("ZOO_MY_ID", "1") + "\n");
+            String id = valueOf("ZOO_MY_ID", "");
+            files.put(myid, (id.isEmpty() ? "1" : id) + "\n");
         }
         return files;
     }
