@@ -5,6 +5,15 @@
 ARG BASE=eclipse-temurin:17-jre
 FROM ${BASE}
 
+# Health checks and wrapper scripts for the official image use these programs. A base that has them needs no package repository.
+RUN set -eu; \
+    if ! { command -v nc && command -v wget && command -v gosu; }; then \
+        apt-get update; \
+        DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends netcat-openbsd wget gosu; \
+        apt-get clean; \
+        rm -rf /var/lib/apt/lists/*; \
+    fi
+
 # Recent Ubuntu images already have a user with uid 1000.
 RUN set -eu; \
     group=$(getent group 1000 | cut -d: -f1); \
@@ -14,14 +23,18 @@ RUN set -eu; \
     install -d -o zookeeper -g zookeeper /conf /data /datalog /logs
 
 ADD target/matriarch-*.tar.gz /opt/
-# The class archive halves the startup time. Create it after every step that changes the Java runtime or the jar.
+# The class archive halves the startup time. Create it after every step that changes the Java runtime or the jar. Some JVMs
+# cannot write one, which is no error as long as they can run Matriarch.
 RUN set -eu; \
     set -- /opt/matriarch-*; \
     [ $# = 1 ] || { echo "dist/target has more than one tarball: $*" >&2; exit 1; }; \
     ln -s "$1" /opt/matriarch; \
-    /opt/matriarch/bin/matriarch prepare
+    /opt/matriarch/bin/matriarch --version; \
+    /opt/matriarch/bin/matriarch prepare || echo "continuing without a class archive; servers will start more slowly" >&2
 
-COPY container/docker-entrypoint.sh container/serves container/may-join /usr/local/bin/
+COPY container/docker-entrypoint.sh /
+COPY container/serves container/may-join container/may-stop container/statefulset.bash /usr/local/bin/
+RUN ln -s /docker-entrypoint.sh /usr/local/bin/
 
 ENV PATH=$PATH:/opt/matriarch/bin \
     ZOOCFGDIR=/conf ZOO_CONF_DIR=/conf ZOO_DATA_DIR=/data ZOO_DATA_LOG_DIR=/datalog ZOO_LOG_DIR=/logs \
@@ -30,5 +43,5 @@ ENV PATH=$PATH:/opt/matriarch/bin \
 WORKDIR /opt/matriarch
 VOLUME ["/data", "/datalog", "/logs"]
 EXPOSE 2181 2888 3888 8080
-ENTRYPOINT ["docker-entrypoint.sh"]
+ENTRYPOINT ["/docker-entrypoint.sh"]
 CMD ["zkServer.sh", "start-foreground"]

@@ -1,13 +1,14 @@
 #!/bin/bash
 # Builds the image and tests it as a replacement for the official ZooKeeper image. First one server, started as that image
 # documents. Then three servers on separate networks, with a leader failure and a rolling upgrade under write load. Then a
-# StatefulSet that scales to three pods. Takes about 10 minutes and requires root.
+# StatefulSet that scales to three pods, stops them and scales again. Takes about 10 minutes and requires root.
 #
 #   apt-get install --no-install-recommends podman buildah runc mmdebstrap iproute2 openssl
 #   mvn package -DskipTests -Dmatriarch.quick -pl dist -am
 #   dist/container/try.sh [BASE.tar]
 #
-# BASE.tar is a root file system with a Java runtime. By default it is built from Debian packages. No image registry is contacted.
+# BASE.tar is a root file system with a Java runtime. By default it is built from Debian packages. No image registry is contacted,
+# but the build installs Debian packages.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd -P)
 [ "$(id -u)" = 0 ] || { echo "run this as root: it creates networks and containers" >&2; exit 2; }
@@ -52,6 +53,14 @@ printf 'FROM localhost/matriarch:1\nENV RELEASE=2\n' > "$work/Dockerfile"
 build -f "$work/Dockerfile" -t localhost/matriarch:2 "$work"
 ok "built: $(podman image inspect --format '{{.Size}}' localhost/matriarch:1 | awk '{ print int($1 / 1e6) }') MB with the Java runtime"
 
+# Without the JDK's own class archive, a JVM cannot write one for an application.
+printf 'FROM localhost/jre\nRUN find /usr/lib/jvm /opt -name "*.jsa" -delete\n' > "$work/Dockerfile"
+build -f "$work/Dockerfile" -t localhost/no-archive "$work"
+build --build-arg BASE=localhost/no-archive -f "$here/Dockerfile" -t localhost/matriarch:slow "$here/.." 2> "$work/build.log" ||
+    fail "no image with a JVM that writes no class archive: $(cat "$work/build.log")"
+grep -q 'without a class archive' "$work/build.log" || fail "the build does not report the missing class archive"
+ok "built with a JVM that writes no class archive"
+
 # --- networks: host 0 is the switch and the clients', 1 to 3 are the servers' --------------------------------------------
 ip netns add "$net-0"
 ip -n "$net-0" link add name switch type bridge
@@ -78,8 +87,11 @@ run() {
 # --- one server, as the official image's documentation starts it ---------------------------------------------------------
 # Mount both directories. As with the official image, an unmounted transaction log is deleted with its container.
 mkdir "$work/alone" "$work/alone.log"
-run 1 zoo1 -d -v "$work/alone:/data" -v "$work/alone.log:/datalog" localhost/matriarch:1 > /dev/null
+run 1 zoo1 -d -v "$work/alone:/data" -v "$work/alone.log:/datalog" --entrypoint bash localhost/matriarch:1 \
+    -c 'exec /docker-entrypoint.sh zkServer.sh start-foreground' > /dev/null
 within 60 podman exec zoo1 serves || fail "one server without any setting does not serve"
+podman exec zoo1 sh -c 'echo srvr | nc -w 2 localhost 2181 | grep -q Mode && nc -z localhost 2181' || fail "health checks with nc fail"
+podman exec zoo1 sh -c 'wget -qO- localhost:8080/commands/ruok | grep -q "error. : null"' || fail "a health check with wget fails"
 podman exec zoo1 zkCli.sh create /kept yes > /dev/null 2>&1 || fail "zkCli.sh in the container cannot write"
 podman exec zoo1 bin/zkServer.sh status 2>&1 | grep -q 'Mode: standalone' || fail "zkServer.sh status does not report the mode"
 [ "$(stat -c %u "$work/alone/version-2")" = 1000 ] || fail "the server does not run as user 1000"
@@ -88,11 +100,22 @@ podman stop --time 20 zoo1 > /dev/null
 podman rm zoo1 > /dev/null
 install -d -o 1000 "$work/conf"
 run 1 zoo1 -d --user 1000 --read-only --cap-drop=ALL -v "$work/conf:/conf" -v "$work/alone:/data" -v "$work/alone.log:/datalog" \
-    localhost/matriarch:2 > /dev/null
+    localhost/matriarch:slow > /dev/null
 within 60 podman exec zoo1 serves || fail "does not serve as user 1000 with a read-only root"
 podman exec zoo1 zkCli.sh get /kept 2>&1 | grep -q yes || fail "another image does not find the data"
 podman rm --force --time 10 zoo1 > /dev/null
 ok "one server: user 1000, scripts, graceful stop; the next image finds the data"
+
+# refuses TEXT OPTION...: succeeds if the container exits with 2 and prints TEXT.
+refuses() {
+    local text=$1 code=0
+    shift
+    run 1 zoo1 --rm --timeout 30 "$@" localhost/matriarch:1 > "$work/refusal" 2>&1 || code=$?
+    [ $code = 2 ] && grep -q "$text" "$work/refusal"
+}
+refuses authProvider.sasl -e ZOO_ENABLE_AUTH=yes || fail "ignores Bitnami's authentication: $(cat "$work/refusal")"
+refuses ZOO_DATA_DIR -v "$work/alone:/bitnami/zookeeper/data" || fail "ignores Bitnami's volume: $(cat "$work/refusal")"
+ok "the Bitnami image's variables and volume stop the start"
 
 # --- TLS and logins, with files as the chart takes them from its secrets ---------------------------------------------------------
 mkdir "$work/tls"
@@ -251,3 +274,32 @@ done
 found=$(podman exec zk-2 zkCli.sh -server zk-2:2181 ls / 2> /dev/null | tail -n 1)
 [ "$found" = '[one, with-2, with-3, zookeeper]' ] || fail "the third pod has $found"
 ok "from one pod to three without a loss; two at once have to wait"
+
+# --- the chart's preStop hook, and volumes that survive a scale-down --------------------------------------------------------
+podman exec zk-2 may-stop 5 || fail "a pod may not stop although the others are serving"
+podman stop --time 20 zk-0 > /dev/null
+within 60 pod_serves 2 || fail "two of three pods do not serve"
+podman exec zk-2 may-stop 120 /proc/1/fd/1 > /dev/null &
+hook=$!
+has_logged() { [[ $(podman logs "zk-$1" 2>&1) == *"$2"* ]]; }
+within 30 has_logged 2 'the quorum needs it' || fail "a pod that may not stop does not log why"
+kill -0 $hook || fail "a pod may stop although the quorum needs it"
+podman start zk-0 > /dev/null
+wait $hook || fail "a pod may not stop after the missing one is back"
+ok "a pod that the quorum needs stops only after the missing one is back"
+
+for ordinal in 2 1 0; do forget $ordinal; done
+configure 0 1
+start_pod 0
+within 60 pod_serves 0 || fail "the first pod does not serve after the scale-down"
+write alone || fail "the first pod rejects writes after the scale-down"
+add 1 3 || fail "the second pod may not join again"
+if add 2 3; then fail "two servers with old volumes may join at once"; fi
+configure 0 3
+podman restart --time 20 zk-0 > /dev/null
+within 60 has_ended 2 || fail "the third pod may not join after the first has restarted"
+forget 2
+start_pod 2
+within 60 pod_serves 2 || fail "the third pod does not serve with its old volume"
+podman exec zk-2 zkCli.sh -server zk-2:2181 get /alone > /dev/null 2>&1 || fail "a write from after the scale-down is gone"
+ok "pods with volumes from before a scale-down join one at a time, without a loss"

@@ -16,6 +16,7 @@ spec:
       app.kubernetes.io/instance: matriarch
   policyTypes: [Ingress]
   ingress:
+    # The admin port is open for Prometheus, may-join and may-stop.
     - ports: [{port: client}, {port: admin}]
     - ports: [{port: quorum}, {port: election}]
       from:
@@ -111,13 +112,16 @@ metadata:
   labels:
     app.kubernetes.io/name: matriarch
     app.kubernetes.io/instance: matriarch
+  annotations:
+    matriarch/values: "1daf1d717e8de076"
 spec:
   serviceName: matriarch-servers
   replicas: 3
   # Start all pods at once. The first pod alone has no quorum and never becomes ready, so the second would wait forever.
   podManagementPolicy: Parallel
-  # An update restarts one pod at a time and waits until it is ready.
-  updateStrategy: {type: RollingUpdate}
+  # An update restarts one pod at a time and waits until it is ready. It ignores pods with lower ordinals, so may-stop checks them.
+  # With an explicit partition, a broken pod that you delete during an update comes back with the new template.
+  updateStrategy: {type: RollingUpdate, rollingUpdate: {partition: 0}}
   selector:
     matchLabels:
       app.kubernetes.io/name: matriarch
@@ -129,15 +133,15 @@ spec:
         app.kubernetes.io/instance: matriarch
       annotations:
         # Restarts the servers when zoo.cfg changes.
-        matriarch/config: "1029adbc3d6dc242"
+        matriarch/config: "43c1a3e0b385829b"
         # For annotation-based Prometheus discovery.
         prometheus.io/scrape: "true"
         prometheus.io/port: "8080"
         prometheus.io/path: /metrics
     spec:
       automountServiceAccountToken: false
-      # On SIGTERM, a leader transfers leadership, which takes at most 2 s, and then closes its files.
-      terminationGracePeriodSeconds: 30
+      # This includes the wait in may-stop. On SIGTERM, a leader transfers leadership, which takes at most 2 s, and then closes its files.
+      terminationGracePeriodSeconds: 630
       securityContext:
         runAsNonRoot: true
         runAsUser: 1000
@@ -193,6 +197,11 @@ spec:
             - {name: quorum, containerPort: 2888}
             - {name: election, containerPort: 3888}
             - {name: admin, containerPort: 8080}
+          # A deleted pod keeps running while the quorum depends on its server.
+          lifecycle:
+            preStop:
+              exec:
+                command: [may-stop, "600", /proc/1/fd/1]
           # Ready means serving, which requires a quorum. This keeps a rolling update from stopping all servers.
           readinessProbe:
             httpGet: {path: /readyz, port: admin}

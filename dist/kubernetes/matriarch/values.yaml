@@ -3,8 +3,14 @@ image: matriarch:0.1.0
 # The number of servers: 1, 3 or 5. Change it in steps of one, even from 1 to 3, and wait until all pods are ready after each step.
 # This guarantees that every majority of the new ensemble has all committed data.
 replicas: 3
-# The number of servers that the ensemble was created with. Do not change it when you add servers.
+# The number of servers that the ensemble was created with. Do not change it when you add servers. When you remove servers,
+# lower it so that it does not exceed replicas.
 founders: 3
+
+# How long a deleted pod keeps running while the quorum depends on its server, for example in a rolling update while another pod is down.
+stopTimeoutSeconds: 600
+# If true, helm upgrade proceeds even if restarting the last pod would lose the quorum. Set it back to false in the next upgrade.
+allowQuorumLoss: false
 
 # Clients connect to RELEASE:2181. Additional zoo.cfg settings:
 config: |
@@ -14,7 +20,7 @@ config: |
 # additionalOutputFormats CombinedPEM and privateKey.encoding PKCS8. Client certificates are required unless config has ssl.clientAuth=none.
 tls:
   secret: ""
-  # If true, only the servers can reach the plaintext port, 2181.
+  # If true, the servers do not open the plaintext port, 2181, and the admin port offers no snapshot or restore.
   only: false
 
 # SASL for clients: the name of a secret with jaas.conf, whose Server section lists the users or the server's Kerberos keytab.

@@ -2,3 +2,8 @@
 app.kubernetes.io/name: matriarch
 app.kubernetes.io/instance: {{ .Release.Name }}
 {{- end }}
+
+{{- /* Identifies the input of a release, so that an upgrade that changes nothing is always allowed. */}}
+{{- define "valuesDigest" -}}
+{{ list .Chart.Version (omit .Values "allowQuorumLoss") | toJson | sha256sum | trunc 16 }}
+{{- end }}

@@ -22,12 +22,13 @@ spec:
     matchLabels: {{- include "labels" . | nindent 6 }}
   policyTypes: [Ingress]
   ingress:
+    # The admin port is open for Prometheus, may-join and may-stop.
     {{- $open := list "client" "admin" }}
     {{- if .Values.tls.secret }}
     {{- $open = .Values.tls.only | ternary (list "secure-client" "admin") (list "client" "secure-client" "admin") }}
     {{- end }}
     - ports: [{{ range $i, $port := $open }}{{ if $i }}, {{ end }}{port: {{ $port }}}{{ end }}]
-    - ports: [{port: quorum}, {port: election}{{ if .Values.tls.only }}, {port: client}{{ end }}]
+    - ports: [{port: quorum}, {port: election}]
       from:
         - podSelector:
             matchLabels: {{- include "labels" . | nindent 14 }}

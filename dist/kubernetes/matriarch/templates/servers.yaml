@@ -1,16 +1,21 @@
+{{- /* helm upgrade --reuse-values does not apply the defaults of values that the previous chart lacked. */}}
+{{- $stopTimeout := int (hasKey .Values "stopTimeoutSeconds" | ternary .Values.stopTimeoutSeconds 600) -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: {{ .Release.Name }}
   namespace: {{ .Release.Namespace }}
   labels: {{- include "labels" . | nindent 4 }}
+  annotations:
+    matriarch/values: {{ include "valuesDigest" . | quote }}
 spec:
   serviceName: {{ .Release.Name }}-servers
   replicas: {{ .Values.replicas }}
   # Start all pods at once. The first pod alone has no quorum and never becomes ready, so the second would wait forever.
   podManagementPolicy: Parallel
-  # An update restarts one pod at a time and waits until it is ready.
-  updateStrategy: {type: RollingUpdate}
+  # An update restarts one pod at a time and waits until it is ready. It ignores pods with lower ordinals, so may-stop checks them.
+  # With an explicit partition, a broken pod that you delete during an update comes back with the new template.
+  updateStrategy: {type: RollingUpdate, rollingUpdate: {partition: 0}}
   selector:
     matchLabels: {{- include "labels" . | nindent 6 }}
   template:
@@ -25,8 +30,8 @@ spec:
         prometheus.io/path: /metrics
     spec:
       automountServiceAccountToken: false
-      # On SIGTERM, a leader transfers leadership, which takes at most 2 s, and then closes its files.
-      terminationGracePeriodSeconds: 30
+      # This includes the wait in may-stop. On SIGTERM, a leader transfers leadership, which takes at most 2 s, and then closes its files.
+      terminationGracePeriodSeconds: {{ add $stopTimeout 30 }}
       securityContext:
         runAsNonRoot: true
         runAsUser: 1000
@@ -80,13 +85,20 @@ spec:
             - {name: JVMFLAGS, value: -Djava.security.auth.login.config=/login/jaas.conf}
             {{- end }}
           ports:
+            {{- if not .Values.tls.only }}
             - {name: client, containerPort: 2181}
+            {{- end }}
             {{- if .Values.tls.secret }}
             - {name: secure-client, containerPort: 2281}
             {{- end }}
             - {name: quorum, containerPort: 2888}
             - {name: election, containerPort: 3888}
             - {name: admin, containerPort: 8080}
+          # A deleted pod keeps running while the quorum depends on its server.
+          lifecycle:
+            preStop:
+              exec:
+                command: [may-stop, {{ $stopTimeout | quote }}, /proc/1/fd/1]
           # Ready means serving, which requires a quorum. This keeps a rolling update from stopping all servers.
           readinessProbe:
             httpGet: {path: /readyz, port: admin}

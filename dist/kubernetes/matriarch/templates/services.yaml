@@ -27,6 +27,8 @@ spec:
   publishNotReadyAddresses: true
   selector: {{- include "labels" . | nindent 4 }}
   ports:
+    {{- if not .Values.tls.only }}
     - {name: client, port: 2181, targetPort: client}
+    {{- end }}
     - {name: quorum, port: 2888, targetPort: quorum}
     - {name: election, port: 3888, targetPort: election}

@@ -2,6 +2,7 @@ package io.matriarch.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
@@ -68,6 +69,23 @@ class PlainFileTest {
                 .getAsJsonObject("podSelector")
                 .get("matchLabels"));
         assertThat(selectors).hasSize(5).containsOnly(labels);
+    }
+
+    /** The grace period includes the preStop hook. If it ends first, the leader has no time to transfer leadership. */
+    @Test
+    void deletedPod_waitsForTheQuorumWithinItsGracePeriod() {
+        JsonObject pod = manifest.only("StatefulSet")
+                .getAsJsonObject("spec")
+                .getAsJsonObject("template")
+                .getAsJsonObject("spec");
+        JsonObject lifecycle =
+                pod.getAsJsonArray("containers").get(0).getAsJsonObject().getAsJsonObject("lifecycle");
+        assertThat(lifecycle).isNotNull();
+        JsonArray command =
+                lifecycle.getAsJsonObject("preStop").getAsJsonObject("exec").getAsJsonArray("command");
+        assertThat(command.get(0).getAsString()).isEqualTo("may-stop");
+        assertThat(pod.get("terminationGracePeriodSeconds").getAsInt())
+                .isGreaterThanOrEqualTo(command.get(1).getAsInt() + 30);
     }
 
     /** A server finds the others by the names that the StatefulSet gives to pods behind its service. */

@@ -1,0 +1,206 @@
+package io.matriarch.dist;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.matriarch.server.MatriarchServer;
+import io.matriarch.server.config.ServerConfig;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs may-join and may-stop against in-process servers. As in a StatefulSet, all servers use the same ports; server N listens on
+ * 127.0.0.N. They have no plaintext client port, as with the chart's {@code tls.only}.
+ */
+@EnabledOnOs(OS.LINUX)
+class StatefulSetScriptsTest {
+    private final Map<Integer, MatriarchServer> servers = new HashMap<>();
+    private final List<ContainerScript> scripts = new ArrayList<>();
+    private int quorumPort;
+    private int electionPort;
+    private int adminPort;
+
+    @TempDir
+    private Path root;
+
+    @BeforeEach
+    void findFreePorts() throws IOException {
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        try (ServerSocket quorum = new ServerSocket(0, 1, loopback);
+                ServerSocket election = new ServerSocket(0, 1, loopback);
+                ServerSocket admin = new ServerSocket(0, 1, loopback)) {
+            quorumPort = quorum.getLocalPort();
+            electionPort = election.getLocalPort();
+            adminPort = admin.getLocalPort();
+        }
+    }
+
+    @AfterEach
+    void stopAll() {
+        scripts.forEach(ContainerScript::close);
+        servers.values().forEach(MatriarchServer::kill);
+    }
+
+    private Path volume(int id) {
+        return root.resolve("zk-" + (id - 1));
+    }
+
+    /** Writes the zoo.cfg of server {@code id} for an ensemble of {@code size} servers. */
+    private Path configure(int id, int size) throws IOException {
+        Files.writeString(Files.createDirectories(volume(id)).resolve("myid"), id + "\n");
+        List<String> lines = new ArrayList<>(List.of(
+                "dataDir=" + volume(id),
+                "tickTime=2000",
+                "initLimit=10",
+                "syncLimit=5",
+                "forceSync=no",
+                "standaloneEnabled=false",
+                "admin.serverAddress=127.0.0." + id,
+                "admin.serverPort=" + adminPort));
+        for (int other = 1; other <= size; other++) {
+            lines.add("server.%d=127.0.0.%d:%d:%d".formatted(other, other, quorumPort, electionPort));
+        }
+        Path next = Files.write(volume(id).resolve("zoo.cfg.next"), lines);
+        return Files.move(next, volume(id).resolve("zoo.cfg"), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Starts servers in an ensemble of {@code size}, and waits until they serve. */
+    private void start(int size, int... ids) throws Exception {
+        for (int id : ids) {
+            servers.put(id, MatriarchServer.start(ServerConfig.load(configure(id, size))));
+        }
+        for (int id : ids) {
+            assertThat(servers.get(id).awaitServing(Duration.ofSeconds(60))).isTrue();
+        }
+    }
+
+    private void stop(int... ids) {
+        for (int id : ids) {
+            servers.remove(id).close();
+        }
+    }
+
+    /** Leaves a snapshot on a volume. may-join reads only its name. */
+    private void leaveData(int id) throws IOException {
+        Files.createFile(
+                Files.createDirectories(volume(id).resolve("version-2")).resolve("snapshot.0"));
+    }
+
+    private ContainerScript run(int id, int size, String... command) throws IOException {
+        configure(id, size);
+        String volume = volume(id).toString();
+        ContainerScript script = ContainerScript.start(
+                root, Map.of("HOSTNAME", "zk-" + (id - 1), "ZOO_CONF_DIR", volume, "ZOO_DATA_DIR", volume), command);
+        scripts.add(script);
+        return script;
+    }
+
+    @Test
+    void coldStart_admitsFoundersAndServersWithData() throws Exception {
+        assertThat(run(3, 3, "may-join", "3").exitCode()).isZero();
+        leaveData(3);
+        assertThat(run(3, 3, "may-join", "1").exitCode()).isZero();
+    }
+
+    @Test
+    void twoEmptyServers_joinOneAtATime() throws Exception {
+        ContainerScript second = run(2, 3, "may-join", "1");
+        second.awaitWaiting("server 1 is serving");
+        start(1, 1);
+        assertThat(second.exitCode()).isZero();
+
+        ContainerScript third = run(3, 3, "may-join", "1");
+        third.awaitWaiting("server 1 has server 2");
+        stop(1);
+        start(3, 1, 2);
+        assertThat(third.exitCode()).isZero();
+    }
+
+    @Test
+    void volumeFromBeforeAScaleDown_waitsLikeAnEmptyOne() throws Exception {
+        start(1, 1);
+        leaveData(3);
+        ContainerScript first = run(3, 3, "may-join", "1");
+        first.awaitWaiting("server 1 has server 2");
+
+        // The pod restarts while the only server with current data is down.
+        first.close();
+        stop(1);
+        ContainerScript again = run(3, 3, "may-join", "1");
+        again.awaitWaiting("server 1 is serving");
+        start(3, 1, 2);
+        assertThat(again.exitCode()).isZero();
+
+        stop(1, 2);
+        assertThat(run(3, 3, "may-join", "1").exitCode())
+                .as("a later cold start")
+                .isZero();
+    }
+
+    @Test
+    void founderThatWasRemoved_waitsLikeANewServer() throws Exception {
+        start(1, 1);
+        run(3, 3, "may-join", "3").awaitWaiting("server 1 has server 2");
+    }
+
+    @Test
+    void member_restartsWhileAnotherIsDown() throws Exception {
+        start(3, 1, 3);
+        stop(3);
+        assertThat(run(3, 3, "may-join", "1").exitCode()).isZero();
+    }
+
+    @Test
+    void serverThatIsNotListed_failsEvenWithData() throws Exception {
+        leaveData(3);
+        ContainerScript script = run(3, 2, "may-join", "1");
+        assertThat(script.exitCode()).isEqualTo(1);
+        assertThat(script.output()).contains("server 3", "zoo.cfg");
+    }
+
+    @Test
+    void serverThatTheQuorumNeeds_stopsWhenTheMissingOneIsBack() throws Exception {
+        start(3, 2, 3);
+        ContainerScript script = run(3, 3, "may-stop", "600");
+        script.awaitWaiting("not serving: 1");
+        start(3, 1);
+        assertThat(script.exitCode()).isZero();
+    }
+
+    @Test
+    void serverThatTheQuorumNeeds_stopsAfterTheTimeoutOrAScaleDown() throws Exception {
+        start(3, 1, 2);
+        ContainerScript timed = run(2, 3, "may-stop", "1");
+        assertThat(timed.exitCode()).isEqualTo(1);
+        assertThat(timed.output()).contains("1 s");
+
+        ContainerScript script = run(2, 3, "may-stop", "600");
+        script.awaitWaiting("not serving: 3");
+        configure(2, 2);
+        assertThat(script.exitCode()).isZero();
+    }
+
+    @Test
+    void serverThatCannotKeepAQuorum_stops() throws Exception {
+        start(3, 2, 3);
+        ContainerScript needed = run(3, 3, "may-stop", "600");
+        assertThat(run(1, 3, "may-stop", "600").exitCode()).as("not serving").isZero();
+        needed.awaitWaiting("not serving: 1");
+        stop(2);
+        assertThat(needed.exitCode()).as("no quorum").isZero();
+    }
+}
