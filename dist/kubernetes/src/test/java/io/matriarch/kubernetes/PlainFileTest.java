@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The chart as it is committed in one plain file. try.sh renders it anew and compares. */
+/** The chart as it is committed in one plain file. try.sh renders it again and compares. */
 class PlainFileTest {
     private String yaml;
     private Manifest manifest;
