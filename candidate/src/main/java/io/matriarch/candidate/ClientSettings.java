@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import io.matriarch.candidate.internal.FipsMode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -98,6 +99,20 @@ final class ClientSettings {
                     "'" + connectString + "' contains no server; expected host:port,host:port");
         }
         return servers;
+    }
+
+    /** Throws IllegalArgumentException if the client could never log in. The settings of a factory's clients are not known yet. */
+    void requireUsableLogin() {
+        String obstacle = factory == null ? loginObstacle(settingsInForce()) : null;
+        if (obstacle != null) {
+            throw new IllegalArgumentException(obstacle);
+        }
+    }
+
+    /** Returns why a client with {@code settings} cannot log in; null if there is no known reason. */
+    static @Nullable String loginObstacle(ZKClientConfig settings) {
+        return FipsMode.obstacle(
+                settings, "set zookeeper.fips-mode=false in the client configuration or as a system property");
     }
 
     /** Returns a probe that finds out why no server is reachable. It may block for some seconds. */

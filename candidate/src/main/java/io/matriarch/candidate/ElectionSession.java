@@ -407,9 +407,10 @@ public final class ElectionSession implements AutoCloseable {
         /**
          * Starts the session, which connects in the background.
          *
-         * @throws IllegalArgumentException if the connect string is invalid
+         * @throws IllegalArgumentException if the connect string is invalid, or if FIPS mode forbids the client's SASL password
          */
         public ElectionSession start() {
+            client.requireUsableLogin();
             ElectionSession session = new ElectionSession(this);
             session.start();
             return session;

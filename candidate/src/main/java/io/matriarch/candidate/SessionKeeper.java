@@ -3,6 +3,7 @@ package io.matriarch.candidate;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -251,7 +252,10 @@ final class SessionKeeper {
             if (event.getType() == Event.EventType.None) {
                 // Waits for the constructor on the event thread, which keeps the events in order.
                 if (client.handle((made, failure) -> made != null).join()) {
-                    thread.run(() -> happened(event.getState()));
+                    // Compat: the event has no state if the client could not create its SASL mechanism.
+                    Event.KeeperState state =
+                            Objects.requireNonNullElse(event.getState(), Event.KeeperState.AuthFailed);
+                    thread.run(() -> happened(state));
                 }
             }
         }
@@ -287,7 +291,9 @@ final class SessionKeeper {
                 tellTrouble("the JAAS login failed, and the client continues without SASL; see the client's log");
                 return;
             }
-            tell(follower -> follower.denied("the servers rejected the client's credentials"));
+            String obstacle = ClientSettings.loginObstacle(client().getClientConfig());
+            tell(follower ->
+                    follower.denied(obstacle == null ? "the servers rejected the client's credentials" : obstacle));
             isConnected = false;
             tell(Follower::disconnected);
             thread.later(RETRY_NANOS, () -> {

@@ -7,8 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import javax.security.auth.login.Configuration;
 import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.server.auth.ProviderRegistry;
 import org.junit.jupiter.api.AfterEach;
@@ -82,6 +85,35 @@ class SaslTest {
                 HeldLock held = session.lock("/locks/a").acquire()) {
             assertThat(held.isHeld()).isTrue();
         }
+    }
+
+    @Test
+    void fipsMode_isReportedAtStart() {
+        ElectionSession.Builder builder =
+                ElectionSession.builder(server.address()).clientConfig(inFipsMode());
+        assertThatThrownBy(() -> builder.start().close())
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContainingAll("Billing", "zookeeper.fips-mode=false");
+    }
+
+    @Test
+    void fipsModeOfAClientFactory_isReportedToTheListener() throws Exception {
+        CompletableFuture<String> denial = new CompletableFuture<>();
+        ElectionSession session = ElectionSession.builder(server.address())
+                .clientFactory((servers, timeoutMillis, watcher) ->
+                        new ZooKeeper(servers, timeoutMillis, watcher, inFipsMode()))
+                .denied(denial::complete)
+                .start();
+        try (session) {
+            assertThat(denial.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).contains("zookeeper.fips-mode=false");
+        }
+    }
+
+    private static ZKClientConfig inFipsMode() {
+        ZKClientConfig settings = new ZKClientConfig();
+        settings.setProperty(ZKClientConfig.LOGIN_CONTEXT_NAME_KEY, "Billing");
+        settings.setProperty("zookeeper.fips-mode", "true");
+        return settings;
     }
 
     @ParameterizedTest

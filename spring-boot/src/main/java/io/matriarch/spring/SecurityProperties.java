@@ -1,6 +1,7 @@
 package io.matriarch.spring;
 
 import io.matriarch.candidate.ElectionSession;
+import io.matriarch.candidate.internal.FipsMode;
 import java.io.File;
 import java.io.FileNotFoundException;
 import java.util.List;
@@ -68,7 +69,13 @@ record SecurityProperties(
         if (!acl.isEmpty()) {
             builder.acl(acl.stream().map(SecurityProperties::parseAcl).toList());
         }
-        builder.clientConfig(clientConfig());
+        ZKClientConfig config = clientConfig();
+        String obstacle =
+                FipsMode.obstacle(config, "set matriarch.candidate.client-properties.zookeeper.fips-mode=false");
+        if (obstacle != null) {
+            throw new IllegalArgumentException(obstacle);
+        }
+        builder.clientConfig(config);
     }
 
     ZKClientConfig clientConfig() {

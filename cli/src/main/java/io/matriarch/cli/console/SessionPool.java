@@ -142,6 +142,11 @@ final class SessionPool implements AutoCloseable {
     }
 
     private Session open(List<Credentials> caller) throws ApiException {
+        String obstacle = access.loginObstacle();
+        if (obstacle != null) {
+            // Not 401: no credentials that the caller enters can help.
+            throw new ApiException(503, "NO_SERVER", "cannot open a session: " + obstacle);
+        }
         CountDownLatch connected = new CountDownLatch(1);
         String connectString = connectString();
         try {

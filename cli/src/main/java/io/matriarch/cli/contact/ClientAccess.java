@@ -2,9 +2,11 @@ package io.matriarch.cli.contact;
 
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.TlsSocket;
+import io.matriarch.candidate.internal.FipsMode;
 import java.util.List;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The client settings and credentials with which a command connects to servers.
@@ -21,6 +23,11 @@ public record ClientAccess(ZKClientConfig settings, List<Credentials> credential
     /** Returns whether the client is anonymous, so that authentication cannot fail. */
     public boolean isAnonymous() {
         return credentials.isEmpty() && settings.getJaasConfKey() == null;
+    }
+
+    /** Returns why no session can log in with these settings, with the fix; null if there is no known reason. */
+    public @Nullable String loginObstacle() {
+        return FipsMode.obstacle(settings, "add zookeeper.fips-mode=false to the file of --client-configuration");
     }
 
     /** Returns whether connections use TLS. */

@@ -77,6 +77,10 @@ final class Session implements AutoCloseable {
     void connect(String hosts) throws ShellException, InterruptedException {
         close();
         servers = hosts;
+        String obstacle = terms.access.loginObstacle();
+        if (obstacle != null) {
+            throw ShellException.failed("AUTHFAILED", obstacle);
+        }
         CountDownLatch connected = new CountDownLatch(1);
         ServerProbe addresses = ServerProbe.of(hosts, terms.access);
         ZooKeeperAdmin opening;

@@ -53,7 +53,12 @@ public final class WitnessCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        try (WitnessService service = WitnessService.start(path, access(), this::say)) {
+        ClientAccess access = access();
+        String obstacle = access.loginObstacle();
+        if (obstacle != null) {
+            throw new ParameterException(spec.commandLine(), obstacle);
+        }
+        try (WitnessService service = WitnessService.start(path, access, this::say)) {
             say("listening at " + path);
             Runtime.getRuntime().addShutdownHook(new Thread(() -> close(service)));
             new CountDownLatch(1).await();
