@@ -36,6 +36,7 @@ record HostMeters(
         DiskSpaceMonitor room = DiskSpaceMonitor.monitor(config, metrics, loop);
         ServerWarnings warnings = new ServerWarnings();
         warnings.register(room::warnings);
+        JaasMonitor.monitor(config, warnings, loop);
         traces.addListener(new SnapshotMeter(metrics));
         traces.addListener(new QuotaMetrics(metrics));
         if (config.isStandalone()) {

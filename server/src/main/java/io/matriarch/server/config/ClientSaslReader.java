@@ -1,11 +1,12 @@
 package io.matriarch.server.config;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import javax.security.auth.login.AppConfigurationEntry;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,53 +29,75 @@ final class ClientSaslReader {
     /** Returns null if SASL is disabled for clients or if the settings are invalid. */
     @Nullable
     ClientSasl read() {
-        AppConfigurationEntry entry = entry();
-        if (entry == null) {
-            superUserKeys()
-                    .forEach(key -> settings.warn(
-                            key,
-                            "has no effect: SASL authentication of clients requires a JAAS file with the section "
-                                    + section()));
-            return null;
-        }
-        PrincipalNames names = names();
-        if (names == null) {
-            return null;
-        }
-        QuorumSasl.Acceptor acceptor = JaasFile.isKerberos(entry)
-                ? new QuorumSasl.Keys(section())
-                : new QuorumSasl.Passwords(passwords(entry));
-        return new ClientSasl(acceptor, names, superUsers());
-    }
-
-    private String section() {
-        return settings.textOr(SECTION, "Server").strip();
-    }
-
-    private @Nullable AppConfigurationEntry entry() {
         boolean isNamed = !settings.textOr(SECTION, "").isBlank();
-        JaasFile file = new JaasFile(settings, isNamed ? SECTION : JaasFile.OPTION);
-        try {
-            boolean isThere = file.find(section()) != null;
-            return isThere || isNamed ? file.section(section(), true) : null;
-        } catch (SecurityException e) {
-            if (isNamed || settings.systemProperty(JaasFile.OPTION) != null) {
-                file.reportUnreadable(e);
-            }
+        String section = settings.textOr(SECTION, "Server").strip();
+        JaasFile file = JaasFile.load(settings, isNamed ? SECTION : JaasFile.OPTION, isNamed);
+        if (file == null) {
             return null;
         }
-    }
-
-    /** Compat: superPassword overrides a password in the JAAS file but does not add the user. */
-    private Map<String, String> passwords(AppConfigurationEntry entry) {
-        Map<String, String> passwords = new TreeMap<>(JaasFile.passwords(entry));
-        String password = settings.textOr(SUPER_PASSWORD, "");
-        if (!password.isEmpty() && passwords.replace(SUPER, password) == null) {
+        if (!isNamed && !file.credentials().has(section)) {
+            explainDisabled(file, section);
+            return null;
+        }
+        String superPassword = settings.textOr(SUPER_PASSWORD, "");
+        Function<JaasCredentials, QuorumSasl.@Nullable Acceptor> reader =
+                credentials -> withSuperPassword(credentials.acceptor(section, false), superPassword);
+        QuorumSasl.Acceptor acceptor = reader.apply(file.credentials());
+        if (!superPassword.isEmpty()
+                && acceptor instanceof QuorumSasl.Passwords known
+                && !known.byUser().containsKey(SUPER)) {
             settings.warn(
                     SUPER_PASSWORD,
-                    "has no effect without user_super=\"…\" in section " + section() + " of the JAAS file");
+                    "has no effect without user_super=\"…\" in section " + section + " of the JAAS file");
         }
-        return passwords;
+        PrincipalNames names = names();
+        return acceptor == null || names == null
+                ? null
+                : new ClientSasl(acceptor, names, superUsers(), file.reloadable(List.of(section), acceptor, reader));
+    }
+
+    /** Reports every sign that the operator expects clients to log in, although the JAAS configuration has no section for that. */
+    private void explainDisabled(JaasFile file, String section) {
+        String required = "SASL authentication of clients requires a JAAS file with the section " + section;
+        superUserKeys().forEach(key -> settings.warn(key, "has no effect: " + required));
+        for (String key : settings.keysFrom(AuthenticationReader.PROVIDER)) {
+            if (settings.textOr(key, "").strip().endsWith(".SASLAuthenticationProvider")) {
+                settings.warn(key, "no client can log in: " + required);
+            }
+        }
+        if (file.isRegularFile() && file.sectionNames().isEmpty()) {
+            settings.warn(JaasFile.OPTION, "the file has no sections; " + required);
+        }
+        String quorum = QuorumSaslReader.serverSection(settings);
+        for (String name : file.sectionNames()) {
+            if (name.equals(section)) {
+                settings.warn(JaasFile.OPTION, "section " + name + " has no login module, so no client can log in");
+            } else if (!name.equals(quorum) && KeySpelling.distance(name.toLowerCase(Locale.ROOT), "server") <= 1) {
+                settings.add(
+                        JaasFile.OPTION,
+                        "section " + name + " would be ignored, so no client could log in; rename it to " + section);
+            } else if (!name.equals(quorum)
+                    && !name.contains("Kafka")
+                    && file.credentials().hasUsers(name)) {
+                settings.warn(
+                        JaasFile.OPTION,
+                        "the users in section " + name + " cannot log in; rename it to " + section + ", or set "
+                                + SECTION + "=" + name);
+            }
+        }
+    }
+
+    /** Compat: superPassword overrides the passwords in the JAAS file but does not add the user. */
+    private static QuorumSasl.@Nullable Acceptor withSuperPassword(
+            QuorumSasl.@Nullable Acceptor acceptor, String password) {
+        if (password.isEmpty() || !(acceptor instanceof QuorumSasl.Passwords known)) {
+            return acceptor;
+        }
+        Map<String, String> passwords = new TreeMap<>(known.byUser());
+        Map<String, String> alternates = new TreeMap<>(known.alternatesByUser());
+        passwords.replace(SUPER, password);
+        alternates.remove(SUPER);
+        return new QuorumSasl.Passwords(passwords, alternates);
     }
 
     private @Nullable PrincipalNames names() {

@@ -1,138 +1,176 @@
 package io.matriarch.server.config;
 
+import io.matriarch.server.config.internal.ReloadableJaas;
 import io.matriarch.storage.TextFileDecoder;
-import java.io.File;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.security.NoSuchAlgorithmException;
+import java.security.Security;
 import java.security.URIParameter;
-import java.util.Map;
-import java.util.TreeMap;
-import javax.security.auth.login.AppConfigurationEntry;
+import java.text.ParseException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import javax.security.auth.login.Configuration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and validates sections of the JAAS file. Password login modules are never run and only their options are read, so ZooKeeper's
- * classes are not needed. The Kerberos login module comes from the JDK.
+ * Locates and loads the JAAS configuration. A regular file is parsed here and can be reloaded. Anything else, such as a configuration that
+ * an embedding application installed, comes from the JVM and is read once.
  */
 final class JaasFile {
     static final String OPTION = "java.security.auth.login.config";
-    private static final String USER_PREFIX = "user_";
 
-    private final Settings settings;
-    /** The setting that requires the JAAS file. Errors are reported against this key. */
-    private final String key;
+    private final JaasCredentials credentials;
+    private final Configuration sections;
+    private final @Nullable Source source;
 
-    JaasFile(Settings settings, String key) {
-        this.settings = settings;
-        this.key = key;
-    }
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Source(Path file, byte[] content, UnaryOperator<String> properties) {}
 
-    /** Returns the login module of a section, or null after reporting an error. */
-    @Nullable
-    AppConfigurationEntry section(String name, boolean needsKeys) {
-        AppConfigurationEntry entry;
-        try {
-            entry = find(name);
-        } catch (SecurityException e) {
-            reportUnreadable(e);
-            return null;
-        }
-        if (entry == null) {
-            settings.add(
-                    key,
-                    "section " + name + " is missing from the JAAS file; start the server with -D" + OPTION
-                            + "=FILE, where FILE has that"
-                            + " section"
-                            + byteOrderMarkHint());
-            return null;
-        }
-        if (isKerberos(entry)) {
-            checkKeys(name, entry.getOptions(), needsKeys);
-        }
-        return entry;
+    private JaasFile(Settings settings, String key, Configuration sections, @Nullable Source source) {
+        this.sections = sections;
+        this.source = source;
+        this.credentials =
+                new JaasCredentials(sections, text -> settings.add(key, text), text -> warnOnce(settings, text));
     }
 
     /**
-     * Returns the login module of a section, or null if the section does not exist. Reports no errors.
+     * Loads the configuration, or returns null if it is unreadable. That is an error unless the configuration is optional and no file is set.
      *
-     * @throws SecurityException if the JAAS file is missing or unreadable
+     * @param key the setting against which errors are reported
      */
-    @Nullable
-    AppConfigurationEntry find(String name) {
-        AppConfigurationEntry[] entries = configuration().getAppConfigurationEntry(name);
-        return entries == null || entries.length == 0 ? null : entries[0];
-    }
-
-    /** Returns this process's JAAS configuration, unless the settings being checked specify a different file. */
-    private Configuration configuration() {
-        String file = settings.systemProperty(OPTION);
-        if (file == null || file.equals(System.getProperty(OPTION))) {
-            return Configuration.getConfiguration();
-        }
+    static @Nullable JaasFile load(Settings settings, String key, boolean isRequired) {
+        String option = settings.systemProperty(OPTION);
+        String problem;
         try {
-            return Configuration.getInstance(
-                    "JavaLoginConfig", new URIParameter(Path.of(file).toUri()));
-        } catch (NoSuchAlgorithmException | IllegalArgumentException e) {
-            throw new SecurityException(e.getCause() == null ? e : e.getCause());
+            Path file = option == null ? null : localFile(option);
+            if (file == null) {
+                return new JaasFile(settings, key, jvmConfiguration(option), null);
+            }
+            UnaryOperator<String> properties = name -> {
+                String value = settings.systemProperty(name);
+                return value != null ? value : System.getProperty(name);
+            };
+            Source source = new Source(file, Files.readAllBytes(file), properties);
+            return new JaasFile(
+                    settings, key, parse(source.content(), properties, text -> warnOnce(settings, text)), source);
+        } catch (IOException e) {
+            problem = TextFileDecoder.describeReadError(e);
+        } catch (ParseException e) {
+            problem = e.getMessage();
+        } catch (SecurityException | IllegalArgumentException | NoSuchAlgorithmException e) {
+            // The JVM quotes a token in its parse errors, which could be a password.
+            problem = String.valueOf((e.getCause() == null ? e : e.getCause()).getMessage())
+                    .replaceFirst("(?s), found \\[.*", "");
+        }
+        if (isRequired || option != null) {
+            settings.add(key, "the JAAS file " + (option == null ? "" : option + " ") + "cannot be read: " + problem);
+        }
+        return null;
+    }
+
+    /** Returns the file that the option names, or null if the JVM has to load the configuration. */
+    private static @Nullable Path localFile(String option) {
+        // Compat: the JVM accepts a URL, ${property} references, and a leading = that excludes the files listed in
+        // java.security.
+        String name = option.startsWith("=") ? option.substring(1) : option;
+        boolean isOwn = option.equals(System.getProperty(OPTION));
+        if (isOwn && (name.contains("${") || name.matches("(?!file:)\\w{2,}:.*") || hasOtherSources())) {
+            return null;
+        }
+        Path file = Path.of(name.startsWith("file:") ? pathOf(name) : name).toAbsolutePath();
+        boolean isPipe = Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file);
+        return isPipe ? null : file;
+    }
+
+    private static String pathOf(String url) {
+        URI uri = URI.create(url.replace(" ", "%20"));
+        return uri.isOpaque()
+                ? uri.getSchemeSpecificPart()
+                : Path.of(URI.create("file:" + uri.getRawPath())).toString();
+    }
+
+    private static boolean hasOtherSources() {
+        try {
+            return Security.getProperty("login.config.url.1") != null
+                    || !Configuration.getConfiguration()
+                            .getClass()
+                            .getName()
+                            .equals("sun.security.provider.ConfigFile");
+        } catch (SecurityException unreadableForTheJvm) {
+            return false;
         }
     }
 
-    void reportUnreadable(SecurityException e) {
-        settings.add(
-                key,
-                "the JAAS file set by -D" + OPTION + " cannot be read: "
-                        + withoutQuote(String.valueOf(e.getMessage())));
+    private static Configuration jvmConfiguration(@Nullable String option) throws NoSuchAlgorithmException {
+        return option == null || option.equals(System.getProperty(OPTION))
+                ? Configuration.getConfiguration()
+                : Configuration.getInstance(
+                        "JavaLoginConfig", new URIParameter(Path.of(option).toUri()));
     }
 
-    static boolean isKerberos(AppConfigurationEntry entry) {
-        return entry.getLoginModuleName().contains("Krb5");
+    private static JaasSections parse(byte[] content, UnaryOperator<String> properties, Consumer<String> warnings)
+            throws ParseException {
+        JaasParser parser = new JaasParser(properties);
+        JaasSections sections = parser.parse(content);
+        parser.warnings().forEach(text -> warnings.accept("check the JAAS file: " + text));
+        return sections;
     }
 
-    /** Returns the passwords from the {@code user_NAME} options, by user name. */
-    static Map<String, String> passwords(AppConfigurationEntry entry) {
-        Map<String, String> passwords = new TreeMap<>();
-        entry.getOptions().forEach((option, value) -> {
-            if (option.startsWith(USER_PREFIX)) {
-                passwords.put(option.substring(USER_PREFIX.length()), String.valueOf(value));
+    /** Client and quorum authentication load the file separately, and find the same doubtful parts. */
+    private static void warnOnce(Settings settings, String text) {
+        if (settings.warnings().stream().noneMatch(warning -> warning.endsWith(text))) {
+            settings.warn(OPTION, text);
+        }
+    }
+
+    /** Returns the content at startup. It reports errors and warnings to the settings. */
+    JaasCredentials credentials() {
+        return credentials;
+    }
+
+    /** Returns the names of all sections in order, or an empty list if the JVM loaded the configuration. */
+    List<String> sectionNames() {
+        return sections instanceof JaasSections parsed
+                ? parsed.names().stream().sorted().toList()
+                : List.of();
+    }
+
+    /** Returns whether the configuration was parsed from a regular file. */
+    boolean isRegularFile() {
+        return source != null;
+    }
+
+    /**
+     * Returns a holder that applies {@code reader} to each new content of the file, or null if the configuration cannot be reloaded.
+     *
+     * @param names the sections that {@code reader} uses
+     */
+    <T> @Nullable ReloadableJaas<T> reloadable(
+            List<String> names, T initial, Function<JaasCredentials, @Nullable T> reader) {
+        if (source == null) {
+            return null;
+        }
+        String described = (names.size() == 1 ? "section " : "sections ") + String.join(" and ", names);
+        return new ReloadableJaas<>(source.file(), described, source.content(), sections, initial, content -> {
+            List<String> errors = new ArrayList<>();
+            List<String> warnings = new ArrayList<>();
+            try {
+                JaasCredentials changed = new JaasCredentials(
+                        parse(content, source.properties(), warnings::add), errors::add, warnings::add);
+                T result = reader.apply(changed);
+                if (errors.isEmpty()) {
+                    names.forEach(name -> changed.checkSameKerberos(name, credentials));
+                }
+                return new ReloadableJaas.Loaded<>(result, errors, warnings);
+            } catch (ParseException e) {
+                return new ReloadableJaas.Loaded<>(null, List.of(String.valueOf(e.getMessage())), warnings);
             }
         });
-        return passwords;
-    }
-
-    /** Returns a hint if the file has a byte order mark, which the JVM treats as part of the first section's name. */
-    private String byteOrderMarkHint() {
-        String file = settings.systemProperty(OPTION);
-        try {
-            return file != null && TextFileDecoder.isMarked(Files.readAllBytes(Path.of(file)))
-                    ? "; " + file + " has a byte order mark or is in UTF-16: save it as UTF-8 without a byte order"
-                            + " mark"
-                    : "";
-        } catch (IOException | InvalidPathException e) {
-            return "";
-        }
-    }
-
-    /** Removes the token that the JVM quotes in a parse error, because it could be a password. */
-    private static String withoutQuote(String message) {
-        int found = message.indexOf(", found [");
-        return found < 0 ? message : message.substring(0, found);
-    }
-
-    private void checkKeys(String name, Map<String, ?> options, boolean needsKeys) {
-        String keyTab = String.valueOf(options.get("keyTab"));
-        String path = keyTab.startsWith("file:") ? keyTab.substring("file:".length()) : keyTab;
-        boolean usesKeyTab = "true".equalsIgnoreCase(String.valueOf(options.get("useKeyTab")));
-        if (usesKeyTab && options.containsKey("keyTab") && !new File(path).canRead()) {
-            settings.add(key, "keyTab " + path + " of section " + name + " of the JAAS file cannot be read");
-        }
-        if (needsKeys && !"true".equalsIgnoreCase(String.valueOf(options.get("storeKey")))) {
-            settings.add(
-                    key,
-                    "section " + name + " of the JAAS file needs storeKey=true to accept incoming" + " connections");
-        }
     }
 }

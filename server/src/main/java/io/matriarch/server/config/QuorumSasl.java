@@ -1,7 +1,8 @@
 package io.matriarch.server.config;
 
+import io.matriarch.server.config.internal.ReloadableJaas;
 import java.util.Map;
-import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings for SASL between servers, from quorum.auth.* and the JAAS file (SURFACE-8.4).
@@ -10,12 +11,23 @@ import java.util.TreeMap;
  * @param requires whether incoming connections must authenticate
  * @param initiator the credentials for outgoing connections
  * @param acceptor how incoming connections are verified
+ * @param reloadable the credentials from the latest valid JAAS file; null if they never change
  */
-public record QuorumSasl(boolean authenticates, boolean requires, Initiator initiator, Acceptor acceptor) {
+public record QuorumSasl(
+        boolean authenticates,
+        boolean requires,
+        Initiator initiator,
+        Acceptor acceptor,
+        @Nullable ReloadableJaas<QuorumSasl> reloadable) {
+    /** Creates settings with credentials that never change. */
+    public QuorumSasl(boolean authenticates, boolean requires, Initiator initiator, Acceptor acceptor) {
+        this(authenticates, requires, initiator, acceptor, null);
+    }
+
     /** This server's credentials for outgoing connections. */
     public sealed interface Initiator {}
 
-    /** How this server verifies incoming connections. */
+    /** The credentials with which this server verifies incoming connections. */
     public sealed interface Acceptor {}
 
     /** DIGEST-MD5 credentials: a user name and a password. */
@@ -27,11 +39,22 @@ public record QuorumSasl(boolean authenticates, boolean requires, Initiator init
         }
     }
 
-    /** DIGEST-MD5 verification: the passwords of the accepted users, by user name. */
-    public record Passwords(Map<String, String> byUser) implements Acceptor {
-        /** Copies the map. */
+    /**
+     * DIGEST-MD5 verification.
+     *
+     * @param byUser the passwords of the accepted users, by user name
+     * @param alternatesByUser a second accepted password for some of these users, for password rotation
+     */
+    public record Passwords(Map<String, String> byUser, Map<String, String> alternatesByUser) implements Acceptor {
+        /** Copies the maps. */
         public Passwords {
-            byUser = Map.copyOf(new TreeMap<>(byUser));
+            byUser = Map.copyOf(byUser);
+            alternatesByUser = Map.copyOf(alternatesByUser);
+        }
+
+        /** Accepts one password for each user. */
+        public Passwords(Map<String, String> byUser) {
+            this(byUser, Map.of());
         }
 
         /** Omits the passwords. */

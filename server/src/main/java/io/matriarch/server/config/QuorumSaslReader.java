@@ -1,8 +1,8 @@
 package io.matriarch.server.config;
 
 import java.security.Security;
-import java.util.Map;
-import javax.security.auth.login.AppConfigurationEntry;
+import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the settings for SASL between servers: quorum.auth.* and the JAAS sections (SURFACE-8.4, ELECTION-1.10). */
@@ -34,21 +34,39 @@ final class QuorumSaslReader {
                     "requires " + PREFIX + "learnerRequireSasl=true as well, or the servers reject each other");
         }
         int problems = settings.problems().size();
-        JaasFile jaas = new JaasFile(settings, ENABLE);
-        AppConfigurationEntry server = jaas.section(serverSection(), true);
-        AppConfigurationEntry learner = jaas.section(learnerSection(), false);
-        if (server == null || learner == null) {
+        JaasFile file = JaasFile.load(settings, ENABLE, true);
+        if (file == null) {
             return null;
         }
-        if (!JaasFile.isKerberos(server) || !JaasFile.isKerberos(learner)) {
+        String server = serverSection(settings);
+        String learner = learnerSection();
+        QuorumSasl.Ticket ticket =
+                file.credentials().isKerberos(learner) ? ticket() : new QuorumSasl.Ticket(learner, "", "");
+        Function<JaasCredentials, @Nullable QuorumSasl> reader = credentials -> {
+            QuorumSasl.Acceptor acceptor = credentials.acceptor(server, true);
+            if (!credentials.check(learner, false)) {
+                return null;
+            }
+            QuorumSasl.Initiator initiator = credentials.isKerberos(learner) ? ticket : credentials.password(learner);
+            return acceptor == null || initiator == null
+                    ? null
+                    : new QuorumSasl(authenticates, requires, initiator, acceptor);
+        };
+        QuorumSasl sasl = reader.apply(file.credentials());
+        if (sasl == null) {
+            return null;
+        }
+        if (sasl.acceptor() instanceof QuorumSasl.Passwords || sasl.initiator() instanceof QuorumSasl.Password) {
             complainWithoutDigest();
         }
-        QuorumSasl.Acceptor acceptor =
-                JaasFile.isKerberos(server) ? new QuorumSasl.Keys(serverSection()) : passwords(server);
-        QuorumSasl.Initiator initiator = JaasFile.isKerberos(learner) ? ticket() : password(learner);
         return settings.problems().size() > problems
                 ? null
-                : new QuorumSasl(authenticates, requires, initiator, acceptor);
+                : new QuorumSasl(
+                        authenticates,
+                        requires,
+                        sasl.initiator(),
+                        sasl.acceptor(),
+                        file.reloadable(List.of(server, learner), sasl, reader));
     }
 
     private void complainWithoutDigest() {
@@ -60,23 +78,6 @@ final class QuorumSaslReader {
         if (Security.getProviders("SaslServerFactory.DIGEST-MD5") == null) {
             settings.add(ENABLE, "this JVM does not support the SASL mechanism DIGEST-MD5 (module java.security.sasl)");
         }
-    }
-
-    private QuorumSasl.Passwords passwords(AppConfigurationEntry server) {
-        Map<String, String> passwords = JaasFile.passwords(server);
-        if (passwords.isEmpty()) {
-            settings.add(ENABLE, "the server section of the JAAS file has no user_NAME=\"password\" option");
-        }
-        return new QuorumSasl.Passwords(passwords);
-    }
-
-    private QuorumSasl.Password password(AppConfigurationEntry learner) {
-        Object user = learner.getOptions().get("username");
-        Object password = learner.getOptions().get("password");
-        if (user == null || password == null) {
-            settings.add(ENABLE, "the learner section of the JAAS file needs username and password options");
-        }
-        return new QuorumSasl.Password(String.valueOf(user), String.valueOf(password));
     }
 
     /** Compat: a realm in the value is accepted but ignored. The realm of a host-based principal comes from krb5.conf. */
@@ -92,7 +93,7 @@ final class QuorumSaslReader {
         return new QuorumSasl.Ticket(learnerSection(), name.substring(0, slash), name.substring(slash + 1));
     }
 
-    private String serverSection() {
+    static String serverSection(Settings settings) {
         return settings.textOr(PREFIX + "server.saslLoginContext", "QuorumServer");
     }
 

@@ -18,6 +18,12 @@ final class AcceptorExchange implements SaslExchange {
     /** The identity that the other side claims. Written by the thread that runs the exchange and read by the core thread. */
     static final class Claim {
         private volatile String user = "";
+        private volatile byte[] token = new byte[0];
+
+        /** Returns the token that the mechanism is evaluating. */
+        byte[] token() {
+            return token;
+        }
 
         void by(String name) {
             user = name;
@@ -62,6 +68,7 @@ final class AcceptorExchange implements SaslExchange {
             server = opened;
         }
         SaslServer asked = opened;
+        claim.token = token;
         return SubjectRunner.of(subject, () -> asked.evaluateResponse(token));
     }
 

@@ -28,7 +28,8 @@ public final class BlockingPeerSasl {
     public BlockingPeerSasl(QuorumSasl config) {
         if (config.initiator() instanceof QuorumSasl.Ticket ticket) {
             // A failed renewal needs no warning here: the ticket is still valid, and a tool runs only briefly.
-            KerberosLogin login = new KerberosLogin(ticket.section(), warning -> {}, Clock.systemUTC());
+            KerberosLogin login = new KerberosLogin(
+                    ticket.section(), new KerberosModules(config.reloadable()), warning -> {}, Clock.systemUTC());
             exchanges = host -> Kerberos.initiator(ticket, login, host);
         } else {
             exchanges = host -> Digest.initiator((QuorumSasl.Password) config.initiator());

@@ -19,12 +19,17 @@ final class ClientLogins {
 
     ClientLogins(ClientSasl config) {
         this.config = config;
-        this.keys = config.acceptor() instanceof QuorumSasl.Keys known ? new KerberosKeys(known.section()) : null;
+        this.keys = config.acceptor() instanceof QuorumSasl.Keys known
+                ? new KerberosKeys(known.section(), new KerberosModules(config.reloadable()))
+                : null;
     }
 
     /** Creates the exchange for one client. */
     AcceptorExchange dialogue() {
-        return config.acceptor() instanceof QuorumSasl.Passwords known
+        QuorumSasl.Acceptor acceptor = config.reloadable() == null
+                ? config.acceptor()
+                : config.reloadable().current();
+        return acceptor instanceof QuorumSasl.Passwords known
                 ? Digest.acceptor(SERVICE, known, this::authorize)
                 : Kerberos.acceptor(Objects.requireNonNull(keys), this::authorize);
     }

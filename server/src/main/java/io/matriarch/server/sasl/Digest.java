@@ -83,7 +83,7 @@ final class Digest {
             if (callback instanceof NameCallback name) {
                 claim.by("user " + name.getDefaultName());
                 name.setName(name.getDefaultName());
-                givePassword(callbacks, known.byUser().get(name.getDefaultName()));
+                givePassword(callbacks, passwordOf(name.getDefaultName(), known, claim.token()));
             } else if (callback instanceof RealmCallback realm) {
                 realm.setText(realm.getDefaultText());
             } else if (callback instanceof AuthorizeCallback authorize) {
@@ -92,6 +92,13 @@ final class Digest {
                 throw new UnsupportedCallbackException(callback);
             }
         }
+    }
+
+    private static @Nullable String passwordOf(String user, QuorumSasl.Passwords known, byte[] response) {
+        String alternate = known.alternatesByUser().get(user);
+        return alternate != null && new DigestResponse(response).isComputedWith(user, alternate)
+                ? alternate
+                : known.byUser().get(user);
     }
 
     /** Translates the JDK's errors for a wrong user name or password into actionable messages. */

@@ -22,9 +22,11 @@ final class KerberosKeys implements SaslExchange.Login {
     private static final Set<String> OF_TICKETS = Set.of("useTicketCache", "ticketCache", "renewTGT");
 
     private final String section;
+    private final Configuration all;
     private @Nullable Subject subject;
 
-    KerberosKeys(String section) {
+    KerberosKeys(String section, Configuration all) {
+        this.all = all;
         this.section = section;
     }
 
@@ -46,7 +48,6 @@ final class KerberosKeys implements SaslExchange.Login {
     }
 
     private Subject login() throws LoginException {
-        Configuration all = Configuration.getConfiguration();
         LoginContext context = new LoginContext(
                 section,
                 new Subject(),

@@ -8,6 +8,7 @@ import javax.security.auth.Subject;
 import javax.security.auth.callback.UnsupportedCallbackException;
 import javax.security.auth.kerberos.KerberosPrincipal;
 import javax.security.auth.kerberos.KerberosTicket;
+import javax.security.auth.login.Configuration;
 import javax.security.auth.login.LoginContext;
 import javax.security.auth.login.LoginException;
 import javax.security.sasl.SaslException;
@@ -21,6 +22,7 @@ final class KerberosLogin implements SaslExchange.Login {
     private static final double RENEWED_AFTER = 0.8;
 
     private final String section;
+    private final Configuration modules;
     private final Consumer<String> warnings;
     private final Clock clock;
     private @Nullable Subject subject;
@@ -30,8 +32,9 @@ final class KerberosLogin implements SaslExchange.Login {
      *
      * @param warnings receives a message when renewal fails but the current ticket is still valid
      */
-    KerberosLogin(String section, Consumer<String> warnings, Clock clock) {
+    KerberosLogin(String section, Configuration modules, Consumer<String> warnings, Clock clock) {
         this.section = section;
+        this.modules = modules;
         this.warnings = warnings;
         this.clock = clock;
     }
@@ -75,10 +78,14 @@ final class KerberosLogin implements SaslExchange.Login {
 
     private Subject login() throws LoginException {
         Subject fresh = new Subject();
-        LoginContext context = new LoginContext(section, fresh, callbacks -> {
-            throw new UnsupportedCallbackException(
-                    callbacks[0], "cannot prompt for a password; use a keytab or a ticket cache");
-        });
+        LoginContext context = new LoginContext(
+                section,
+                fresh,
+                callbacks -> {
+                    throw new UnsupportedCallbackException(
+                            callbacks[0], "cannot prompt for a password; use a keytab or a ticket cache");
+                },
+                modules);
         context.login();
         return context.getSubject();
     }

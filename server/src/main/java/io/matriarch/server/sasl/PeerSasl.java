@@ -51,14 +51,25 @@ public final class PeerSasl implements Gate {
         this.book = book;
         this.loop = loop;
         this.ownLogin = config.initiator() instanceof QuorumSasl.Ticket ticket ? login(ticket.section()) : null;
-        this.keys = config.acceptor() instanceof QuorumSasl.Keys known ? new KerberosKeys(known.section()) : null;
+        this.keys = config.acceptor() instanceof QuorumSasl.Keys known
+                ? new KerberosKeys(known.section(), new KerberosModules(config.reloadable()))
+                : null;
         // Use separate pools, so that an unresponsive KDC does not delay incoming connections, which do not need it.
         this.dialling = ownLogin == null ? Runnable::run : threads("matriarch-ticket");
         this.accepting = keys == null ? Runnable::run : threads("matriarch-keys");
     }
 
+    /** Returns the settings with the latest passwords. A reload never changes the mechanisms. */
+    private QuorumSasl current() {
+        return config.reloadable() == null ? config : config.reloadable().current();
+    }
+
     private KerberosLogin login(String section) {
-        return new KerberosLogin(section, text -> loop.execute(() -> warnings.warn(text)), Clock.systemUTC());
+        return new KerberosLogin(
+                section,
+                new KerberosModules(config.reloadable()),
+                text -> loop.execute(() -> warnings.warn(text)),
+                Clock.systemUTC());
     }
 
     private static Executor threads(String name) {
@@ -75,7 +86,7 @@ public final class PeerSasl implements Gate {
 
     @Override
     public void accepted(Channel channel, Gate.Passage passage) {
-        Supplier<SaslExchange> dialogues = () -> config.acceptor() instanceof QuorumSasl.Passwords known
+        Supplier<SaslExchange> dialogues = () -> current().acceptor() instanceof QuorumSasl.Passwords known
                 ? Digest.acceptor(Digest.QUORUM, known, Digest::authorize)
                 : Kerberos.acceptor(Objects.requireNonNull(keys), Kerberos.members(book.hosts()));
         boolean requires = config.requires();
@@ -94,7 +105,7 @@ public final class PeerSasl implements Gate {
             passage.ready();
             return;
         }
-        SaslExchange dialogue = config.initiator() instanceof QuorumSasl.Password own
+        SaslExchange dialogue = current().initiator() instanceof QuorumSasl.Password own
                 ? Digest.initiator(own)
                 : Kerberos.initiator(
                         (QuorumSasl.Ticket) config.initiator(), Objects.requireNonNull(ownLogin), address.host());

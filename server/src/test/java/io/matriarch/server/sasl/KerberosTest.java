@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
+import io.matriarch.server.config.ConfigCheck;
 import io.matriarch.server.config.QuorumSasl;
 import io.matriarch.server.election.ElectionPort;
 import io.matriarch.server.link.RecordedEvents;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -25,6 +27,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import javax.security.auth.Subject;
 import javax.security.sasl.SaslException;
 import org.junit.jupiter.api.AfterAll;
@@ -74,6 +77,33 @@ class KerberosTest {
     @Test
     void learnerWithATicketIsLetInByTheQuorumPort() throws Exception {
         connect(ticket("learner/localhost", "zkquorum", "_HOST"), keys("zkquorum/localhost"));
+        atLarger.next(Event.LeaderLinkUp.class);
+        atSmaller.next(Event.LearnerLinkUp.class);
+    }
+
+    @Test
+    void sectionsComeFromAFileWithAByteOrderMarkAndAPasswordModule() throws Exception {
+        String modules = " { org.apache.zookeeper.server.auth.DigestLoginModule required;"
+                + " com.sun.security.auth.module.Krb5LoginModule required useKeyTab=true storeKey=true refreshKrb5Config=true"
+                + " principal=\"zkquorum/localhost\" keyTab=\""
+                + dir.resolve("keys").toString().replace('\\', '/') + "\"; };";
+        Path jaas =
+                Files.writeString(dir.resolve("jaas.conf"), "\ufeffQuorumServer" + modules + "QuorumLearner" + modules);
+        Files.writeString(dir.resolve("myid"), "1");
+        Path file = Files.writeString(
+                dir.resolve("zoo.cfg"),
+                "dataDir=" + dir + "\nclientPort=2181\ninitLimit=10\nsyncLimit=5\n"
+                        + "server.1=localhost:2888:3888\nserver.2=localhost:2889:3889\nquorum.auth.enableSasl=true\n"
+                        + "quorum.auth.learnerRequireSasl=true\nquorum.auth.serverRequireSasl=true\n");
+        QuorumSasl sasl = ConfigCheck.of(file, Map.of("java.security.auth.login.config", jaas.toString()), Map.of())
+                .config()
+                .orElseThrow()
+                .quorumSasl()
+                .orElseThrow();
+        QuorumPort leader = ports.quorumPort(1, sasl, atSmaller);
+        QuorumPort learner = ports.quorumPort(2, sasl, atLarger);
+        ports.onLoop(leader::listen);
+        ports.onLoop(() -> learner.connect(new LinkId(-1), new ServerId(1)));
         atLarger.next(Event.LeaderLinkUp.class);
         atSmaller.next(Event.LearnerLinkUp.class);
     }
@@ -136,7 +166,8 @@ class KerberosTest {
         Instant start = Instant.now();
         Watch watch = new Watch(start);
         List<String> warnings = new ArrayList<>();
-        KerberosLogin login = new KerberosLogin(keys.section("learner/localhost"), warnings::add, watch);
+        KerberosLogin login =
+                new KerberosLogin(keys.section("learner/localhost"), new KerberosModules(null), warnings::add, watch);
         Subject first = login.subject();
         Duration life = Duration.between(start, KerberosLogin.endOf(first));
         assertThat(life).isGreaterThan(Duration.ofMinutes(5));

@@ -1,0 +1,128 @@
+package io.matriarch.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.matriarch.server.config.ConfigCheck;
+import io.matriarch.server.config.QuorumSasl;
+import io.matriarch.server.config.ServerConfig;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import javax.security.auth.login.AppConfigurationEntry;
+import javax.security.auth.login.Configuration;
+import org.apache.zookeeper.Watcher.Event.KeeperState;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.ZKClientConfig;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests JAAS reloading and the authentication counters on a running server, with ZooKeeper's client. */
+@Timeout(60)
+class ClientAuthenticationTest {
+    private static final String CLASSES = "org.apache.zookeeper.server.auth.";
+    private static final String FIPS_MODE = "zookeeper.fips-mode";
+    private static final String REQUIRED =
+            "authProvider.1=" + CLASSES + "SASLAuthenticationProvider\nsessionRequireClientSASLAuth=true\n";
+
+    @TempDir
+    Path dir;
+
+    private MatriarchServer server;
+
+    @AfterEach
+    void stop() {
+        Configuration.setConfiguration(null);
+        server.close();
+    }
+
+    @Test
+    void runningServerReloadsTheFile_andReportsAnInvalidOne() throws Exception {
+        start(REQUIRED);
+        writeUsers("user_ann=old alternate_ann=new");
+        while (((QuorumSasl.Passwords)
+                        server.config().clientAccess().sasl().reloadable().current())
+                .alternatesByUser()
+                .isEmpty()) {
+            pollAgain();
+        }
+        Files.writeString(dir.resolve("jaas.conf"), "Server {");
+        while (!query("peer").contains("jaas.conf")) {
+            pollAgain();
+        }
+        assertThat(login("new")).isEqualTo(KeeperState.SaslAuthenticated);
+        assertThat(login("old")).isEqualTo(KeeperState.SaslAuthenticated);
+    }
+
+    private static void pollAgain() throws InterruptedException {
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+    }
+
+    private void writeUsers(String options) throws IOException {
+        Files.writeString(
+                dir.resolve("jaas.conf"), "Server { " + CLASSES + "DigestLoginModule required " + options + "; };");
+    }
+
+    private void start(String lines) throws Exception {
+        writeUsers("user_ann=old");
+        Path file = Files.writeString(
+                dir.resolve("zoo.cfg"),
+                "dataDir=" + dir + "\nclientPort=0\nclientPortAddress=127.0.0.1\n"
+                        + "admin.enableServer=false\npreAllocSize=64\n4lw.commands.whitelist=*\n" + lines);
+        Map<String, String> options = Map.of(
+                "java.security.auth.login.config", dir.resolve("jaas.conf").toString());
+        ServerConfig config = ConfigCheck.of(file, options, Map.of()).config().orElseThrow();
+        server = MatriarchServer.start(config);
+        assertThat(server.awaitServing(Duration.ofSeconds(30))).isTrue();
+    }
+
+    private String query(String word) throws IOException {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.clientPort())) {
+            socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    private KeeperState login(String password) throws Exception {
+        Configuration.setConfiguration(new Configuration() {
+            @Override
+            public AppConfigurationEntry[] getAppConfigurationEntry(String name) {
+                return new AppConfigurationEntry[] {
+                    new AppConfigurationEntry(
+                            CLASSES + "DigestLoginModule",
+                            AppConfigurationEntry.LoginModuleControlFlag.REQUIRED,
+                            Map.of("username", "ann", "password", password))
+                };
+            }
+        });
+        ZKClientConfig settings = new ZKClientConfig();
+        settings.setProperty(FIPS_MODE, "false");
+        CompletableFuture<KeeperState> outcome = new CompletableFuture<>();
+        ZooKeeper client = new ZooKeeper(
+                "127.0.0.1:" + server.clientPort(),
+                20_000,
+                event -> {
+                    if (event.getState() != KeeperState.SyncConnected) {
+                        outcome.complete(event.getState());
+                    }
+                },
+                settings);
+        try {
+            return outcome.get();
+        } finally {
+            client.close();
+        }
+    }
+}

@@ -1,0 +1,153 @@
+package io.matriarch.server.config;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16BE;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests which users a server reads from JAAS files, in the forms in which people save them. */
+class JaasFileTest {
+    private static final String FILE =
+            "Server {\n  a.DigestLoginModule required\n  user_ann=\"hunter€2\"\n  user_bob=\"b\";\n};\n";
+    private static final QuorumSasl.Passwords USERS = new QuorumSasl.Passwords(Map.of("ann", "hunter€2", "bob", "b"));
+
+    @TempDir
+    Path dir;
+
+    @Test
+    void usersOfAllModulesCount() throws IOException {
+        ServerConfig config = read(
+                "Server { a.B required user_bob=old; a.B required user_ann=\"hunter€2\"; a.B optional user_bob=b; };");
+        assertThat(config.clientAccess().sasl().acceptor()).isEqualTo(USERS);
+        assertThat(config.warnings()).singleElement().asString().contains("user_bob twice");
+    }
+
+    @Test
+    void savedFormsGiveTheSameUsers() throws IOException {
+        for (String text : List.of(
+                FILE.replace("\n", "\r\n"),
+                FILE.replace('\n', '\r'),
+                FILE.strip(),
+                FILE + "\u001a",
+                "// ü\n/* */" + FILE)) {
+            assertThat(read(text).clientAccess().sasl().acceptor()).isEqualTo(USERS);
+            assertThat(read(text).warnings()).isEmpty();
+        }
+        String marked = "\ufeff" + FILE;
+        for (byte[] content : List.of(
+                marked.getBytes(UTF_8),
+                marked.getBytes(UTF_16LE),
+                marked.getBytes(UTF_16BE),
+                FILE.getBytes(UTF_16LE),
+                ("Client { a.B required; };\n" + marked).getBytes(UTF_8),
+                FILE.replace(' ', '\u00a0').getBytes(UTF_8),
+                FILE.replace("user_", "\u200buser_").getBytes(UTF_8))) {
+            ServerConfig config = read(content, "", "");
+            assertThat(config.clientAccess().sasl().acceptor()).isEqualTo(USERS);
+            assertThat(config.warnings()).singleElement().asString().contains("ZooKeeper");
+        }
+    }
+
+    @Test
+    void optionAcceptsTheFormsOfTheJvm() throws IOException {
+        for (String prefix : List.of("=", "file:", "file://")) {
+            assertThat(read(FILE.getBytes(UTF_8), prefix, "")
+                            .clientAccess()
+                            .sasl()
+                            .acceptor())
+                    .isEqualTo(USERS);
+        }
+    }
+
+    @Test
+    void syntaxErrorGivesTheLineAndNoPassword() {
+        Map.of(
+                        "# users\n" + FILE,
+                        "line 1: expected a section name; comments start with //",
+                        FILE.replace('"', '\''),
+                        "line 3: expected a value in double quotes",
+                        FILE.replace("2\"", "2\","),
+                        "line 3: expected an option or ';'; separate options with spaces",
+                        FILE.replace("};", "}"),
+                        "line 5: expected ';'",
+                        FILE.replace("user_ann=", "; user_ann "),
+                        "line 3: expected required",
+                        FILE.replace("hunter€2", "${hunter}"),
+                        "line 3: a value refers to a system property",
+                        FILE + FILE,
+                        "line 6: section Server is defined twice")
+                .forEach((text, fact) -> assertThatThrownBy(() -> read(text))
+                        .hasMessageContaining(fact)
+                        .hasMessageNotContaining("hunter"));
+    }
+
+    @Test
+    void loginsAreNeverDisabledSilently() throws IOException {
+        for (String name : List.of("server", "SERVER", "Servers", "Sevrer")) {
+            assertThatThrownBy(() -> read(FILE.replace("Server", name)))
+                    .hasMessageContainingAll(name, "rename it to Server");
+        }
+        Map<String, String> doubtful = Map.of(
+                "",
+                "no sections",
+                "/* users\n" + FILE,
+                "no sections",
+                "Server { };",
+                "no login module",
+                FILE.replace("Server", "ZooKeeper"),
+                "sasl.serverconfig=ZooKeeper",
+                "Server { a.B required username=ann password=x; };",
+                "no user_NAME",
+                FILE.replace("user_bob", "User_bob"),
+                "write it as user_bob",
+                FILE.replace("user_bob", "alternate_bob"),
+                "without user_bob",
+                FILE.replace("user_bob", "user_ann"),
+                "sets user_ann again",
+                FILE.replace("\"b\"", "“b”"),
+                "typographic quotes",
+                FILE.replace("};", "a.Krb5LoginModule required storeKey=true; };"),
+                "uses Kerberos");
+        for (Map.Entry<String, String> each : doubtful.entrySet()) {
+            assertThat(read(each.getKey()).warnings())
+                    .singleElement()
+                    .asString()
+                    .contains(each.getValue());
+        }
+        assertThat(read(FILE.replace('€', 'é').getBytes(ISO_8859_1), "", "").warnings())
+                .singleElement()
+                .asString()
+                .contains("line 3", "UTF-8");
+        String others = "Client { a.B required username=a password=b; };" + FILE.replace("Server", "QuorumServer")
+                + FILE.replace("Server", "KafkaServer");
+        assertThat(read(others).warnings()).isEmpty();
+        assertThat(read(
+                                others.getBytes(UTF_8),
+                                "",
+                                "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider")
+                        .warnings())
+                .singleElement()
+                .asString()
+                .contains("authProvider.1", "no client can log in");
+    }
+
+    private ServerConfig read(String text) throws IOException {
+        return read(text.getBytes(UTF_8), "", "");
+    }
+
+    private ServerConfig read(byte[] content, String prefix, String lines) throws IOException {
+        Path jaas = Files.write(dir.resolve("jaas.conf"), content);
+        Path file = Files.writeString(dir.resolve("zoo.cfg"), "dataDir=" + dir + "\nclientPort=0\n" + lines);
+        return new ConfigReader(file, Map.of(JaasFile.OPTION, prefix + jaas)::get).read();
+    }
+}
