@@ -45,13 +45,7 @@ final class CertificateChains {
                     && rsa.getModulus().equals(other.getModulus());
         }
         try {
-            Signature signature = Signature.getInstance(
-                    switch (key.getAlgorithm()) {
-                        case "EC" -> "SHA256withECDSA";
-                        case "DSA" -> "SHA256withDSA";
-                        default -> key.getAlgorithm();
-                    });
-            signature.initSign(key);
+            Signature signature = signerFor(key);
             byte[] signed = signature.sign();
             signature.initVerify(certificate.getPublicKey());
             return signature.verify(signed);
@@ -59,6 +53,26 @@ final class CertificateChains {
             // The certificate's key has another algorithm or curve.
             return false;
         }
+    }
+
+    /** Returns whether the JVM supports the algorithm and curve of {@code key}. */
+    static boolean canSign(PrivateKey key) {
+        try {
+            return key instanceof RSAKey || signerFor(key).sign().length > 0;
+        } catch (GeneralSecurityException e) {
+            return false;
+        }
+    }
+
+    private static Signature signerFor(PrivateKey key) throws GeneralSecurityException {
+        Signature signature = Signature.getInstance(
+                switch (key.getAlgorithm()) {
+                    case "EC" -> "SHA256withECDSA";
+                    case "DSA" -> "SHA256withDSA";
+                    default -> key.getAlgorithm();
+                });
+        signature.initSign(key);
+        return signature;
     }
 
     static boolean isIssuedBy(X509Certificate certificate, X509Certificate issuer) {

@@ -165,8 +165,15 @@ final class TlsSelfTest {
     private @Nullable String keyProblem(String alias, X509Certificate certificate) throws GeneralSecurityException {
         try {
             char[] password = material.source().keys().password().toCharArray();
-            if (material.keyStore().getKey(alias, password) instanceof PrivateKey key
-                    && !CertificateChains.matches(key, certificate)) {
+            if (!(material.keyStore().getKey(alias, password) instanceof PrivateKey key)) {
+                return null;
+            }
+            if (!CertificateChains.canSign(key)) {
+                return "Java cannot sign with the " + key.getAlgorithm() + " key in "
+                        + config.keyStore().location()
+                        + "; use an RSA key, or an EC key on the curve P-256, P-384 or P-521";
+            }
+            if (!CertificateChains.matches(key, certificate)) {
                 return "the private key in " + config.keyStore().location() + " does not match "
                         + CertificateChains.nameOf(certificate)
                         + "; install the key and the certificate that were issued together";

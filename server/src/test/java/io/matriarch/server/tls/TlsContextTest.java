@@ -12,12 +12,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
+import java.security.KeyPairGenerator;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
@@ -124,6 +126,18 @@ class TlsContextTest {
         assertUnusable(config(ClientAuth.NEED, VERSIONS), "store.jks", "key0", "keypasswd");
         keys = pem("key.pem", ca.keyPem() + own.certificatePem());
         assertUnusable(config(ClientAuth.NEED, VERSIONS), "key.pem", "does not match", "CN=zk");
+    }
+
+    @Test
+    void unsupportedCurveIsNotMistakenForAnotherKey() throws Exception {
+        // Replaces the object identifier of P-384 with that of secp256k1, which has the same length.
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+        generator.initialize(384);
+        String hex = HexFormat.of()
+                .formatHex(generator.generateKeyPair().getPrivate().getEncoded());
+        byte[] key = HexFormat.of().parseHex(hex.replace("2b81040022", "2b8104000a"));
+        pem("key.pem", TestIdentity.block("PRIVATE KEY", "", key) + own.certificatePem());
+        assertUnusable(config(ClientAuth.NEED, VERSIONS), "key.pem", "cannot sign", "P-256");
     }
 
     @Test
