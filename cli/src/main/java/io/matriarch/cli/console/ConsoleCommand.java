@@ -14,11 +14,14 @@ import io.matriarch.server.tls.TlsException;
 import io.matriarch.wire.election.HostPort;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -46,6 +49,7 @@ import picocli.CommandLine.Spec;
         })
 public final class ConsoleCommand implements Callable<Integer> {
     private static final int DETECTION_MILLIS = 5000;
+    private static final Duration EXPIRY_NOTICE = Duration.ofDays(30);
 
     @Spec
     private CommandSpec spec;
@@ -160,7 +164,12 @@ public final class ConsoleCommand implements Callable<Integer> {
                 DETECTION_MILLIS,
                 false);
         try {
-            return new OperatorTls(new TlsContext(tls), () -> {});
+            TlsContext context = new TlsContext(tls);
+            PrintWriter err = spec.commandLine().getErr();
+            Stream.concat(context.warnings(Instant.now(), EXPIRY_NOTICE).stream(), context.notices().stream())
+                    .forEach(warning -> err.println("WARNING: --tls: " + warning));
+            err.flush();
+            return new OperatorTls(context, () -> {});
         } catch (TlsException e) {
             throw new ParameterException(spec.commandLine(), "--tls: " + e.getMessage());
         }
