@@ -81,6 +81,12 @@ final class PeerSecurity {
                 .withSetting("quorum.auth.serverRequireSasl", "true");
     }
 
+    /** Returns a file for --client-configuration that gives a command the servers' JAAS file. */
+    Path commandSettings() throws IOException {
+        return Files.writeString(
+                directory.resolve("client.properties"), "java.security.auth.login.config=" + jaas + "\n");
+    }
+
     /** Adds lines to a server's zoo.cfg, in place of earlier ones of the same keys; for its next start. */
     static void reconfigure(ServerProcess server, Map<String, String> settings) {
         StringBuilder lines = new StringBuilder();

@@ -85,6 +85,29 @@ class SecuredMixedEnsembleMatrix {
         ensemble.close();
     }
 
+    @Test
+    void verifyJoinsAZooKeeperLeaderWithTlsAndSasl() throws Exception {
+        EnsembleProcess ensemble = SERVERS.create(
+                "verified",
+                List.of(Flavour.APACHE, Flavour.APACHE),
+                options -> security.withSasl(security.withTls(options)));
+        ensemble.startAll();
+        ensemble.awaitServing(BOUND);
+        CommandRun run = CommandRun.of(
+                "ensemble",
+                "verify",
+                "--full",
+                "--servers",
+                ensemble.connectString(),
+                "--config",
+                ensemble.server(1).directory().resolve("zoo.cfg").toString(),
+                "--client-configuration",
+                security.commandSettings().toString());
+        assertThat(run.exit()).as(run.text()).isZero();
+        assertThat(run.text()).contains("equal at zxid");
+        ensemble.close();
+    }
+
     /** portUnification on, then sslQuorum on, then portUnification off, one server at a time, while a client writes. */
     @Test
     void tlsIsRolledOutUnderLoad() throws Exception {
