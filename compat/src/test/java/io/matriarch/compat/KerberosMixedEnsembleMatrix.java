@@ -87,6 +87,30 @@ class KerberosMixedEnsembleMatrix {
         ensemble.close();
     }
 
+    @Test
+    void verifyJoinsAZooKeeperLeaderWithKerberos() throws Exception {
+        EnsembleProcess ensemble = SERVERS.create(
+                "verified", List.of(Flavour.APACHE, Flavour.APACHE), options -> secured(options, "jaas.conf"));
+        ensemble.startAll();
+        ensemble.awaitServing(BOUND);
+        Path settings = Files.writeString(
+                realm.krb5Conf().resolveSibling("client.properties"),
+                "java.security.auth.login.config=%s\njava.security.krb5.conf=%s\n"
+                        .formatted(realm.krb5Conf().resolveSibling("jaas.conf"), realm.krb5Conf()));
+        CommandRun run = CommandRun.of(
+                "ensemble",
+                "verify",
+                "--servers",
+                ensemble.connectString(),
+                "--config",
+                ensemble.server(1).directory().resolve("zoo.cfg").toString(),
+                "--client-configuration",
+                settings.toString());
+        assertThat(run.exit()).as(run.text()).isZero();
+        assertThat(run.text()).contains("equal at zxid");
+        ensemble.close();
+    }
+
     /** Its principal is of a host that is no member's: neither kind lets it in. */
     @Test
     void serverOfAnotherHostStaysOut() throws Exception {
