@@ -183,7 +183,7 @@ final class Campaign {
                 }
                 case UNIMPLEMENTED -> {
                     outbox.notifyListener(
-                            new CandidacyEvent.Troubled("cannot determine whether a znode was created under "
+                            CandidacyEvent.Warning.of("cannot determine whether a znode was created under "
                                     + settings.parent() + " (the server is older than 3.6); opening a new session"));
                     outbox.add(new CampaignEffect.RenewSession());
                 }
@@ -315,8 +315,8 @@ final class Campaign {
             String to = event.successor();
             String name = to.substring(to.lastIndexOf('/') + 1);
             if (intent != Intent.STAND || tenure.lease() == null) {
-                outbox.notifyListener(new CandidacyEvent.Troubled(
-                        "cannot step aside for " + name + ": this candidate does not lead"));
+                outbox.notifyListener(
+                        CandidacyEvent.Warning.of("cannot step aside for " + name + ": this candidate does not lead"));
             } else {
                 successor = name;
                 intent = Intent.STEP_ASIDE;
@@ -367,7 +367,7 @@ final class Campaign {
     private void stepAside(Contenders contenders, String name) {
         String to = String.valueOf(successor);
         if (!place.giveTo(contenders, name, to)) {
-            outbox.notifyListener(new CandidacyEvent.Troubled(
+            outbox.notifyListener(CandidacyEvent.Warning.of(
                     "cannot step aside for " + to + ": no such candidate is waiting behind this one"));
             takePart();
             place.take(contenders, name, now, sessionId, timeoutMillis);
@@ -410,7 +410,7 @@ final class Campaign {
     /** Deletes a znode that the candidate may not read. It could never lead, and would block all others. */
     private void withdrawUnreadable(String what) {
         String why = what + ": " + ResultCodes.text(Code.NOAUTH) + "; its ACL must allow this candidate to read it";
-        outbox.notifyListener(new CandidacyEvent.Troubled(why + "; letting other candidates lead"));
+        outbox.notifyListener(CandidacyEvent.Warning.of(why + "; letting other candidates lead"));
         outbox.add(new CampaignEffect.Refused(why, true));
         tenure.end("it may not read its own znode");
         if (intent != Intent.LEAVE) {
@@ -477,7 +477,7 @@ final class Campaign {
 
     private void retryLater(String what) {
         if (isConnected) {
-            outbox.notifyListener(new CandidacyEvent.Troubled(what + "; retrying in " + RETRY_MILLIS + " ms"));
+            outbox.notifyListener(CandidacyEvent.Warning.of(what + "; retrying in " + RETRY_MILLIS + " ms"));
             retryAfterPause();
         }
     }

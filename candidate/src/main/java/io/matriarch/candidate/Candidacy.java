@@ -204,14 +204,14 @@ public final class Candidacy implements AutoCloseable {
 
     /** Reports a problem to the listener. Runs on the session's thread. */
     void warn(String what) {
-        tell(new CandidacyEvent.Troubled(what));
+        tell(CandidacyEvent.Warning.of(what));
     }
 
     /**
      * Steps down so that {@code candidate} leads next. The candidates between the two rejoin behind it, in any order.
      *
      * @param candidate the name or path of a waiting candidate's znode; if there is none, the listener receives {@link
-     *     CandidacyEvent.Troubled} and this candidate continues to lead
+     *     CandidacyEvent.Warning} and this candidate continues to lead
      */
     public void stepAsideFor(String candidate) {
         submit(new CampaignEvent.StepAsideRequested(Objects.requireNonNull(candidate, "candidate")));
@@ -435,12 +435,12 @@ public final class Candidacy implements AutoCloseable {
 
         @Override
         public void openFailed(String what) {
-            tell(new CandidacyEvent.Troubled(what));
+            tell(CandidacyEvent.Warning.of(what));
         }
 
         @Override
         public void denied(String why) {
-            tell(new CandidacyEvent.Troubled(why + "; retrying"));
+            tell(CandidacyEvent.Warning.of(why + "; retrying"));
             Candidacy.this.denied(why);
         }
     }

@@ -163,7 +163,7 @@ public final class CandidacyBuilder {
 
     /**
      * Sets the listener, which receives all events one at a time. It may block, which delays later events. An exception goes to the
-     * thread's uncaught exception handler and is reported as {@link CandidacyEvent.Troubled}. If the listener throws on {@link
+     * thread's uncaught exception handler and is reported as {@link CandidacyEvent.Warning}. If the listener throws on {@link
      * CandidacyEvent.Leading}, the candidate resigns.
      */
     public CandidacyBuilder listener(Consumer<CandidacyEvent> listener) {
@@ -286,7 +286,7 @@ public final class CandidacyBuilder {
         ElectionSession shared = sharedSession;
         boolean isSessionOwn = shared == null;
         if (isSessionOwn && listener != null) {
-            own("session").troubled(what -> {}); // the listener receives these warnings
+            own("session").onWarning(what -> {}); // the listener receives these warnings
         }
         ElectionSession session = shared == null ? own("session").start() : shared;
         Candidacy candidacy = new Candidacy(this, session, isSessionOwn);

@@ -25,8 +25,29 @@ public sealed interface CandidacyEvent {
     /** The session has expired. The candidacy continues with a new session and a new znode. */
     record SessionLost(long sessionId) implements CandidacyEvent {}
 
-    /** An operation failed and will be retried. {@code what} gives the operation, the path and the cause. */
-    record Troubled(String what) implements CandidacyEvent {}
+    /** An operation failed and will be retried. */
+    sealed interface Warning extends CandidacyEvent permits Troubled {
+        /** Creates a warning, for example to test a listener. */
+        static Warning of(String message) {
+            return new Troubled(message);
+        }
+
+        /** Returns a description of the operation, the path and the cause. */
+        String message();
+    }
+
+    /**
+     * The class of every {@link Warning}, so that listeners receive the event under both names.
+     *
+     * @deprecated use {@link Warning} and {@link Warning#message()}
+     */
+    @Deprecated
+    record Troubled(String what) implements Warning {
+        @Override
+        public String message() {
+            return what;
+        }
+    }
 
     /** The candidacy has ended, because it was closed or its single leadership is over. This is the last event. */
     record Closed() implements CandidacyEvent {}

@@ -36,7 +36,7 @@ public final class DistributedLock {
     }
 
     /**
-     * Waits without a timeout until the lock is held. Unreachable servers are reported to {@link ElectionSession.Builder#troubled}.
+     * Waits without a timeout until the lock is held. Unreachable servers are reported to {@link ElectionSession.Builder#onWarning}.
      *
      * @throws IllegalStateException if the servers reject the request or the session is closed
      */

@@ -49,7 +49,7 @@ public final class ElectionSession implements AutoCloseable {
         timeoutMillis = client.timeoutMillis();
         thread = new SessionThread("election session " + client.connectString());
         userThreads = new UserThreads("election listener " + client.connectString());
-        warnings = new WarningRouter(builder.troubled, builder.denied, userThreads);
+        warnings = new WarningRouter(builder.onWarning, builder.denied, userThreads);
         acl = builder.acl;
         ConnectString servers = client.servers();
         chroot = servers.chroot();
@@ -223,7 +223,7 @@ public final class ElectionSession implements AutoCloseable {
         return warnings;
     }
 
-    /** Reports a warning to {@link Builder#troubled}. */
+    /** Reports a warning to {@link Builder#onWarning}. */
     void warn(String what) {
         warnings.trouble(what);
     }
@@ -293,7 +293,7 @@ public final class ElectionSession implements AutoCloseable {
     public static final class Builder {
         private final ClientSettings client;
         private List<ACL> acl = ZooDefs.Ids.OPEN_ACL_UNSAFE;
-        private Consumer<String> troubled = WarningLimiter.LOGGED;
+        private Consumer<String> onWarning = WarningLimiter.LOGGED;
         private final WitnessSelector witness = new WitnessSelector();
         private @Nullable Consumer<String> denied;
 
@@ -367,9 +367,20 @@ public final class ElectionSession implements AutoCloseable {
          * Sets the listener for warnings, such as unreachable servers or a recipe that lacks a permission. It receives each distinct
          * message at most once a minute. The default logs to the {@link System.Logger} named {@code io.matriarch.candidate}.
          */
-        public Builder troubled(Consumer<String> listener) {
-            troubled = Objects.requireNonNull(listener, "listener");
+        public Builder onWarning(Consumer<String> listener) {
+            onWarning = Objects.requireNonNull(listener, "listener");
             return this;
+        }
+
+        /**
+         * The former name of {@link #onWarning}.
+         *
+         * @deprecated use {@link #onWarning}
+         */
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester") // its annotation is not a dependency
+        public Builder troubled(Consumer<String> listener) {
+            return onWarning(listener);
         }
 
         /**
@@ -390,14 +401,25 @@ public final class ElectionSession implements AutoCloseable {
         }
 
         /** Notifies the listener, on its own thread, each time the session gains or loses its last will. */
-        public Builder lastWill(Consumer<Boolean> listener) {
+        public Builder onLastWillChange(Consumer<Boolean> listener) {
             witness.tell(Objects.requireNonNull(listener, "listener"));
             return this;
         }
 
         /**
+         * The former name of {@link #onLastWillChange}.
+         *
+         * @deprecated use {@link #onLastWillChange}
+         */
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester") // its annotation is not a dependency
+        public Builder lastWill(Consumer<Boolean> listener) {
+            return onLastWillChange(listener);
+        }
+
+        /**
          * Sets the listener for rejected credentials and missing permissions. The session keeps retrying, but a program may prefer to exit.
-         * By default {@link #troubled} receives these errors.
+         * By default {@link #onWarning} receives these errors.
          */
         public Builder denied(Consumer<String> listener) {
             denied = Objects.requireNonNull(listener, "listener");

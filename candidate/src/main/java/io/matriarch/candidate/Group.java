@@ -35,7 +35,7 @@ public final class Group {
     /**
      * Reports the members in the order in which they joined, initially and after each change. Quick changes may be reported as one.
      *
-     * <p>Nothing is reported while the members cannot be read. A missing permission goes to {@link ElectionSession.Builder#troubled}.
+     * <p>Nothing is reported while the members cannot be read. A missing permission goes to {@link ElectionSession.Builder#onWarning}.
      *
      * @param listener runs on its own thread, one call at a time
      * @throws IllegalStateException if the session is closed

@@ -59,8 +59,8 @@ final class ListenerCalls {
     }
 
     void tell(CandidacyEvent event) {
-        if (listener == null && event instanceof CandidacyEvent.Troubled troubled) {
-            session.warn(troubled.what());
+        if (listener == null && event instanceof CandidacyEvent.Warning warning) {
+            session.warn(warning.message());
         } else if (listener != null || (task != null && event instanceof CandidacyEvent.Leading)) {
             executor.execute(() -> listen(event));
         }
@@ -117,7 +117,7 @@ final class ListenerCalls {
                     && leading.leadership().isCurrent()) {
                 tellTrouble(what + "; resigning, and rejoining in " + REST_AFTER_FAILURE.toSeconds() + " s");
                 candidacy.resign(REST_AFTER_FAILURE);
-            } else if (!(event instanceof CandidacyEvent.Troubled)) {
+            } else if (!(event instanceof CandidacyEvent.Warning)) {
                 tellTrouble(what);
             }
             UserThreads.reportUncaught(e);
@@ -125,6 +125,6 @@ final class ListenerCalls {
     }
 
     private void tellTrouble(String what) {
-        session.execute(() -> tell(new CandidacyEvent.Troubled(what)));
+        session.execute(() -> tell(CandidacyEvent.Warning.of(what)));
     }
 }

@@ -7,21 +7,43 @@ package io.matriarch.candidate;
  * token, and other readers wait until both are closed. A reader must close its lock before it acquires the write lock, or it waits for itself.
  */
 public final class ReadWriteLock {
-    private final DistributedLock reading;
-    private final DistributedLock writing;
+    private final DistributedLock readLock;
+    private final DistributedLock writeLock;
 
     ReadWriteLock(ElectionSession session, String path) {
-        reading = new DistributedLock(session, path, Layout.READ);
-        writing = new DistributedLock(session, path, Layout.WRITE);
+        readLock = new DistributedLock(session, path, Layout.READ);
+        writeLock = new DistributedLock(session, path, Layout.WRITE);
     }
 
     /** Returns the shared lock. */
-    public DistributedLock reading() {
-        return reading;
+    public DistributedLock readLock() {
+        return readLock;
     }
 
     /** Returns the exclusive lock. */
+    public DistributedLock writeLock() {
+        return writeLock;
+    }
+
+    /**
+     * The former name of {@link #readLock}.
+     *
+     * @deprecated use {@link #readLock}
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // its annotation is not a dependency
+    public DistributedLock reading() {
+        return readLock();
+    }
+
+    /**
+     * The former name of {@link #writeLock}.
+     *
+     * @deprecated use {@link #writeLock}
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // its annotation is not a dependency
     public DistributedLock writing() {
-        return writing;
+        return writeLock();
     }
 }

@@ -93,7 +93,7 @@ public final class TreeWatch implements AutoCloseable, SessionKeeper.Follower {
 
     /**
      * Waits until {@link #tree()} has been loaded for the first time, and returns false after the timeout. Loading does not complete while
-     * the root is unreadable or a list of children exceeds {@code jute.maxbuffer}; {@link ElectionSession.Builder#troubled} reports both.
+     * the root is unreadable or a list of children exceeds {@code jute.maxbuffer}; {@link ElectionSession.Builder#onWarning} reports both.
      */
     public boolean awaitComplete(Duration timeout) throws InterruptedException {
         return TimeLimit.await(firstComplete, Deadline.nanos(timeout));

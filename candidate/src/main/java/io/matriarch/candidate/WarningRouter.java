@@ -10,9 +10,9 @@ final class WarningRouter implements SessionKeeper.Follower {
     private final WarningLimiter troubles;
     private final @Nullable WarningLimiter denials;
 
-    /** Creates the router. {@code denied} receives permission errors instead of {@code troubled}, unless it is null. */
-    WarningRouter(Consumer<String> troubled, @Nullable Consumer<String> denied, Executor threads) {
-        this.troubles = new WarningLimiter(troubled, threads);
+    /** Creates the router. {@code denied} receives permission errors instead of {@code onWarning}, unless it is null. */
+    WarningRouter(Consumer<String> onWarning, @Nullable Consumer<String> denied, Executor threads) {
+        this.troubles = new WarningLimiter(onWarning, threads);
         this.denials = denied == null ? null : new WarningLimiter(denied, threads);
     }
 

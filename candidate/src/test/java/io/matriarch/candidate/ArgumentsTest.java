@@ -21,7 +21,7 @@ class ArgumentsTest {
             .clientFactory((servers, timeout, watcher) -> {
                 throw new IOException("this test needs no server");
             })
-            .troubled(what -> {})
+            .onWarning(what -> {})
             .start();
 
     @AfterEach

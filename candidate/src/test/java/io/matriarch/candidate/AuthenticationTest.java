@@ -41,7 +41,7 @@ class AuthenticationTest {
     }
 
     private ElectionSession.Builder session() {
-        return ElectionSession.builder(server.address()).troubled(what -> {}).denied(denials::add);
+        return ElectionSession.builder(server.address()).onWarning(what -> {}).denied(denials::add);
     }
 
     private ElectionSession.Builder ofBilling() {

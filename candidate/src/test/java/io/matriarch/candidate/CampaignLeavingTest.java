@@ -84,7 +84,7 @@ class CampaignLeavingTest extends CampaignSteps {
         List<CampaignEffect> effects = listed(OWN, "y-0000000008");
         assertThat(reason(effects)).isEmpty();
         assertThat(effects.get(0))
-                .isEqualTo(told(new CandidacyEvent.Troubled(
+                .isEqualTo(told(CandidacyEvent.Warning.of(
                         "cannot step aside for nobody: no such candidate is waiting behind this one")));
         assertThat(lease.isCurrent()).isTrue();
     }

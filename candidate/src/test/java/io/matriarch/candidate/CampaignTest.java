@@ -48,7 +48,7 @@ class CampaignTest extends CampaignSteps {
         assertThat(step(lost, new CampaignEvent.ParentCreated(generation, Code.NONODE)))
                 .containsExactly(
                         new CampaignEffect.Refused(why, false),
-                        told(new CandidacyEvent.Troubled(why + "; retrying in 1000 ms")));
+                        told(CandidacyEvent.Warning.of(why + "; retrying in 1000 ms")));
     }
 
     @Test
@@ -220,8 +220,7 @@ class CampaignTest extends CampaignSteps {
         assertThat(step(new CampaignEvent.Listed(generation, Code.NOAUTH, List.of())))
                 .containsExactly(
                         new CampaignEffect.Refused("listing /race: no permission (NOAUTH)", true),
-                        told(new CandidacyEvent.Troubled(
-                                "listing /race: no permission (NOAUTH); retrying in 1000 ms")));
+                        told(CandidacyEvent.Warning.of("listing /race: no permission (NOAUTH); retrying in 1000 ms")));
         assertThat(timePassed(Campaign.RETRY_MILLIS))
                 .containsExactly(new CampaignEffect.ListCandidates(generation, false));
     }
@@ -232,7 +231,7 @@ class CampaignTest extends CampaignSteps {
         List<CampaignEffect> effects = listed(OWN_PREFIX + "1073741830");
         assertThat(effects)
                 .anyMatch(e -> e instanceof CampaignEffect.Notify t
-                        && t.event() instanceof CandidacyEvent.Troubled trouble
-                        && trouble.what().contains("1073741830"));
+                        && t.event() instanceof CandidacyEvent.Warning warning
+                        && warning.message().contains("1073741830"));
     }
 }

@@ -26,7 +26,7 @@ class FailingWorkTest extends TwoSessions {
     private ElectionSession session(Duration timeout) {
         return ElectionSession.builder(server.address())
                 .sessionTimeout(timeout)
-                .troubled(warnings::add)
+                .onWarning(warnings::add)
                 .start();
     }
 

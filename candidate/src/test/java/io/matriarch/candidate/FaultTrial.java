@@ -67,10 +67,10 @@ final class FaultTrial {
                     client.set(made);
                     return made;
                 })
-                .troubled(troubles::add)
+                .onWarning(troubles::add)
                 .start();
         rival = ElectionSession.builder(server.address())
-                .troubled(troubles::add)
+                .onWarning(troubles::add)
                 .start();
     }
 

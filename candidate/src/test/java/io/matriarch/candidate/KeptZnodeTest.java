@@ -43,8 +43,9 @@ class KeptZnodeTest {
     void start() throws Exception {
         server = ApacheServer.start(directory);
         cable = new FaultProxy(server.port());
-        keeping =
-                ElectionSession.builder(cable.address()).troubled(troubles::add).start();
+        keeping = ElectionSession.builder(cable.address())
+                .onWarning(troubles::add)
+                .start();
         looking = ElectionSession.builder(server.address()).start();
         other = server.client();
         looking.watchContent(PATH, content -> seen.add(text(content)));

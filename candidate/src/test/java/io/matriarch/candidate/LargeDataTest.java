@@ -171,7 +171,7 @@ class LargeDataTest extends TwoSessions {
         fill("/big/items", 4500, longName);
         List<CandidacyEvent> events = new CopyOnWriteArrayList<>();
         try (ElectionSession session = ElectionSession.builder(server.address())
-                .troubled(warnings::add)
+                .onWarning(warnings::add)
                 .start()) {
             Candidacy leader =
                     session.candidacy("/leader").listener(events::add).start();
@@ -237,7 +237,7 @@ class LargeDataTest extends TwoSessions {
         ZooKeeper admin = server.client();
         admin.setACL("/t/secret", Arrays.asList(new ACL(ZooDefs.Perms.ADMIN, ZooDefs.Ids.ANYONE_ID_UNSAFE)), -1);
         try (ElectionSession session = ElectionSession.builder(server.address())
-                .troubled(warnings::add)
+                .onWarning(warnings::add)
                 .start()) {
             TreeWatch watch = session.watchTree("/t", event -> {});
             assertThat(watch.awaitComplete(TIMEOUT)).isTrue();

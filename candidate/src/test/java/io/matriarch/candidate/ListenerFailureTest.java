@@ -89,8 +89,8 @@ class ListenerFailureTest {
         Candidacy first = candidate(event -> {
                     if (event instanceof CandidacyEvent.Leading) {
                         throw new AssertionError("planted");
-                    } else if (event instanceof CandidacyEvent.Troubled troubled) {
-                        troubles.add(troubled.what());
+                    } else if (event instanceof CandidacyEvent.Warning warning) {
+                        troubles.add(warning.message());
                     }
                 })
                 .start();

@@ -27,13 +27,13 @@ final class LockScenarios {
         exclude(
                 trial,
                 trial.root,
-                victim.reading()::tryAcquire,
-                trial.rival.readWriteLock(trial.root).writing()::tryAcquire);
-        HeldLock write = trial.retry(victim.writing()::acquire);
-        HeldLock read = trial.retry(() -> victim.reading().tryAcquire(TIMEOUT)).orElseThrow();
+                victim.readLock()::tryAcquire,
+                trial.rival.readWriteLock(trial.root).writeLock()::tryAcquire);
+        HeldLock write = trial.retry(victim.writeLock()::acquire);
+        HeldLock read = trial.retry(() -> victim.readLock().tryAcquire(TIMEOUT)).orElseThrow();
         trial.close(write);
         Optional<HeldLock> intruder =
-                trial.rival.readWriteLock(trial.root).writing().tryAcquire(Duration.ZERO);
+                trial.rival.readWriteLock(trial.root).writeLock().tryAcquire(Duration.ZERO);
         trial.check(intruder.isEmpty() || !read.isHeld(), "a downgraded lock still excludes writers");
         intruder.ifPresent(HeldLock::close);
         trial.close(read);

@@ -32,22 +32,24 @@ class LockTest extends TwoSessions {
     @Test
     void onlyTheWritingThread_getsTheReadLock() throws Exception {
         ReadWriteLock lock = one.readWriteLock("/rw");
-        HeldLock write = lock.writing().acquire();
+        HeldLock write = lock.writeLock().acquire();
         FutureTask<Optional<HeldLock>> otherThread =
-                new FutureTask<>(() -> lock.reading().tryAcquire(Duration.ZERO));
+                new FutureTask<>(() -> lock.readLock().tryAcquire(Duration.ZERO));
         new Thread(otherThread).start();
         assertThat(otherThread.get()).isEmpty();
 
         HeldLock read =
-                one.readWriteLock("/rw").reading().tryAcquire(Duration.ZERO).orElseThrow();
+                one.readWriteLock("/rw").readLock().tryAcquire(Duration.ZERO).orElseThrow();
         write.close();
         write.close();
         assertThat(write.isHeld()).isFalse();
         assertThat(write.whenReleased()).isDone();
         assertThat(read.isHeld()).isTrue();
-        assertThat(two.readWriteLock("/rw").writing().tryAcquire(Duration.ZERO)).isEmpty();
+        assertThat(two.readWriteLock("/rw").writeLock().tryAcquire(Duration.ZERO))
+                .isEmpty();
         read.close();
-        assertThat(two.readWriteLock("/rw").writing().tryAcquire(Duration.ZERO)).isPresent();
+        assertThat(two.readWriteLock("/rw").writeLock().tryAcquire(Duration.ZERO))
+                .isPresent();
     }
 
     @Test

@@ -11,7 +11,7 @@ final class MortalCandidate {
         return ElectionSession.builder(args[0])
                 .sessionTimeout(Duration.ofMillis(Long.parseLong(args[2])))
                 .ownWitness()
-                .lastWill(isLeft -> System.out.println(isLeft ? "will" : "no will"))
+                .onLastWillChange(isLeft -> System.out.println(isLeft ? "will" : "no will"))
                 .start();
     }
 

@@ -60,7 +60,7 @@ class RefusalTest {
     private ElectionSession session(String address) {
         return ElectionSession.builder(address)
                 .sessionTimeout(Duration.ofSeconds(5))
-                .troubled(troubles::add)
+                .onWarning(troubles::add)
                 .start();
     }
 
@@ -209,8 +209,8 @@ class RefusalTest {
         server.close();
         Candidacy candidacy = Candidacy.builder(address, "/race")
                 .listener(event -> {
-                    if (event instanceof CandidacyEvent.Troubled troubled) {
-                        told.add(troubled.what());
+                    if (event instanceof CandidacyEvent.Warning warning) {
+                        told.add(warning.message());
                     }
                 })
                 .start();

@@ -75,7 +75,7 @@ class SaslTest {
         return ElectionSession.builder(server.address())
                 .clientConfig(settings)
                 .acl(ZooDefs.Ids.CREATOR_ALL_ACL)
-                .troubled(what -> {})
+                .onWarning(what -> {})
                 .start();
     }
 

@@ -200,7 +200,7 @@ class ScheduledJobTest {
         runs.clear();
         BlockingQueue<String> warnings = new LinkedBlockingQueue<>();
         try (ElectionSession right = ElectionSession.builder(server.address())
-                .troubled(warnings::add)
+                .onWarning(warnings::add)
                 .start()) {
             right.job(PATH, SCHEDULE, runs::add);
             assertThat(runs.take()).isBefore(Instant.now());
@@ -216,7 +216,7 @@ class ScheduledJobTest {
         runs.clear();
         BlockingQueue<String> warnings = new LinkedBlockingQueue<>();
         try (ElectionSession wrong = ElectionSession.builder(server.address())
-                .troubled(warnings::add)
+                .onWarning(warnings::add)
                 .start()) {
             ScheduledJob job = wrong.job(PATH, SCHEDULE)
                     .clock(Clock.offset(Clock.systemUTC(), Duration.ofHours(-1)))

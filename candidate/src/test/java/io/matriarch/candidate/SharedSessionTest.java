@@ -108,15 +108,15 @@ class SharedSessionTest {
     void readers_holdTogether_andAWriterWaitsForThemAndAfterItForNobodyElse() throws Exception {
         ReadWriteLock ofOne = one.readWriteLock("/locks/rw");
         ReadWriteLock ofTwo = two.readWriteLock("/locks/rw");
-        HeldLock firstReader = ofOne.reading().acquire();
-        HeldLock secondReader = ofTwo.reading().tryAcquire(TIMEOUT).orElseThrow();
-        assertThat(ofOne.writing().tryAcquire(Duration.ofMillis(200))).isEmpty();
+        HeldLock firstReader = ofOne.readLock().acquire();
+        HeldLock secondReader = ofTwo.readLock().tryAcquire(TIMEOUT).orElseThrow();
+        assertThat(ofOne.writeLock().tryAcquire(Duration.ofMillis(200))).isEmpty();
         firstReader.close();
         secondReader.close();
-        HeldLock writer = ofOne.writing().tryAcquire(TIMEOUT).orElseThrow();
-        assertThat(ofTwo.reading().tryAcquire(Duration.ofMillis(200))).isEmpty();
+        HeldLock writer = ofOne.writeLock().tryAcquire(TIMEOUT).orElseThrow();
+        assertThat(ofTwo.readLock().tryAcquire(Duration.ofMillis(200))).isEmpty();
         writer.close();
-        ofTwo.reading().tryAcquire(TIMEOUT).orElseThrow().close();
+        ofTwo.readLock().tryAcquire(TIMEOUT).orElseThrow().close();
     }
 
     @Test

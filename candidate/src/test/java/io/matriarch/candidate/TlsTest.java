@@ -123,8 +123,8 @@ class TlsTest {
         BlockingQueue<String> told = new LinkedBlockingQueue<>();
         Candidacy candidacy = candidacy(settings)
                 .listener(event -> {
-                    if (event instanceof CandidacyEvent.Troubled troubled) {
-                        told.add(troubled.what());
+                    if (event instanceof CandidacyEvent.Warning warning) {
+                        told.add(warning.message());
                     }
                 })
                 .start();

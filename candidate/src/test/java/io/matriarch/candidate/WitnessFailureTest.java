@@ -94,9 +94,9 @@ class WitnessFailureTest {
         fault = failure;
         return ElectionSession.builder(server.address())
                 .sessionTimeout(Duration.ofSeconds(2))
-                .troubled(troubles::add)
+                .onWarning(troubles::add)
                 .witness(ApplicationWitness::new)
-                .lastWill(isLeft -> {
+                .onLastWillChange(isLeft -> {
                     reports.add(isLeft);
                     enter("listener");
                 })
@@ -131,7 +131,7 @@ class WitnessFailureTest {
     @Test
     void supplierThatReturnsNull_isReported() throws Exception {
         try (ElectionSession session = ElectionSession.builder(server.address())
-                .troubled(troubles::add)
+                .onWarning(troubles::add)
                 .witness(() -> null)
                 .start()) {
             Polling.untilAsserted(() -> assertThat(troubles).anyMatch(text -> text.contains("null")));

@@ -53,7 +53,9 @@ class WitnessSelectorTest {
     }
 
     private ElectionSession.Builder builder() {
-        return ElectionSession.builder(server.address()).troubled(troubles::add).lastWill(reports::add);
+        return ElectionSession.builder(server.address())
+                .onWarning(troubles::add)
+                .onLastWillChange(reports::add);
     }
 
     private ServerSocketChannel listen() throws IOException {

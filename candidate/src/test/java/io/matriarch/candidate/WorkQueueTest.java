@@ -211,7 +211,7 @@ class WorkQueueTest extends TwoSessions {
         admin.close();
         CompletableFuture<String> warning = new CompletableFuture<>();
         try (ElectionSession producer = ElectionSession.builder(server.address())
-                .troubled(warning::complete)
+                .onWarning(warning::complete)
                 .start()) {
             producer.queue("/orders").add("a", bytes(""));
             assertThat(warning.get()).contains("/orders/receipts");

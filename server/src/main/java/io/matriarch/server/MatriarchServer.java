@@ -345,8 +345,19 @@ public final class MatriarchServer implements AutoCloseable {
     }
 
     /** Adds a listener that receives all later trace events. */
-    public void traces(TraceListener listener) {
+    public void addTraceListener(TraceListener listener) {
         traces.addListener(listener);
+    }
+
+    /**
+     * The former name of {@link #addTraceListener}.
+     *
+     * @deprecated use {@link #addTraceListener}
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // its annotation is not a dependency
+    public void traces(TraceListener listener) {
+        addTraceListener(listener);
     }
 
     /**

@@ -212,9 +212,9 @@ final class Election {
         } else if (event instanceof CandidacyEvent.SteppedDown down) {
             calls.forEach(Election::interruptIfEnded);
             LOG.info("Ended " + down.leadership() + ": " + down.reason());
-        } else if (event instanceof CandidacyEvent.Troubled troubled
-                && !troubled.what().equals(lastProblem)) {
-            lastProblem = troubled.what();
+        } else if (event instanceof CandidacyEvent.Warning warning
+                && !warning.message().equals(lastProblem)) {
+            lastProblem = warning.message();
             LOG.warn(lastProblem);
         }
     }

@@ -161,7 +161,7 @@ class TestEnsembleTest {
                 create(client, "/n" + i, "x".repeat(20_000), CreateMode.PERSISTENT);
             }
             Queue<TraceEvent> traces = new ConcurrentLinkedQueue<>();
-            ensemble.leader().server().orElseThrow().traces(traces::add);
+            ensemble.leader().server().orElseThrow().addTraceListener(traces::add);
             deleteDatabase(follower);
             follower.start();
             ensemble.awaitServing(TIMEOUT);

@@ -23,7 +23,7 @@ final class KillableCandidate {
         if (args[0].equals("matriarch")) {
             ElectionSession session = ElectionSession.builder(args[1])
                     .ownWitness()
-                    .lastWill(isLeft -> System.out.println(isLeft ? "will" : "no will"))
+                    .onLastWillChange(isLeft -> System.out.println(isLeft ? "will" : "no will"))
                     .start();
             Candidacy candidacy = session.candidacy(args[2])
                     .listener(event -> {

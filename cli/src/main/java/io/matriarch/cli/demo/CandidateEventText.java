@@ -24,8 +24,8 @@ final class CandidateEventText {
             return "lost its connection; the session is still valid";
         } else if (event instanceof CandidacyEvent.SessionLost e) {
             return "lost its session 0x" + Long.toHexString(e.sessionId());
-        } else if (event instanceof CandidacyEvent.Troubled e) {
-            return "reports a problem: " + e.what();
+        } else if (event instanceof CandidacyEvent.Warning e) {
+            return "reports a problem: " + e.message();
         }
         return "left the election";
     }

@@ -135,8 +135,8 @@ final class CommandSupervisor implements Consumer<CandidacyEvent> {
             infoOutput.accept("waiting behind " + waiting.predecessor());
         } else if (event instanceof CandidacyEvent.SessionLost && !isLeaving) {
             infoOutput.accept("the session was lost; rejoining the election with a new session");
-        } else if (event instanceof CandidacyEvent.Troubled troubled && !status.isDone()) {
-            complain(troubled.what());
+        } else if (event instanceof CandidacyEvent.Warning warning && !status.isDone()) {
+            complain(warning.message());
         } else if (event instanceof CandidacyEvent.Connected) {
             isConnected = true;
         } else if (event instanceof CandidacyEvent.Disconnected) {

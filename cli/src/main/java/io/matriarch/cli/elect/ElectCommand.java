@@ -271,7 +271,7 @@ public final class ElectCommand implements Callable<Integer> {
         ClientAccess access = client.access();
         ElectionSession session = access.apply(ElectionSession.builder(connectString()))
                 .sessionTimeout(Duration.ofMillis(sessionTimeoutMillis))
-                .troubled(what -> {}) // the candidacy reports the same errors
+                .onWarning(what -> {}) // the candidacy reports the same errors
                 .denied(why -> listeners.execute(() -> service.denied(why)))
                 .witness(() -> guard)
                 .start();

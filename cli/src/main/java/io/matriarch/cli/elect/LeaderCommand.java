@@ -122,7 +122,7 @@ public final class LeaderCommand implements Callable<Integer> {
             return access.apply(ElectionSession.builder(servers))
                     .sessionTimeout(
                             Duration.ofMillis(Math.max(SHORTEST_MILLIS, Math.min(timeoutMillis, LONGEST_MILLIS))))
-                    .troubled(this::complain)
+                    .onWarning(this::complain)
                     .denied(why -> lines.add(new Line(List.of(), why)))
                     .start();
         } catch (IllegalArgumentException e) {

@@ -234,8 +234,8 @@ class WitnessServiceTest {
 
         public static void main(String[] args) throws Exception {
             ElectionSession.builder(args[0])
-                    .lastWill(isLeft -> System.out.println(isLeft ? "will" : "no will"))
-                    .troubled(System.out::println)
+                    .onLastWillChange(isLeft -> System.out.println(isLeft ? "will" : "no will"))
+                    .onWarning(System.out::println)
                     .start();
             new CountDownLatch(1).await();
         }

@@ -71,15 +71,15 @@ enum Recipe {
     READ_WRITE_LOCK {
         @Override
         void use(ElectionSession mine, ElectionSession other, String path) throws Exception {
-            HeldLock together = other.readWriteLock(path).reading().acquire();
-            HeldLock reading = mine.readWriteLock(path).reading().acquire();
+            HeldLock together = other.readWriteLock(path).readLock().acquire();
+            HeldLock reading = mine.readWriteLock(path).readLock().acquire();
             assertThat(together.isHeld()).isTrue();
             together.close();
-            assertThat(other.readWriteLock(path).writing().tryAcquire(SHORT)).isEmpty();
+            assertThat(other.readWriteLock(path).writeLock().tryAcquire(SHORT)).isEmpty();
             reading.close();
             exclude(
-                    mine.readWriteLock(path).writing(),
-                    other.readWriteLock(path).reading());
+                    mine.readWriteLock(path).writeLock(),
+                    other.readWriteLock(path).readLock());
         }
     },
     SEMAPHORE {

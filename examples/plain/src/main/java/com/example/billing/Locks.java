@@ -23,7 +23,7 @@ final class Locks {
     static void updatePrices(ElectionSession session, Ledger ledger) throws InterruptedException {
         // snippet: read-write-lock
         ReadWriteLock prices = session.readWriteLock("/locks/prices");
-        try (HeldLock lock = prices.writing().acquire()) {
+        try (HeldLock lock = prices.writeLock().acquire()) {
             ledger.write("prices", "updated", lock.fencingToken());
         }
         // end snippet

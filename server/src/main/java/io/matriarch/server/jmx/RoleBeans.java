@@ -24,13 +24,13 @@ final class RoleBeans {
 
     private final AskedServer server;
     private final ServerConfig config;
-    private final ServerStateCache sight;
+    private final ServerStateCache stateCache;
     private final Instant started = Instant.now();
 
     RoleBeans(AskedServer server) {
         this.server = server;
         this.config = server.config();
-        this.sight = new ServerStateCache(server);
+        this.stateCache = new ServerStateCache(server);
     }
 
     /** Compat: the format of {@code java.util.Date.toString()}. */
@@ -213,33 +213,33 @@ final class RoleBeans {
     }
 
     private @Nullable String clientPort() {
-        HostPort address = sight.now().clientAddress();
+        HostPort address = stateCache.now().clientAddress();
         return address == null ? null : Integer.toString(address.port());
     }
 
     private @Nullable String lastZxid() {
-        ServerFigures current = sight.now().figures();
+        ServerFigures current = stateCache.now().figures();
         Zxid last = current == null ? null : current.lastApplied();
         return last == null ? null : "0x" + Long.toHexString(last.value());
     }
 
     private <T> @Nullable T status(Function<PeerStatus, @Nullable T> value) {
-        PeerStatus status = sight.now().status();
+        PeerStatus status = stateCache.now().status();
         return status == null ? null : value.apply(status);
     }
 
     private @Nullable Integer asInt(String figure) {
-        Number amount = sight.now().amount(figure);
+        Number amount = stateCache.now().amount(figure);
         return amount == null ? null : amount.intValue();
     }
 
     private @Nullable Long asLong(String figure) {
-        Number amount = sight.now().amount(figure);
+        Number amount = stateCache.now().amount(figure);
         return amount == null ? null : amount.longValue();
     }
 
     private @Nullable Double asDouble(String figure) {
-        Number amount = sight.now().amount(figure);
+        Number amount = stateCache.now().amount(figure);
         return amount == null ? null : amount.doubleValue();
     }
 }
