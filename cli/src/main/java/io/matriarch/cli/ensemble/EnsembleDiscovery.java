@@ -101,6 +101,9 @@ public final class EnsembleDiscovery {
         if (members != null) {
             nameLast(members, servers);
         }
+        if (servers.stream().anyMatch(server -> server.failure() == null && !known.containsKey(server.address()))) {
+            refresh(servers);
+        }
         remember(servers);
         servers.sort(Comparator.comparing(ServerReport::sid, Comparator.nullsLast(Comparator.naturalOrder())));
         return new EnsembleReport(List.copyOf(servers), members);
@@ -119,6 +122,16 @@ public final class EnsembleDiscovery {
         asked.forEach(one -> servers.add(one.join()));
         removeDuplicates(servers);
         return servers;
+    }
+
+    /** Queries the responding servers again, all at once. Comparing zxids from different rounds would show a lag that does not exist. */
+    private void refresh(List<ServerReport> servers) {
+        Map<Address, @Nullable Long> responding = new LinkedHashMap<>();
+        servers.stream()
+                .filter(server -> server.failure() == null)
+                .forEach(server -> responding.put(server.address(), server.sid()));
+        servers.removeIf(server -> server.failure() == null);
+        servers.addAll(ask(responding));
     }
 
     /** Keeps one report of a server that responded at several addresses. */

@@ -46,6 +46,8 @@ record HealthSummary(String say, String means, @Nullable String level) {
         boolean isLed = ensemble.leader() != null || ensemble.isLedByAnother();
         if (isLed && ensemble.unaskedCount() > 0) {
             return new HealthSummary("The fault tolerance is unknown.", unqueried(ensemble) + " " + rule, null);
+        } else if (!isLed && !ensemble.isStandalone() && ensemble.configuration() == null) {
+            return new HealthSummary("No responding server has a leader.", "The membership is unknown.", "bad");
         } else if (seats.mayFail() >= 0) {
             boolean isReduced = seats.mayFail() < seats.voters() - seats.needed();
             return new HealthSummary(capital(spare(seats)) + ".", rule, isReduced ? "warn" : null);

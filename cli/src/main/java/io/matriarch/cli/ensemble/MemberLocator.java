@@ -117,11 +117,15 @@ final class MemberLocator {
     private boolean showsClientPort(ServerReport server) {
         Member member = memberOf(server);
         Address address = server.address();
+        if (member == null) {
+            // The host of a removed server is unknown, so only a tunnel on this host can be recognized.
+            return !isLocal(address.host())
+                    || members.members().values().stream().allMatch(other -> isLocal(hostOf(other)));
+        }
         return address.port() == DEFAULT_CLIENT_PORT
-                || (member != null
-                        && (member.hasWildcard()
-                                || isOn(member, address.host())
-                                || (isLocal(address.host()) && isLocal(hostOf(member)))));
+                || member.hasWildcard()
+                || isOn(member, address.host())
+                || (isLocal(address.host()) && isLocal(hostOf(member)));
     }
 
     /** Rejects wildcards, and loopback addresses of other hosts. Both would reach an unrelated process on this host. */

@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
  * @param release the release of that product, such as 0.1.0
  */
 record ServerRelease(@Nullable String product, String release) {
+    static final String UNKNOWN = "unknown";
+
     private static final String MATRIARCH = "Matriarch";
     private static final String INFIX = "-matriarch-";
 
@@ -25,6 +27,9 @@ record ServerRelease(@Nullable String product, String release) {
 
     /** Returns the text for the status table. */
     String text() {
+        if (product == null) {
+            return UNKNOWN;
+        }
         return MATRIARCH.equals(product) ? "matriarch " + release : release;
     }
 }

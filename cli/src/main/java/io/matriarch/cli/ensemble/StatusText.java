@@ -96,9 +96,17 @@ final class StatusText {
         Map<String, String> byVersion = new LinkedHashMap<>();
         servers.forEach(server -> byVersion.merge(
                 ServerRelease.of(server.version()).text(), server.name(), (some, one) -> some + ", " + one));
-        out.println();
-        byVersion.forEach((version, names) ->
-                say("  ", byVersion.size() == 1 ? "All servers run " + version + "." : version + ": " + names));
+        byVersion.remove(ServerRelease.UNKNOWN);
+        if (!byVersion.isEmpty()) {
+            out.println();
+        }
+        boolean isUniform = servers.stream()
+                        .map(server -> ServerRelease.of(server.version()).text())
+                        .distinct()
+                        .count()
+                == 1;
+        byVersion.forEach(
+                (version, names) -> say("  ", isUniform ? "All servers run " + version + "." : version + ": " + names));
     }
 
     private static List<String> each(List<ServerReport> servers, Function<ServerReport, String> cell) {

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.matriarch.cli.contact.Address;
 import io.matriarch.cli.explain.ExplainCommand;
+import io.matriarch.server.MatriarchServer;
+import io.matriarch.server.config.ServerConfig;
 import io.matriarch.testkit.TestEnsemble;
 import io.matriarch.testkit.TestServer;
 import java.io.IOException;
@@ -12,6 +15,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -49,6 +53,7 @@ class DiscoveryTest {
             JsonNode status = status(one);
             assertThat(status.path("servers").findValuesAsText("sid")).containsExactly("1", "2", "3");
             assertThat(status.path("servingVoters").asInt()).isEqualTo(3);
+            assertThat(status.path("warnings").toString()).doesNotContain("lags");
             assertThat(run("safe-to-stop", "2", "--servers", one)).startsWith("yes");
             assertThat(run("rolling-restart", "--servers", one)).contains(ensemble.address(2), ensemble.address(3));
             if (withoutPeer == 1) {
@@ -59,6 +64,22 @@ class DiscoveryTest {
             ensemble.kill(follower);
             assertThat(status(one).path("warnings").toString())
                     .contains("server " + follower + " did not respond", ensemble.address(follower));
+        }
+    }
+
+    @Test
+    void anotherServerAtTheAddressOfAMemberDoesNotCount() throws Exception {
+        try (ClassicEnsemble ensemble = new ClassicEnsemble(directory, true, List.of())) {
+            Address third = Address.parse(ensemble.address(3));
+            ensemble.kill(3);
+            try (MatriarchServer stranger = MatriarchServer.start(ServerConfig.builder()
+                    .dataDir(directory.resolve("stranger"))
+                    .clientAddress(third.host(), third.port())
+                    .build())) {
+                assertThat(stranger.awaitServing(Duration.ofSeconds(60))).isTrue();
+                assertThat(status(ensemble.address(1)).at("/servers/2/failure").asText())
+                        .contains("another server");
+            }
         }
     }
 

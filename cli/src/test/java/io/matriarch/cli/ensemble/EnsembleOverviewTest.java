@@ -58,6 +58,12 @@ class EnsembleOverviewTest {
     }
 
     @Test
+    void oneLookingServerWithoutAMembershipImpliesNoQuorumSize() {
+        JsonNode members = new EnsembleOverview(new EnsembleReport(List.of(synchronizing(1)), null)).members();
+        assertThat(members.path("means").asText()).contains("unknown").doesNotContain("one of one");
+    }
+
+    @Test
     void eachServerHasItsOwnProductAndRelease() {
         JsonNode servers = overview(
                         apache(1, PeerState.LOOKING, "?", 0),

@@ -8,6 +8,7 @@ import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.PeerState;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -30,14 +31,36 @@ class MemberLocatorTest {
             """)
     void locates(String name, String first, String second, String queried, boolean isSecure, String expected) {
         Configuration members = Configuration.parse("server.1=" + first + "\nserver.2=" + second);
-        ServerReport server = new ServerReport(
-                Address.parse(queried), 1L, null, "3.9.5", PeerState.LEADING, true, 1, Zxid.NONE, 0, null, null, 0, 0);
-
-        MemberLocator.Location location =
-                new MemberLocator(members, List.of(server), isSecure).locate(members.member(new ServerId(2)));
+        MemberLocator.Location location = new MemberLocator(members, List.of(serverOneAt(queried)), isSecure)
+                .locate(members.member(new ServerId(2)));
 
         assertThat(location == null ? null : location.address().toString())
                 .as(name)
                 .isEqualTo(expected);
+    }
+
+    @Test
+    void aRemovedServerLeadsToTheMembers() {
+        Configuration members = Configuration.parse("server.2=192.0.2.2:1:2\nserver.3=192.0.2.3:1:2");
+        MemberLocator locator = new MemberLocator(members, List.of(serverOneAt("192.0.2.1:7000")), false);
+        assertThat(locator.locate(members.member(new ServerId(2))))
+                .isEqualTo(new MemberLocator.Location(new Address("192.0.2.2", 7000), true));
+    }
+
+    private static ServerReport serverOneAt(String address) {
+        return new ServerReport(
+                Address.parse(address),
+                1L,
+                null,
+                "3.9.5",
+                PeerState.FOLLOWING,
+                true,
+                1,
+                Zxid.NONE,
+                0,
+                null,
+                null,
+                0,
+                0);
     }
 }
