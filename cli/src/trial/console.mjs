@@ -1,22 +1,26 @@
-// Opens every view of a running console in headless Chromium, in both themes and three sizes, and takes screenshots.
+// Opens every view of a running console in headless Chromium, in both themes and four sizes, and takes screenshots.
 //
 //     node cli/src/trial/console.mjs http://127.0.0.1:8090 PICTURES [VIEW…]
 //
-// Environment: PASSWORD is the console's password. BRIEF=yes takes a third of the screenshots. HOURS=24 first leaves the page open
+// Environment: PASSWORD is the console's password. BRIEF=yes uses only two of the sizes. HOURS=24 first leaves the page open
 // in the background for that many hours of the browser's virtual time.
 //
-// Exit code 1 if the page reports an error, is wider than its window, or renders user data as HTML. Needs Node 22, or 20 with
-// --experimental-websocket, and chromium on the PATH.
+// A VIEW can be followed by =TEXT, which the page must show, and by =!TEXT, which it must not show.
+//
+// Exit code 1 if the page reports an error, overflows its window, has overlapping labels in a drawing, or renders user data as HTML.
+// Needs Node 22, or 20 with --experimental-websocket, and chromium on the PATH.
 import { spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { layoutProblems } from './layout.mjs';
 
 const [base, pictures, ...wanted] = process.argv.slice(2);
 const views = wanted.length ? wanted : ['overview', 'elections', 'candidates', 'tree', 'sessions', 'members'];
 const { BRIEF, HOURS, PASSWORD } = process.env;
-const SIZES = BRIEF ? [[1440, 900]] : [[1440, 900], [1024, 768], [390, 844]];
+const SIZES = BRIEF ? [[1440, 900]] : [[1440, 900], [1024, 768], [768, 1024], [390, 844]];
 const WAIT_MILLIS = 2500;
+const POLL_MILLIS = 250;
 
 mkdirSync(pictures, { recursive: true });
 const profile = mkdtempSync(join(tmpdir(), 'console-'));
@@ -81,10 +85,12 @@ if (HOURS) {
   await ask('Page.removeScriptToEvaluateOnNewDocument', { identifier }, tab);
   await ask('Page.navigate', { url: 'about:blank' }, tab);
 }
-const LOADING = "!document.querySelector('#view h1') || !!document.querySelector('#view .loading')";
-const CHECK = `JSON.stringify([document.documentElement.scrollWidth > innerWidth && 'is wider than its window',
+const LOADING = "!document.querySelector('#view h1') || !!document.querySelector('#view .loading')"
+  + " || document.querySelector('#name').textContent === 'Matriarch' || !!document.querySelector('.picture:empty:not(td *)')";
+const check = (width) => `JSON.stringify([...(${layoutProblems})(${width}),
   document.querySelector('#view img, #view script') && 'renders user data as HTML',
-  ${LOADING} && 'did not finish loading'].filter(Boolean))`;
+  (${LOADING}) && 'did not finish loading'].filter(Boolean))`;
+const evaluate = async (expression) => (await ask('Runtime.evaluate', { expression, returnByValue: true }, tab)).result?.value;
 
 let failures = 0;
 for (const theme of ['light', 'dark']) {
@@ -92,19 +98,20 @@ for (const theme of ['light', 'dark']) {
     const size = { width, height, deviceScaleFactor: 1, mobile: width < 700 };
     await ask('Emulation.setDeviceMetricsOverride', size, tab);
     await ask('Emulation.setEmulatedMedia', { features: [{ name: 'prefers-color-scheme', value: theme }] }, tab);
-    for (const view of views) {
+    for (const [view, ...texts] of views.map((one) => one.split('='))) {
+      await ask('Page.navigate', { url: 'about:blank' }, tab); // otherwise the previous view would pass for the loaded one
       complaints = [];
       await ask('Page.navigate', { url: `${base}/#/${view}` }, tab);
-      for (let waits = 0; waits < 8; waits++) { // a busy machine takes longer
-        await new Promise((passed) => { setTimeout(passed, WAIT_MILLIS); });
-        const { result } = await ask('Runtime.evaluate', { expression: LOADING, returnByValue: true }, tab);
-        if (!result.value) break;
+      for (let waits = 0; waits < 120; waits++) {
+        await new Promise((passed) => { setTimeout(passed, POLL_MILLIS); });
+        if (await evaluate(LOADING) === false) break;
       }
-      const { result } = await ask('Runtime.evaluate', { expression: CHECK, returnByValue: true }, tab);
       const { data } = await ask('Page.captureScreenshot', { format: 'png' }, tab);
-      const name = `${view.replaceAll('/', '-')}-${theme}-${width}`;
+      const name = `${view.replaceAll('/', '-').slice(0, 80)}-${theme}-${width}`;
       writeFileSync(join(pictures, `${name}.png`), Buffer.from(data, 'base64'));
-      const wrong = [...JSON.parse(result.value), ...complaints];
+      const shown = await evaluate('document.body.innerText');
+      const wrong = [...JSON.parse(await evaluate(check(width))), ...complaints, ...texts.flatMap((text) => (text[0] === '!'
+        ? (shown.includes(text.slice(1)) ? `shows "${text.slice(1)}"` : []) : (shown.includes(text) ? [] : `lacks "${text}"`)))];
       failures += wrong.length ? 1 : 0;
       console.log(`${name}: ${wrong.length ? wrong.join('; ') : 'ok'}`);
     }

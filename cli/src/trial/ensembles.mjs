@@ -3,8 +3,9 @@
 //     node --experimental-websocket cli/src/trial/ensembles.mjs PICTURES [TRIAL…]
 //
 // Trials: one, nine (its leader is killed while the page is open), apache (needs "mvn package -pl bench -am -DskipTests"), closed
-// (TLS and a password), many (50,000 children), day (a page that was open for 24 simulated hours). MATRIARCH overrides
-// the path of bin/matriarch. Exit code 1 if a trial fails. All servers listen on 127.0.0.1 and are stopped within 10 minutes.
+// (TLS and a password), many (50,000 children), day (a page that was open for 24 simulated hours), classic (one address of a
+// clientPort= ensemble, long names, then no quorum), playground. MATRIARCH overrides the path of bin/matriarch. Exit code 1 if a trial
+// fails. All servers listen on loopback addresses and are stopped within 20 minutes.
 import { spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
@@ -32,7 +33,7 @@ function end() {
 }
 process.on('exit', () => { end(); rmSync(work, { recursive: true, force: true }); });
 ['SIGINT', 'SIGTERM'].forEach((signal) => process.on(signal, () => process.exit(1)));
-setTimeout(() => { console.log('the trials took more than 10 minutes'); process.exit(1); }, 600000).unref();
+setTimeout(() => { console.log('the trials took more than 20 minutes'); process.exit(1); }, 1200000).unref();
 
 async function freePorts(count) {
   const servers = await Promise.all(Array.from({ length: count }, () => new Promise((open) => {
@@ -44,16 +45,18 @@ async function freePorts(count) {
 }
 
 /** Starts an ensemble of `size` servers and waits until it accepts a write. */
-async function ensemble(name, size, { isApache = false } = {}) {
+async function ensemble(name, size, { isApache = false, isClassic = false } = {}) {
   const ports = await freePorts(3 * size);
-  const members = Array.from({ length: size }, (_, i) =>
-    `server.${i + 1}=127.0.0.1:${ports[3 * i]}:${ports[3 * i + 1]};127.0.0.1:${ports[3 * i + 2]}`);
+  const client = (i) => (isClassic ? `127.0.0.${i + 1}:${ports[2]}` : `127.0.0.1:${ports[3 * i + 2]}`);
+  const members = Array.from({ length: size }, (_, i) => (isClassic ? `server.${i + 1}=127.0.0.${i + 1}:${ports[0]}:${ports[1]}`
+    : `server.${i + 1}=127.0.0.1:${ports[3 * i]}:${ports[3 * i + 1]};${client(i)}`));
   const servers = members.map((_, i) => {
     const home = join(work, `${name}-${i + 1}`);
     mkdirSync(home);
     writeFileSync(join(home, 'myid'), `${i + 1}\n`);
     writeFileSync(join(home, 'zoo.cfg'), [`dataDir=${home}`, 'tickTime=1000', 'initLimit=20', 'syncLimit=10', WORDS,
-      'admin.enableServer=false', ...(size > 1 ? members : [`clientPort=${ports[2]}`, 'clientPortAddress=127.0.0.1']), ''].join('\n'));
+      'admin.enableServer=false', ...(size > 1 ? members : []),
+      ...(size === 1 || isClassic ? [`clientPort=${ports[2]}`, `clientPortAddress=127.0.0.${i + 1}`] : []), ''].join('\n'));
     const child = isApache
       ? begin('java', ['-Xmx128m', '-cp', join(root, 'bench/target/apache-lib/*'),
         'org.apache.zookeeper.server.quorum.QuorumPeerMain', join(home, 'zoo.cfg')])
@@ -61,7 +64,7 @@ async function ensemble(name, size, { isApache = false } = {}) {
     child.stdout.resume();
     return child;
   });
-  const addresses = members.map((_, i) => `127.0.0.1:${ports[3 * i + 2]}`).join(',');
+  const addresses = members.map((_, i) => client(i)).join(',');
   await shell(addresses, ['create', '/jobs']);
   return { servers, addresses };
 }
@@ -79,7 +82,10 @@ function shell(addresses, command) {
 function open(addresses, ...options) {
   const child = begin(matriarch, ['console', '--servers', addresses, '--port', '0', ...options], { MATRIARCH_BUILD: 'never' });
   return new Promise((opened) => {
-    child.stdout.on('data', (text) => opened(String(text).match(/https?:\/\/\S+[^/\s]/)[0]));
+    child.stdout.on('data', (text) => {
+      const url = String(text).match(/https?:\/\/\S+[^/\s]/); // log lines have none
+      if (url) opened(url[0]);
+    });
   });
 }
 
@@ -89,6 +95,11 @@ function walk(name, url, env = {}, views = []) {
       { stdio: 'inherit', env: { ...process.env, BRIEF: 'yes', ...env } });
     child.on('exit', (code) => walked(code));
   });
+}
+
+/** Polls an API endpoint until `isReady` accepts the response. */
+async function until(url, endpoint, isReady) {
+  while (!isReady(await (await fetch(`${url}/api/v1/${endpoint}`)).json())) await sleep(500);
 }
 
 const TRIALS = {
@@ -121,6 +132,29 @@ const TRIALS = {
     }
     await fetch(`${url}/api/v1/znode?path=${encodeURIComponent('/jobs/<img src=x onerror=alert(1)>')}`, { method: 'POST', body: '<b>' });
     return walk('many', url, {}, ['tree', 'tree/jobs', 'overview']);
+  },
+  async classic() {
+    const { servers, addresses } = await ensemble('classic', 3, { isClassic: true });
+    const path = '/jobs/billing_reconciliation_service_production_eu_central_1';
+    for (const host of ['a', 'b']) {
+      begin(matriarch, ['elect', '--servers', addresses, '--path', path,
+        '--data', `billing_${host}.production.eu_central_1.example.com:8080`,
+        '--', 'sleep', '600'], { MATRIARCH_BUILD: 'never' }).stdout.resume();
+    }
+    const url = await open(addresses.split(',')[0], '--name', 'zookeeper.production.example.com:2181', '--allow-writes');
+    await until(url, `znodes?path=${path}`, ({ total }) => total === 2);
+    await until(url, 'overview', ({ servingVoters }) => servingVoters === 3);
+    const healthy = await walk('classic', url, { BRIEF: process.env.BRIEF ?? '' }, ['overview=!not queried=!3.9.5',
+      'elections', 'candidates', `tree${path}`, 'sessions=this console', `sessions/${path}`, 'members=rolling-restart', 'members/stop/1']);
+    [servers[0], servers[1]].forEach((server) => server.kill('SIGKILL'));
+    await until(url, 'overview', ({ level }) => level === 'bad');
+    const views = ['overview=!--servers', 'elections', 'members=Restore the quorum=!rolling-restart=!remove'];
+    return await walk('outage', url, {}, views) || healthy;
+  },
+  async playground() {
+    const url = await open((await ensemble('playground', 1)).addresses, '--name', 'production');
+    return walk('playground', url, { BRIEF: process.env.BRIEF ?? '' }, ['playground=Simulation=!production', 'playground/3-2/2/kill-3-4000',
+      'playground/9/1/kill-9-4000', 'playground/5/3/pause-5-4000', 'playground/3/1/kill-3-4000,kill-2-8000']);
   },
   day: async () => walk('day', await open((await ensemble('day', 3)).addresses), { HOURS: '24' }),
 };

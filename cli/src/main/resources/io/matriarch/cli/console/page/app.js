@@ -64,7 +64,8 @@ function show() {
   const its = view;
   document.querySelectorAll('nav a').forEach((tab) =>
     (tab.hash === `#/${known === 'playground' ? 'elections' : known}` ? tab.setAttribute('aria-current', 'page') : tab.removeAttribute('aria-current')));
-  document.title = `${$('#name').textContent} · ${known}`;
+  document.body.toggleAttribute('data-simulation', known === 'playground');
+  showName();
   setTimeout(() => {
     if (its === view && !its.data) render($('#view'), h('div.state.loading', { key: its }, answer('Loading…', '')));
   }, LOADING_DELAY_MILLIS);
@@ -74,6 +75,14 @@ function show() {
 
 // --- Header and alert banner ----- ------------------------------------------------------------------------------------
 
+let ensembleName = 'Matriarch';
+/** Shows the ensemble's name, except in the playground, whose servers could be mistaken for the ensemble's. */
+function showName() {
+  const name = document.body.matches('[data-simulation]') ? 'Simulation' : ensembleName;
+  $('#name').textContent = name;
+  document.title = `${name} · ${VIEWS[parts()[0]] ? parts()[0] : 'overview'}`;
+}
+
 let watching = 0;
 /** Polls the ensemble's name and health. The banner is hidden on views whose headline already reports the problem. */
 async function watch() {
@@ -82,8 +91,8 @@ async function watch() {
   try {
     const { name, say, level, writable } = await ask('overview');
     setWritable(writable);
-    $('#name').textContent = name;
-    document.title = document.title.replace(/^.* ·/, `${name} ·`);
+    ensembleName = name;
+    showName();
     render($('#alarm'), ...(level && !isOverview ? [h(`p.alarm.${level}`, link('overview', say))] : []));
   } catch {
     render($('#alarm'));

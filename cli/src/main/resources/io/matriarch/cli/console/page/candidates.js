@@ -51,7 +51,7 @@ export default (parts) => {
             leader && h('p', 'Fencing token ', h('b', leader.token), '. Reject requests that carry a lower token.')),
           h('p', `${plural(Math.max(0, line.length - 1), 'candidate')} waiting. `, link(`tree${chosen.path}`, 'Show znodes'))),
         table('servers', ['Candidate', 'State', `Leader history since ${day(from)}`, '#Token', 'Joined', 'Session'],
-          rows.map((one, i) => [{ class: i === 0 && leader ? 'is-leader' : '' }, nameOf(one),
+          rows.map((one, i) => [{ class: i === 0 && leader ? 'is-leader' : '', title: nameOf(one) }, nameOf(one),
             !one.sinceMillis ? 'left' : i === 0 ? 'leader' : `waiting for ${nameOf(line[i - 1])}`,
             i === 0 ? leadLine(runs, lead, from, now, line[1] ? 1 : null) : '', one.token, moment(one.sinceMillis),
             one.sinceMillis && link(`sessions/${one.session}`, h('code', one.session))])));

@@ -36,6 +36,13 @@ export const link = (to, ...children) => h('a', { href: address(to) }, children)
 export const item = (to, isChosen, ...children) =>
   h('a', { href: address(to), 'data-item': '', 'aria-current': isChosen && 'true' }, children);
 
+const ruler = document.createElement('canvas').getContext('2d');
+/** Returns the width of `text` in the page's font. `style` is a CSS weight and size, such as '600 12px'. */
+export function textWidth(text, style) {
+  ruler.font = `${style} ${getComputedStyle(document.body).fontFamily}`;
+  return ruler.measureText(text).width;
+}
+
 const sizes = new ResizeObserver((changes) => changes.forEach(({ target }) => paint(target)));
 
 function paint(box) {

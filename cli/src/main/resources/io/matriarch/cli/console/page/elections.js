@@ -1,6 +1,6 @@
 // The Elections view: a timeline of each election that the user can step through.
 import { ask } from './api.js';
-import { address, cross, h, item, link, path, picture, s, table } from './dom.js';
+import { address, cross, h, item, link, path, picture, s, table, textWidth } from './dom.js';
 import { answer, clock, date, figure, millis, moment } from './words.js';
 
 // Each phase's label, relative width in the drawing, and tooltip.
@@ -17,7 +17,10 @@ const DOING = { looking: 'looks', discovery: 'syncs', synchronization: 'syncs', 
   observing: 'observes', down: 'down', unknown: 'untold' };
 const WORDS = { down: 'not running', untold: 'unknown', syncs: 'syncing', looks: 'looking', leads: 'leading',
   follows: 'following', observes: 'observing' };
-const [TOP, LEFT, LANE] = [90, 132, 54]; // top margin for phase labels, left margin for server labels, lane height
+const [TOP, LANE] = [90, 54]; // top margin for phase labels, lane height
+const NARROW = 640; // a narrower drawing has no room for the servers' states in its left margin
+const HAS_PLAYGROUND = !location.pathname.startsWith('/console/'); // an admin port has none
+const BALLOT = 22; // minimum distance between two ballots in a lane
 
 /** Interpolates linearly between `points`, mapping `value` from dimension `given` to dimension `wanted`. */
 function along(points, value, given = 0, wanted = 1) {
@@ -35,7 +38,9 @@ function prepare(e) {
   const phases = e.phases.map((one) => [one.name, since(one.toMicros)]).filter(([, to]) => to <= last + 0.01);
   const goesOn = e.epoch == null;
   if (goesOn || !phases.length) phases.push([phases.length ? 'voting' : 'gathering', Math.max(last, 1)]);
-  return { ...e, goesOn, phases, end: phases.at(-1)[1] * 1.2,
+  const labels = phases.map(([name, to], i) =>
+    [goesOn && i === phases.length - 1 ? 'in progress' : PHASES[name].label, millis(to - (phases[i - 1]?.[1] ?? 0))]);
+  return { ...e, goesOn, phases, labels, end: phases.at(-1)[1] * 1.2,
     leads: e.tookMicros == null ? null : e.tookMicros / 1000,
     ids: e.lanes.map((one) => one.server),
     lanes: e.lanes.map((one) => one.states.map((state) => [since(state.fromMicros), DOING[state.doing]])),
@@ -44,21 +49,54 @@ function prepare(e) {
     story: e.story.map((one) => [since(one.atMicros), one.server, one.text]) };
 }
 
-/** Returns [time, x] pairs. The scale is linear within a phase but differs between phases. */
-function timeScale({ phases }, width) {
+const sum = (values) => values.reduce((total, value) => total + value, 0);
+const letter = (i) => String.fromCharCode(65 + i);
+
+/**
+ * Lays out a drawing of the given width. `scale` holds [time, x] pairs: it is linear within a phase but differs between phases.
+ * Each phase is at least as wide as its label. If that is impossible, `isLettered` is set, and a legend explains the phases.
+ */
+function layOut({ phases, labels, ids }, width) {
+  const isNarrow = width < NARROW;
+  const idWidth = Math.max(24, ...ids.map((id) => textWidth(id, '600 17px') + 8));
+  const left = idWidth + (isNarrow ? 0 : 108);
+  const [start, stop] = isNarrow ? [left + 14, width - 24] : [left + 44, width - 84];
   const end = phases.at(-1)[1];
-  const sum = phases.reduce((total, [name]) => total + PHASES[name].room, 0);
-  const [start, stop] = [LEFT + 44, width - 84];
+  const rooms = sum(phases.map(([name]) => PHASES[name].room));
+  const wanted = phases.map(([name, to], i) =>
+    (stop - start) * ((0.75 * PHASES[name].room) / rooms + (0.25 * (to - (phases[i - 1]?.[1] ?? 0))) / end));
+  const labelWidths = labels.map(([name, took]) => Math.max(textWidth(name, '600 12px'), textWidth(took, '12px')) + 14);
+  const isLettered = sum(labelWidths) > (stop - start) * 0.85;
+  const least = labelWidths.map((one) => (isLettered ? 22 : one));
+  const [missing, spare] = [1, -1].map((sign) => sum(wanted.map((one, i) => Math.max(0, sign * (least[i] - one)))));
   let x = start;
-  const points = phases.map(([name, to], i) => {
-    const length = to - (phases[i - 1]?.[1] ?? 0);
-    return [to, x += (stop - start) * ((0.75 * PHASES[name].room) / sum + (0.25 * length) / end)];
+  const points = phases.map(([, to], i) =>
+    [to, x += wanted[i] <= least[i] ? least[i] : wanted[i] - (missing * (wanted[i] - least[i])) / spare]);
+  return { width, left, idWidth, isNarrow, isLettered, scale: [[-end * 0.08, left], [0, start], ...points, [end * 1.2, width]] };
+}
+
+/** Returns [time, x, choice] for the ballots of one voter, moved apart. If not all fit, it keeps the first and the latest. */
+function placeBallots(ballots, { scale, left, width }) {
+  const most = Math.floor((width - left) / BALLOT) - 1;
+  const kept = ballots.length > most ? [ballots[0], ...ballots.slice(1 - most)] : ballots;
+  let free = left + BALLOT / 2;
+  return kept.map(([time, , choice], i) => {
+    const x = Math.min(Math.max(along(scale, time), free), width - (kept.length - i - 0.5) * BALLOT);
+    free = x + BALLOT;
+    return [time, x, choice];
   });
-  return [[-end * 0.08, LEFT], [0, start], ...points, [end * 1.2, width]];
+}
+
+/** Returns the start of a label of `size` pixels between `from` and `to` that touches no ballot, or undefined if there is no room. */
+function placeLabel(size, from, to, ballots, isFromRight) {
+  const xs = ballots.map(([, x]) => x);
+  const starts = isFromRight ? [to, ...xs.map((x) => x - 12).reverse()].map((x) => x - size) : [from, ...xs.map((x) => x + 12)];
+  return starts.find((start) => start >= from && start + size <= to && xs.every((x) => x + 11 < start || x - 11 > start + size));
 }
 
 /** Draws a lane for each server, votes as arrows between lanes, and the leader as a thick line. */
-function drawElection(e, scale, width) {
+function drawElection(e, layout) {
+  const { scale, left, width, isLettered } = layout;
   const bottom = TOP + e.ids.length * LANE;
   const lane = (id) => TOP + (e.ids.indexOf(id) + 0.5) * LANE;
   const x = (time) => along(scale, time);
@@ -67,11 +105,7 @@ function drawElection(e, scale, width) {
   const bounds = [0, ...e.phases.map(([, to]) => to)];
   const led = even(e.leads ?? Infinity);
 
-  const spots = new Map(e.ids.map((id) => [id, []])); // x positions of each voter's ballots, shifted to avoid overlaps
-  for (const [time, id] of e.ballots) {
-    const own = spots.get(id);
-    own.push([time, Math.max(x(time), (own.at(-1)?.[1] ?? 0) + 22)]);
-  }
+  const spots = new Map(e.ids.map((id) => [id, placeBallots(e.ballots.filter(([, voter]) => voter === id), layout)]));
   const spot = (id, time) => spots.get(id)?.find(([when]) => Math.abs(when - time) <= 0.11)?.[1] ?? x(time);
   const arrow = ({ changed, cast, from, at, server }) => {
     const [start, end] = [10, changed ? 11 : 1].map((gap) => gap * Math.sign(lane(server) - lane(from)));
@@ -82,28 +116,29 @@ function drawElection(e, scale, width) {
   const told = new Set(); // each state is labeled only once
   const states = (all, row) => all.map(([time, does], i) => {
     const y = lane(e.ids[row]);
-    const [from, to] = [i ? x(time) : LEFT, all[i + 1] ? x(all[i + 1][0]) : width];
+    const [from, to] = [i ? x(time) : left, all[i + 1] ? x(all[i + 1][0]) : width];
     const ends = i > 0 && does === 'down';
     const word = ends && e.ids[row] === e.before ? e.how : WORDS[does] ?? does;
-    const place = does === 'looks' ? { x: to - 6, 'text-anchor': 'end' } : { x: from + (ends ? 12 : 1) };
-    const isTold = told.has(word) || to - from < 60 || !told.add(word);
+    const start = told.has(word) ? undefined
+      : placeLabel(textWidth(word, '11px'), from + (ends ? 12 : 1), to - 6, spots.get(e.ids[row]), does === 'looks');
+    if (start !== undefined) told.add(word);
     return [line(does, from, Math.max(from, to), y), ends && cross('end', from, y),
-      !isTold && s('text', { class: 'state', ...place, y: y - 10 }, word)];
+      start !== undefined && s('text', { class: 'state', x: start, y: y - 10 }, word)];
   });
   const gap = e.leads == null ? `${millis(bounds.at(-1))} without a leader so far` : `${millis(e.leads)} without a leader`;
+  const half = textWidth(gap, '600 12px') / 2 + 4;
   return [
     // The top line is drawn to scale. The guides below it show how the phases are stretched.
-    line('down', even(0), led, 12), e.before != null && line('leads', LEFT, even(0), 12),
+    line('down', even(0), led, 12), e.before != null && line('leads', left, even(0), 12),
     e.leads != null && line('leads', led, width, 12),
-    s('text', { class: 'gap', x: (even(0) + led) / 2, y: 16 }, gap),
-    bounds.map((time) => path('guide', `M${even(time)} 20v4L${x(time)} 44V${bottom}`)),
-    e.phases.map(([name, to], i) => s('text', { class: 'phase', x: x(bounds[i]) + 7, y: 59 },
-      s('title', {}, PHASES[name].means), e.goesOn && i === e.phases.length - 1 ? 'in progress' : PHASES[name].label,
-      s('tspan', { x: x(bounds[i]) + 7, dy: 15 }, millis(to - bounds[i])))),
+    s('text', { class: 'gap', x: Math.min(Math.max((even(0) + led) / 2, left + half), width - half), y: 16 }, gap),
+    bounds.map((time, i) => path('guide', `M${even(time)} 20v4L${scale[i + 1][1]} 44V${bottom}`)),
+    e.phases.map(([name], i) => s('text', { class: 'phase', x: scale[i + 1][1] + 7, y: 59 }, s('title', {}, PHASES[name].means),
+      isLettered ? letter(i) : [e.labels[i][0], s('tspan', { x: scale[i + 1][1] + 7, dy: 15 }, e.labels[i][1])])),
     e.lanes.map(states),
     e.heard.filter((one) => e.ids.includes(one.from)).map(arrow),
-    e.ballots.map(([time, id, choice]) => s('g', { class: choice === e.leader ? 'ballot winner' : 'ballot',
-      transform: `translate(${spot(id, time)} ${lane(id)})` }, s('circle', { r: 10 }), s('text', { y: 4 }, choice))),
+    [...spots].map(([id, own]) => own.map(([, at, choice]) => s('g', { class: choice === e.leader ? 'ballot winner' : 'ballot',
+      transform: `translate(${at} ${lane(id)})` }, s('circle', { r: 10 }), s('text', { y: 4 }, choice)))),
   ];
 }
 
@@ -111,12 +146,12 @@ let seconds = 12; // playback duration of a whole election
 
 /** Builds the timeline and its playback controls. `start` is the initial position, or null for the end. */
 function board(e, start, base) {
-  let [now, width, scale, playing] = [start ?? e.end, 0, [], 0];
+  let [now, width, left, scale, playing] = [start ?? e.end, 0, 0, [], 0];
   const bottom = TOP + e.ids.length * LANE;
   const favourite = e.leader ?? e.ballots.at(-1)?.[2];
   const needed = Math.floor(e.voters / 2) + 1;
   const [veil, head] = [s('rect', { class: 'veil', y: 20, height: bottom - 20 }), path('head', '')];
-  const states = e.ids.map((id, row) => s('text', { x: 24, y: TOP + (row + 0.5) * LANE + 2 }));
+  const states = e.ids.map((id, row) => s('text', { y: TOP + (row + 0.5) * LANE + 2 }));
   const [tally, needs] = [s('text', { class: 'phase', y: 59 }), s('text', { y: 74 })];
   const slider = h('input', { type: 'range', max: 1000, 'aria-label': 'Time in the election' });
   const button = h('button', { click: () => play() });
@@ -133,7 +168,7 @@ function board(e, start, base) {
     veil.setAttribute('x', x);
     veil.setAttribute('width', width - x);
     head.setAttribute('d', over ? '' : `M${along([scale[0], scale.at(-1)], now)} 4V24L${x} 44V${bottom}`);
-    slider.value = ((x - LEFT) / (width - LEFT)) * 1000;
+    slider.value = ((x - left) / (width - left)) * 1000;
     const votes = e.ids.map((id) => e.ballots.findLast(([when, voter]) => voter === id && when <= now)?.[2]);
     states.forEach((label, i) => {
       const does = e.lanes[i].findLast(([when]) => when <= now)?.[1] ?? 'untold';
@@ -156,29 +191,32 @@ function board(e, start, base) {
     playing = 0;
     button.textContent = stop ? 'Play' : 'Pause';
     if (stop) return;
-    const [from, started] = [now >= e.end ? LEFT : along(scale, now), performance.now()];
+    const [from, started] = [now >= e.end ? left : along(scale, now), performance.now()];
     playing = requestAnimationFrame(function frame(at) {
       if (!slider.isConnected) return;
-      const x = from + ((at - started) * (width - LEFT)) / (seconds * 1000);
+      const x = from + ((at - started) * (width - left)) / (seconds * 1000);
       seek(along(scale, x, 1, 0));
       if (x < width) playing = requestAnimationFrame(frame);
       else play(true);
     });
   }
-  slider.addEventListener('input', () => seek(along(scale, LEFT + (slider.value / 1000) * (width - LEFT), 1, 0)));
+  slider.addEventListener('input', () => seek(along(scale, left + (slider.value / 1000) * (width - left), 1, 0)));
   slider.addEventListener('change', () =>
     history.replaceState(null, '', address(`${base}/${e.id}/${Math.round(now * 10) / 10}`)));
   play(true);
 
+  const legend = h('p.phases', { hidden: true }, e.labels.map(([name, took], i) => h('span', h('b', letter(i)), ` ${name} ${took}`)));
   const drawing = picture(bottom, `${e.say} The Events section describes this timeline as text.`, (wide) => {
-    width = wide;
-    scale = timeScale(e, width);
+    const layout = layOut(e, wide);
+    ({ width, left, scale } = layout);
+    legend.hidden = !layout.isLettered;
+    states.forEach((label) => label.setAttribute('x', layout.idWidth));
     seek(now);
-    return [drawElection(e, scale, width), veil, head, tally, needs, states, e.ids.map((id, row) =>
+    return [drawElection(e, layout), veil, head, !layout.isNarrow && [tally, needs, states], e.ids.map((id, row) =>
       s('text', { class: 'server', y: TOP + (row + 0.5) * LANE + 6 }, id))];
   });
   drawing.isAlive = true;
-  return { story, speed, board: h('div.board', drawing, h('div.scrub', button, slider)), keys: {
+  return { story, speed, board: h('div.board', drawing, legend, h('div.scrub', button, slider)), keys: {
     ArrowLeft: () => seek(e.story.findLast(([time]) => time < now - 0.05)?.[0] ?? 0),
     ArrowRight: () => seek(e.story.find(([time]) => time > now + 0.05)?.[0] ?? e.end), ' ': () => play() },
   position: () => (now >= e.end ? null : now) };
@@ -206,7 +244,7 @@ export function show(data, list, start, base = 'elections') {
     drawing,
     h('div.columns',
       h('section', h('h2', 'Elections'), past(list, e, base),
-        base === 'elections' && h('p.waited', link('playground', 'Try elections in the playground'))),
+        base === 'elections' && HAS_PLAYGROUND && h('p.waited', link('playground', 'Simulate elections in the playground'))),
       h('section', h('h2', e.leader == null ? 'Participants' : `Why server ${e.leader} won`), why(e),
         h('p.waited', `Waited: ${e.waited}`)),
       h('section', h('h2', 'Events'), story)));

@@ -3,24 +3,39 @@ import { ask } from './api.js';
 import { h, item, table } from './dom.js';
 import { leadLine } from './lead.js';
 import { nameOf } from './overview.js';
-import { ROLES, answer, capital, copyable, roleOf } from './words.js';
+import { answer, capital, copyable, plural, roleName, roleOf } from './words.js';
 
 /** Draws a symbol for each voter: filled for the quorum, hollow for spare voters, a dot for voters that are down. */
 function seats({ voters, needed, mayFail }) {
-  const seat = (_, i) => h(i < needed ? 'i.full' : i < needed + mayFail ? 'i' : 'i.away');
+  const seat = (_, i) => h(mayFail < 0 ? 'i.away' : i < needed ? 'i.full' : i < needed + mayFail ? 'i' : 'i.away');
   return h('dd.seats', Array.from({ length: voters }, seat),
-    mayFail < 0 ? `quorum of ${needed}` : `quorum of ${needed}, ${mayFail} spare`);
+    mayFail < 0 ? `no quorum, ${needed} needed` : `quorum of ${needed}, ${mayFail} spare`);
+}
+
+/** Returns the only advice for an ensemble without a quorum. Restarts and reconfigurations need one. */
+function recovery({ members }) {
+  const down = members.filter((one) => one.voter && !one.answers);
+  return { title: 'Restore the quorum', leads: [], away: down.map((one) => [members.indexOf(one), 0, 100]),
+    means: [down.length ? `Start or reconnect ${down.map((one) => (one.sid == null ? one.address : `server ${one.sid}`)).join(', ')}.`
+      : 'Check that the voters can reach each other on their election and quorum ports.',
+    'Keep the other servers running. A rolling restart and membership changes need a quorum.'],
+    command: `matriarch explain --servers ${members.map((one) => one.address).join(',')}` };
 }
 
 /** Returns a preview of each possible change. `away` and `leads` are [row, from, to], in percent of the timeline. */
-function plans({ members, seats: now }, overview) {
+function plans({ members, seats: now, whyNoRestart, notAskedCount }, overview) {
   const leader = members.findIndex((one) => one.leads);
   const next = members.findIndex((one) => one.sid === overview.ifLeaderDied?.leader);
   const addresses = members.map((one) => one.address).join(',');
-  const order = [...members.keys()].filter((i) => i !== leader).concat(leader < 0 ? [] : leader);
+  const order = [...members.keys()].filter((i) => i !== leader && members[i].member).concat(leader < 0 ? [] : leader);
   const step = 94 / Math.max(1, order.length);
   const handOver = 3 + step * (order.length - 1);
-  const all = { restart: {
+  const all = { restart: whyNoRestart ? {
+    title: 'No rolling restart now', leads: [[leader, 0, 100]],
+    away: members.flatMap((one, row) => (one.answers ? [] : [[row, 0, 100]])),
+    means: [`${capital(whyNoRestart)}.`],
+    command: `matriarch ensemble status --servers ${addresses}`,
+  } : {
     title: 'Rolling restart', then: now,
     away: order.map((row, i) => [row, 3 + i * step + step * 0.15, 3 + (i + 1) * step - step * 0.15]),
     leads: next < 0 ? [[leader, 0, 100]] : [[leader, 0, handOver], [next, handOver, 100]],
@@ -56,7 +71,7 @@ function plans({ members, seats: now }, overview) {
             : 'This adds write latency without improving fault tolerance.'],
         command: `matriarch shell --servers ${addresses} reconfig -add "${one.line.replace(':observer', ':participant')}"` };
     }
-    if (one.answers) {
+    if (one.answers && !notAskedCount) {
       all[`stop/${one.sid}`] = { title: `If server ${one.sid} stops`, verb: 'stop', row,
         then: { ...now, mayFail: one.mayStop && one.voter ? now.mayFail - 1 : one.mayStop ? now.mayFail : -1 }, away: [[row, 50, 100]],
         leads: one.leads && next >= 0 ? [[leader, 0, 50], [next, 50, 100]] : [[leader, 0, 100]],
@@ -74,11 +89,11 @@ export default (parts) => ({
     return { members, overview };
   },
   draw({ members: data, overview }) {
-    if (!data.members.some((one) => one.line)) {
+    if (data.hasQuorum && !data.members.some((one) => one.line)) {
       return h('div.state', answer(overview.say, 'There is no membership to show.'));
     }
-    const all = plans(data, overview);
-    const chosen = parts.join('/') in all ? parts.join('/') : 'restart';
+    const all = data.hasQuorum ? plans(data, overview) : { recover: recovery(data) };
+    const chosen = Object.hasOwn(all, parts.join('/')) ? parts.join('/') : Object.keys(all)[0];
     const plan = all[chosen];
     const runs = data.members.map((_, row) => {
       const away = plan.away.find(([who]) => who === row);
@@ -91,13 +106,16 @@ export default (parts) => ({
       h('div.whatif',
         h('section', table('servers', ['Server', 'Role', plan.title, 'Preview'], data.members.map((one, row) => {
           const server = overview.servers.find((other) => other.address === one.address) ?? one;
-          const role = roleOf(server);
-          return [{ class: `is-${role}` }, nameOf(one), role === 'down' ? 'unreachable' : ROLES[server.role],
+          return [{ class: `is-${roleOf(server)}` }, nameOf(one), roleName(server),
             row === 0 ? leadLine(runs, lead, 0, 100) : '', offers(row)];
         })),
-        h('p', item('members/restart', chosen === 'restart', 'Rolling restart'),
+        data.notAskedCount > 0
+          && h('p.waited', `${plural(data.notAskedCount, 'member')} not shown. List all client addresses in --servers.`),
+        data.hasQuorum && h('p', item('members/restart', chosen === 'restart', 'Rolling restart'),
           item('members/add', chosen === 'add', 'Add a server'))),
-        h('section.plan', h('h2', plan.title), h('dl', h('dt', 'Now'), seats(data.seats), h('dt', 'After'), seats(plan.then)),
+        h('section.plan', h('h2', plan.title),
+          data.version != null && !data.notAskedCount
+            && h('dl', h('dt', 'Now'), seats(data.seats), plan.then && [h('dt', 'After'), seats(plan.then)]),
           plan.means.map((text) => h('p', text)), copyable(plan.command),
           data.rule === 'groups' && h('p.waited', 'This ensemble uses hierarchical quorums. The worst case is shown.'))));
   },

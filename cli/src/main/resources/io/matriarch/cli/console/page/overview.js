@@ -2,7 +2,7 @@
 import { ask } from './api.js';
 import { h, link, path, picture, s, table } from './dom.js';
 import { leadLine } from './lead.js';
-import { ROLES, answer, capital, day, figure, millis, roleOf, since } from './words.js';
+import { answer, capital, day, figure, millis, roleName, roleOf, since } from './words.js';
 
 const SHOWN = 12; // elections in the leader timeline
 const seen = new Map(); // when this page last saw each server respond
@@ -28,16 +28,12 @@ function history({ reigns, runs, servers, leader, atMicros }) {
 }
 
 function now(server, next) {
-  if (server.failure) return ['unreachable', h('small', server.failure)];
-  const role = roleOf(server) === 'looks' ? 'looking' : ROLES[server.role];
-  return [role, server.sid === next && h('small', 'next leader')];
+  if (server.failure) return ['unreachable', h('small', { title: server.failure }, server.failure)];
+  return [roleName(server), server.sid === next && h('small', 'next leader')];
 }
 
-/** Names the product and its release. Matriarch reports 3.9.5-matriarch-0.1.0, with the compatible ZooKeeper release first. */
-function version(text) {
-  const [release, own] = text.split('-matriarch-');
-  return h('span.version', { title: text }, own ? 'Matriarch ' : 'ZooKeeper ', (own ?? release).split(/[-,]/)[0]);
-}
+const version = ({ product, release, version: title }) =>
+  (product ? h('span.version', { title }, `${product} ${release.split('-')[0]}`) : '–');
 
 export const nameOf = (server) => [h('b', server.sid ?? '?'), h('span.at', server.address)];
 
@@ -51,7 +47,7 @@ function rows(data) {
     server.forceMedianMicros == null ? '–'
       : h(server.forceMedianMicros > 5e4 ? 'b.warn' : 'span', millis(server.forceMedianMicros / 1000)),
     server.failure ? '–' : figure(server.clients),
-    server.startedMicros ? since(server.startedMicros / 1000) : '–', server.version ? version(server.version) : '–']) };
+    server.startedMicros ? since(server.startedMicros / 1000) : '–', version(server)]) };
 }
 
 function facts({ lastElection: last, ifLeaderDied: next, leader }) {

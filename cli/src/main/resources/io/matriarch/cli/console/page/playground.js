@@ -1,6 +1,6 @@
 // The playground: runs the real server core in a simulated network. The URL reproduces a run.
 import { ask } from './api.js';
-import { address, h, path, picture } from './dom.js';
+import { address, h, link, path, picture } from './dom.js';
 import { show } from './elections.js';
 import { answer, figure, millis, plural } from './words.js';
 
@@ -12,6 +12,9 @@ const say = (one) => {
   const [what, server, time] = one.split('-');
   return `${figure(time / 1000, 1)} s: ${what === 'heal' ? 'the network heals' : `server ${server} ${WORDS[what]}`}`;
 };
+
+const notice = () => h('p.simulation', h('b', 'Simulation. '), 'These servers are simulated. Nothing on this page affects your ensemble. ',
+  link('elections', 'Back to the real elections'));
 
 /** Charts acknowledged writes over time, with a vertical guide at each action. */
 function writing({ acknowledged, gapMillis, gapFromMillis, per100Millis }, clients, reached, all) {
@@ -45,7 +48,8 @@ export default ([ensemble = '5', seed = '1', happenings = '-', election, start])
           [0, 1, 2, 3, 4, 5].map((count) => option(count, count ? plural(count, 'client') : 'No clients', String(count) === clients))),
         h('button', { click: () => go(ensemble, Number(seed) + 1, all) }, 'Next seed'),
         h('select', { 'aria-label': 'Server', change: ({ target }) => { chosen = target.value; } },
-          Array.from({ length: Number(servers) }, (_, i) => option(i + 1, `Server ${i + 1}${i + 1 === leader ? ' (leader)' : ''}`, String(i + 1) === chosen))),
+          Array.from({ length: Number(servers) }, (_, i) =>
+            option(i + 1, `Simulated server ${i + 1}${i + 1 === leader ? ' (leader)' : ''}`, String(i + 1) === chosen))),
         ['kill', 'start', 'pause', 'cut'].map((what) =>
           h('button', { click: () => add(what) }, { kill: 'Kill', start: 'Start', pause: 'Pause', cut: 'Isolate' }[what])),
         h('button', { click: () => add('heal') }, 'Heal the network'),
@@ -53,7 +57,7 @@ export default ([ensemble = '5', seed = '1', happenings = '-', election, start])
       const course = h('p.when', h('span', all.length ? all.map(say).join(', ') : 'No faults injected.'),
         h('span', complete ? '' : 'The simulation reached its limit and was stopped.'));
       shown = one ? show(one, elections, start && Number(start), base) : answer('No leader was elected.', '');
-      return Object.assign(h('div', { key: {} }, tools, course,
+      return Object.assign(h('div', { key: {} }, notice(), tools, course,
         writes && writing(writes, clients, reachedMillis, all), shown), { keys: shown.keys });
     },
   };

@@ -44,7 +44,7 @@ export default (parts) => {
   return {
     every: 3000,
     load: () => ask('sessions', { find: text, watches: text.startsWith('0x') || null }),
-    draw({ sessions, total, matching, notTold, mayEnd }, redraw, reload) {
+    draw({ sessions, total, consoleSessions, matching, notTold, mayEnd }, redraw, reload) {
       if (!total && notTold.length) {
         return h('div.state', answer('The servers do not list their clients.', 'Add this line to zoo.cfg:'),
           copyable('4lw.commands.whitelist=srvr,jrnl,peer,cons,dump'));
@@ -56,12 +56,13 @@ export default (parts) => {
         : ['owns ', link(`tree${path}`, path)]);
       const isPath = text.startsWith('/');
       const holder = isPath && sessions.find((one) => one.ephemerals.some((path) => path.startsWith(text) && !place.get(path)));
-      const busiest = sessions[0];
+      const [busiest, clients] = [sessions[0], total - consoleSessions]; // the console's own sessions come last
       const title = holder ? answer(`${holder.client} holds ${text}.`, matching > 1
         ? `${plural(matching - 1, 'client')} waiting.` : 'No clients are waiting.')
         : text ? answer(matching ? `${plural(matching, 'client')} of ${figure(total)}.` : `No client ${isPath ? 'holds' : 'matches'} ${text}.`, '')
-          : answer(`${plural(total, 'client')} ${total === 1 ? 'is' : 'are'} connected.`,
-            total > 1 && busiest?.requestsPerSecond >= 1.5
+          : answer(`${plural(clients, 'client')} ${clients === 1 ? 'is' : 'are'} connected`
+            + (consoleSessions ? ', besides this console.' : '.'),
+            clients > 1 && busiest?.requestsPerSecond >= 1.5
               ? `The busiest is ${busiest.client}, with ${figure(busiest.requestsPerSecond)} requests/s.` : '');
       const input = ({ target }) => {
         text = target.value;
@@ -74,7 +75,8 @@ export default (parts) => {
         notTold.length > 0 && h('p.waited', `No client list from ${notTold.join(', ')}.`),
         h('div.board', table('sessions', ['Client', 'Session', 'Server', 'Ephemeral znodes', '#Requests/s',
           '#Latency (ms)|Average', '#Timeout (s)', '#Connected for'], sessions.map((one) => [
-          { 'aria-selected': String(one.session === text) }, item(`sessions/${one.session}`, false, one.client),
+          { 'aria-selected': String(one.session === text) },
+          [item(`sessions/${one.session}`, false, one.client), one.console && h('small', 'this console')],
           h('code', one.session), one.server,
           [one.ephemerals.slice(0, MOST).map((path, i) => [i > 0 && ', ', owns(path)]),
             one.ephemeralCount > MOST && ` and ${figure(one.ephemeralCount - MOST)} more`],

@@ -34,7 +34,9 @@ export const copyable = (command) =>
   h('button.command', { title: 'Copy', click: () => navigator.clipboard?.writeText(command) }, h('code', command));
 
 /** The label for each server role. */
-export const ROLES = { leading: 'leader', following: 'follower', observing: 'observer', looking: 'looking',
+const ROLES = { leading: 'leader', following: 'follower', observing: 'observer', looking: 'looking',
   standalone: 'standalone' };
 export const roleOf = (server) =>
   (server.failure ? 'down' : server.role === 'looking' || !server.serving ? 'looks' : ROLES[server.role]);
+export const roleName = (server) => (server.failure ? 'unreachable'
+  : server.member === false && server.role !== 'standalone' ? 'not a member' : roleOf(server) === 'looks' ? 'looking' : ROLES[server.role]);
