@@ -68,7 +68,9 @@ final class RoleBeans {
                         () -> status(status -> status.role().name().toLowerCase(Locale.ROOT)))
                 .attribute("InitLimit", "int", config::initLimit)
                 .attribute("SyncLimit", "int", config::syncLimit)
-                .attribute("ElectionType", "int", () -> 3)
+                .attribute("ElectionType", "int", () -> config.leadership()
+                        .algorithm()
+                        .number())
                 .attribute(
                         "ConfigVersion",
                         "long",

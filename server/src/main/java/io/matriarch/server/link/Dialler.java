@@ -196,7 +196,7 @@ public final class Dialler {
         if (message.contains(EPOLL_ERROR)) {
             return message.contains(EPOLL_REFUSED);
         }
-        return elapsedNanos < MIN_KERNEL_TIMEOUT_NANOS && message.contains("refused");
+        return elapsedNanos < MIN_KERNEL_TIMEOUT_NANOS;
     }
 
     /**
