@@ -70,7 +70,12 @@ class ModuleArrowsTest {
     @Test
     void candidate_usesTheApacheClientOnly() {
         // Whoever has Micrometer or Jackson may use the class that needs it.
-        mayUse("candidate", "org.apache.zookeeper..", "io.micrometer..", "com.fasterxml.jackson..");
+        mayUse(
+                "candidate",
+                "javax.security.auth.login..",
+                "org.apache.zookeeper..",
+                "io.micrometer..",
+                "com.fasterxml.jackson..");
     }
 
     @Test
