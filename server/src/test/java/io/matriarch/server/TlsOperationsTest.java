@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** What an operator sees of TLS problems: at startup, in a dry run, and in the log, warnings and metrics of a running server. */
+/** Reports of TLS problems at startup, in a dry run, and in the log, warnings and metrics of a running server. */
 @Timeout(90)
 class TlsOperationsTest {
     private static final String PLAINTEXT = "clientPort=0\nclientPortAddress=127.0.0.1\n";
