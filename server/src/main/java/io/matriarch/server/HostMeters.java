@@ -38,6 +38,7 @@ record HostMeters(
         warnings.register(room::warnings);
         JaasMonitor.monitor(config, warnings, loop);
         traces.addListener(new SnapshotMeter(metrics));
+        traces.addListener(new EnsembleAuthMeter(metrics));
         traces.addListener(new QuotaMetrics(metrics));
         if (config.isStandalone()) {
             long begunNanos = System.nanoTime();

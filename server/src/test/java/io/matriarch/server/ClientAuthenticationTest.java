@@ -1,23 +1,29 @@
 package io.matriarch.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.server.config.ConfigCheck;
 import io.matriarch.server.config.QuorumSasl;
 import io.matriarch.server.config.ServerConfig;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import javax.management.MBeanServer;
+import javax.management.ObjectName;
 import javax.security.auth.login.AppConfigurationEntry;
 import javax.security.auth.login.Configuration;
+import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
@@ -61,6 +67,63 @@ class ClientAuthenticationTest {
         }
         assertThat(login("new")).isEqualTo(KeeperState.SaslAuthenticated);
         assertThat(login("old")).isEqualTo(KeeperState.SaslAuthenticated);
+    }
+
+    @Test
+    void ensembleNamesAreCounted() throws Exception {
+        start("authProvider.1=" + CLASSES + "EnsembleAuthenticationProvider\nensembleAuthName=east\n");
+        ZKClientConfig settings = new ZKClientConfig();
+        settings.setProperty(ZKClientConfig.ENABLE_CLIENT_SASL_KEY, "false");
+        ZooKeeper client = new ZooKeeper("127.0.0.1:" + server.clientPort(), 20_000, event -> {}, settings);
+        try {
+            // Connect first, because the client sends credentials twice if they are added while it connects.
+            client.exists("/", false);
+            for (String name : List.of("east", "", "")) {
+                client.addAuthInfo("ensemble", name.getBytes(StandardCharsets.UTF_8));
+            }
+            client.exists("/", false);
+            assertThat(metric("ensemble_auth_success")).isEqualTo(1);
+            assertThat(metric("ensemble_auth_skip")).isEqualTo(2);
+            assertThat(metric("ensemble_auth_fail")).isZero();
+            client.addAuthInfo("ensemble", "west".getBytes(StandardCharsets.UTF_8));
+            assertThatThrownBy(() -> client.exists("/", false))
+                    .isInstanceOf(KeeperException.ConnectionLossException.class);
+            assertThat(metric("ensemble_auth_fail")).isPositive();
+        } finally {
+            client.close();
+        }
+    }
+
+    @Test
+    void failedLoginIsCounted_andJmxResetsTheCounts() throws Exception {
+        start(REQUIRED);
+        assertThat(login("wrong")).isNotEqualTo(KeeperState.SaslAuthenticated);
+        assertThat(metric("auth_failed_count")).isPositive();
+
+        MBeanServer beans = ManagementFactory.getPlatformMBeanServer();
+        ObjectName name =
+                new ObjectName("org.apache.ZooKeeperService:name0=StandaloneServer_port" + server.clientPort());
+        while (!beans.isRegistered(name)) {
+            pollAgain();
+        }
+        assertThat((Long) beans.getAttribute(name, "AuthFailedCount")).isPositive();
+        assertThat((Long) beans.getAttribute(name, "NonMTLSLocalConnCount")).isPositive();
+        assertThat(beans.getAttribute(name, "NonMTLSRemoteConnCount")).isEqualTo(0L);
+        beans.invoke(name, "resetAuthFailedCount", null, null);
+        assertThat(metric("auth_failed_count")).isZero();
+        assertThat(metric("non_mtls_local_conn_count")).isGreaterThan(1);
+        beans.invoke(name, "resetNonMTLSConnCount", null, null);
+        assertThat(metric("non_mtls_local_conn_count")).isLessThanOrEqualTo(1);
+    }
+
+    private long metric(String name) throws IOException {
+        String prefix = "zk_" + name + "\t";
+        return query("mntr")
+                .lines()
+                .filter(line -> line.startsWith(prefix))
+                .mapToLong(line -> (long) Double.parseDouble(line.substring(prefix.length())))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static void pollAgain() throws InterruptedException {

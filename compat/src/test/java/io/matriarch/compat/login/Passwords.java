@@ -20,7 +20,9 @@ final class Passwords {
     private static final String USERS = """
             Server {
                 org.apache.zookeeper.server.auth.DigestLoginModule required
-                user_ann="secret of ann" user_bob="secret of bob" user_root="secret of root" user_super="old secret";
+                user_ann="secret of ann" user_bob="secret of bob" user_root="secret of root" user_super="old secret"
+                // ZooKeeper must be able to read a file with a second password.
+                alternate_ann="next secret of ann";
             };
             """;
 

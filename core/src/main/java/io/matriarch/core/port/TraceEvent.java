@@ -387,6 +387,24 @@ public sealed interface TraceEvent {
         }
     }
 
+    /** The result of comparing the ensemble name in a client's auth packet with {@code ensembleAuthName}. */
+    enum EnsembleAuth {
+        MATCHED,
+        SKIPPED,
+        MISMATCHED
+    }
+
+    record EnsembleNameChecked(EnsembleAuth result) implements OfSession, AtDebug {
+        @Override
+        public String sentence() {
+            return switch (result) {
+                case MATCHED -> "accepts a client's ensemble name";
+                case SKIPPED -> "skips the check of a client's ensemble name, because one side has none";
+                case MISMATCHED -> "rejects a client that requests another ensemble";
+            };
+        }
+    }
+
     /** A local session is being upgraded to a global session. */
     record SessionMadeGlobal(long sessionId) implements OfSession, AtDebug {
         @Override

@@ -1,5 +1,6 @@
 package io.matriarch.core.request;
 
+import io.matriarch.core.port.TraceEvent;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.client.Request;
@@ -38,15 +39,18 @@ final class Authentication {
         return digest.equals(rules.superDigest()) ? List.of(id, new Id(AccessControl.SUPER, "")) : List.of(id);
     }
 
-    /** Whether the client requests an ensemble name that this server does not have. */
-    boolean isForAnotherEnsemble(Request.Auth packet) {
+    /** Checks the ensemble name that a client requests. Returns null if the packet has another scheme or this scheme is disabled. */
+    TraceEvent.@Nullable EnsembleAuth checkEnsemble(Request.Auth packet) {
+        if (!ENSEMBLE.equals(packet.scheme()) || rules.ensembles() == null) {
+            return null;
+        }
         Bytes name = packet.auth();
-        return ENSEMBLE.equals(packet.scheme())
-                && rules.ensembles() != null
-                && !rules.ensembles().isEmpty()
-                && name != null
-                && name.length() > 0
-                && !rules.ensembles().contains(name.asUtf8());
+        if (rules.ensembles().isEmpty() || name == null || name.length() == 0) {
+            return TraceEvent.EnsembleAuth.SKIPPED;
+        }
+        return rules.ensembles().contains(name.asUtf8())
+                ? TraceEvent.EnsembleAuth.MATCHED
+                : TraceEvent.EnsembleAuth.MISMATCHED;
     }
 
     /** Returns {@code user:} followed by the Base64-encoded digest of {@code user:password}. */

@@ -4,6 +4,7 @@ import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.Now;
+import io.matriarch.core.port.TraceEvent;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.MalformedException;
@@ -108,7 +109,11 @@ final class ClientAuthenticator {
             accept(now, request, null, List.of());
             return;
         }
-        if (authentication.isForAnotherEnsemble(auth)) {
+        TraceEvent.EnsembleAuth ensemble = authentication.checkEnsemble(auth);
+        if (ensemble != null) {
+            out.trace(new TraceEvent.EnsembleNameChecked(ensemble));
+        }
+        if (ensemble == TraceEvent.EnsembleAuth.MISMATCHED) {
             // Compat: close without a reply, so that the client tries its next server. AuthFailed would be fatal.
             connections.close(request.link, "the client requested a different ensemble");
             return;

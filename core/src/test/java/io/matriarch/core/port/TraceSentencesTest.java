@@ -140,6 +140,10 @@ class TraceSentencesTest {
                         "opens session 0x1000a with a timeout of 4000 ms"),
                 said(new TraceEvent.SessionClosed(0x1000aL, "expired"), Level.DEBUG, "closes session 0x1000a: expired"),
                 said(
+                        new TraceEvent.EnsembleNameChecked(TraceEvent.EnsembleAuth.MISMATCHED),
+                        Level.DEBUG,
+                        "rejects a client that requests another ensemble"),
+                said(
                         new TraceEvent.SessionMadeGlobal(0x1000aL),
                         Level.DEBUG,
                         "upgrades local session 0x1000a to a global session"),

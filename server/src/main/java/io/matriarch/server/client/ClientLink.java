@@ -17,6 +17,7 @@ import io.matriarch.wire.JuteWriter;
 import io.matriarch.wire.client.ConnectResponse;
 import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.Reply;
+import io.matriarch.wire.client.Response;
 import io.matriarch.wire.client.WatchEvent;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
@@ -128,7 +129,9 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         if (reply.body() instanceof WatchEvent event) {
             port.meter().watchEventSent(reply.zxid(), event, scratch.length());
         } else {
-            if (reply.err() == ErrorCode.AUTH_FAILED) {
+            // If SASL is required, a failed login has a different error code.
+            if (reply.err() == ErrorCode.AUTH_FAILED
+                    || (reply.err() != ErrorCode.OK && reply.body() instanceof Response.SaslToken)) {
                 port.meter().security.authenticationFailed();
             }
             answered(scratch, reply.err() != ErrorCode.OK);

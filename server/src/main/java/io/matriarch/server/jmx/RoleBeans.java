@@ -9,12 +9,15 @@ import io.matriarch.server.client.ServerFigures;
 import io.matriarch.server.client.ServerVersion;
 import io.matriarch.server.config.QuorumTls;
 import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.metrics.Metrics;
+import io.matriarch.server.metrics.SecurityMeter;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.HostPort;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -146,6 +149,12 @@ final class RoleBeans {
                 .attribute("DataDirSize", "long", () -> DirectoryFacts.sizeOf(config.dataDir()))
                 .attribute("LogDirSize", "long", () -> DirectoryFacts.sizeOf(config.dataLogDir()))
                 .attribute("JuteMaxBufferSize", "int", config::juteMaxBuffer)
+                .attribute("AuthFailedCount", "long", () -> asLong("auth_failed_count"))
+                .attribute("NonMTLSLocalConnCount", "long", () -> asLong("non_mtls_local_conn_count"))
+                .attribute("NonMTLSRemoteConnCount", "long", () -> asLong("non_mtls_remote_conn_count"))
+                .operation("resetAuthFailedCount", "void", () -> resetMetrics(SecurityMeter::resetFailures))
+                .operation(
+                        "resetNonMTLSConnCount", "void", () -> resetMetrics(SecurityMeter::resetPlaintextConnections))
                 .operation("resetLatency", "void", this::reset)
                 .operation("resetStatistics", "void", this::reset);
         return clients(bean);
@@ -201,6 +210,11 @@ final class RoleBeans {
                 .attribute("LastZxid", TEXT, this::lastZxid)
                 .operation("countEphemerals", "int", () -> asInt("ephemerals_count"))
                 .operation("approximateDataSize", "long", () -> asLong("approximate_data_size"));
+    }
+
+    private @Nullable Object resetMetrics(Consumer<Metrics> reset) {
+        reset.accept(server.measured().metrics());
+        return null;
     }
 
     private @Nullable Object reset() {

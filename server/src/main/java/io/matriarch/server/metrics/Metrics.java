@@ -30,6 +30,7 @@ public final class Metrics {
     private final Periods periods = new Periods();
     private final Map<String, Supplier<@Nullable Family>> registered = new ConcurrentSkipListMap<>();
     private final Map<String, Runnable> resets = new ConcurrentSkipListMap<>();
+    private final Map<String, Counter> countingGauges = new ConcurrentSkipListMap<>();
 
     /** Registers a thread-safe counter. */
     public Counter counter(String name, String help) {
@@ -80,6 +81,22 @@ public final class Metrics {
             Number now = value.get();
             return now == null ? null : Family.gauge(name, help, now);
         });
+    }
+
+    /** Registers a count that is exported as a gauge. {@link #reset} does not affect it; {@link #resetGauge} does. */
+    Counter countingGauge(String name, String help) {
+        Counter counter = new Counter();
+        gauge(name, help, counter::value);
+        countingGauges.put(name, counter);
+        return counter;
+    }
+
+    /** Resets a gauge that was registered with {@link #countingGauge}. */
+    void resetGauge(String name) {
+        Counter counter = countingGauges.get(name);
+        if (counter != null) {
+            counter.reset();
+        }
     }
 
     /** Registers a metric with custom labels. {@code samples} is called on the reader's thread. */

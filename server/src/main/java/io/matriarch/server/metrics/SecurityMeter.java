@@ -14,18 +14,33 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class SecurityMeter {
+    private static final String FAILURES = "auth_failed_count";
+    private static final String PLAINTEXT_LOCAL = "non_mtls_local_conn_count";
+    private static final String PLAINTEXT_REMOTE = "non_mtls_remote_conn_count";
+
     private final Metrics metrics;
-    private final Counter failures = new Counter();
-    private final Counter clearLocal = new Counter();
-    private final Counter clearRemote = new Counter();
+    private final Counter failures;
+    private final Counter clearLocal;
+    private final Counter clearRemote;
     private final AtomicReference<@Nullable HandshakeMeter> handshakes = new AtomicReference<>();
 
     /** Registers the counts in {@code metrics}. Compat: they are gauges, and {@code srst} does not reset them. */
     public SecurityMeter(Metrics metrics) {
         this.metrics = metrics;
-        metrics.gauge("auth_failed_count", "failed client authentication attempts", failures::value);
-        metrics.gauge("non_mtls_local_conn_count", "plaintext connections from this machine", clearLocal::value);
-        metrics.gauge("non_mtls_remote_conn_count", "plaintext connections from other machines", clearRemote::value);
+        failures = metrics.countingGauge(FAILURES, "failed client authentication attempts");
+        clearLocal = metrics.countingGauge(PLAINTEXT_LOCAL, "plaintext connections from this machine");
+        clearRemote = metrics.countingGauge(PLAINTEXT_REMOTE, "plaintext connections from other machines");
+    }
+
+    /** Resets the count of failed authentications in {@code metrics}. */
+    public static void resetFailures(Metrics metrics) {
+        metrics.resetGauge(FAILURES);
+    }
+
+    /** Resets the counts of plaintext connections in {@code metrics}. */
+    public static void resetPlaintextConnections(Metrics metrics) {
+        metrics.resetGauge(PLAINTEXT_LOCAL);
+        metrics.resetGauge(PLAINTEXT_REMOTE);
     }
 
     /** Records a plaintext connection to a client port. */

@@ -27,8 +27,6 @@ import javax.security.sasl.SaslClient;
 import javax.security.sasl.SaslException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the reloading of the JAAS file and the steps of "Password rotation" in docs/security.md. */
@@ -135,7 +133,6 @@ class PasswordRotationTest {
 
     /** Kubernetes updates a mounted Secret by replacing the link ..data. The size and the timestamp can stay the same. */
     @Test
-    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
     void swappedSymbolicLinkIsDetected() throws IOException {
         Path first = Files.writeString(
                 Files.createDirectory(dir.resolve("..1")).resolve("jaas.conf"), users("user_ann=old"));
