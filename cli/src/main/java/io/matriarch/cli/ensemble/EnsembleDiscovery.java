@@ -47,12 +47,7 @@ public final class EnsembleDiscovery {
         this.given = new LinkedHashMap<>(servers);
     }
 
-    /** Returns the addresses of the responding members that are not in {@code servers}. */
-    public static List<Address> otherMembers(Network network, List<Address> servers) {
-        return others(network, servers).stream().map(ServerReport::address).toList();
-    }
-
-    /** Like {@link #otherMembers}, but omits ZooKeeper servers. */
+    /** Returns the addresses of the responding Matriarch members that are not in {@code servers}. */
     public static List<Address> otherMatriarchMembers(Network network, List<Address> servers) {
         return others(network, servers).stream()
                 .filter(server -> server.standing() != null)
