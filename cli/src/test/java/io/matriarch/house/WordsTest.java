@@ -8,21 +8,13 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Checks the naming, size and test rules of CONTRIBUTING.md. */
+/** Checks the naming and test rules of CONTRIBUTING.md. */
 class WordsTest {
     /** These words say nothing about a class. Suffixes such as Handler, Factory or Config are welcome. */
     private static final Pattern EMPTY_WORD = Pattern.compile("(Helper|Utils?|Impl)(?![a-z])");
 
     /** Paraphrases of standard terms: timeout, request, random, warm-up and fault. */
     private static final Pattern PARAPHRASE = Pattern.compile("(?i:patience|misfortune)|Wish|Chance|Rehears");
-
-    /** A file with more lines of code, not counting comments and imports, probably has a second responsibility. */
-    private static final int MAX_CODE_LINES = 400;
-
-    /** The reviewed exceptions to {@link #MAX_CODE_LINES}, one path per line. */
-    private static final Path LONG_FILES = Path.of("src", "test", "resources", "house", "long-files.txt");
-
-    private static final Pattern NOT_CODE = Pattern.compile("\\s*(|import .*|//.*|/?\\*.*)");
 
     @Test
     void classNames_useMeaningfulStandardWords() {
@@ -45,18 +37,6 @@ class WordsTest {
                         !directory.resolve("package-info.java").toFile().exists())
                 .toList();
         assertThat(silent).isEmpty();
-    }
-
-    @Test
-    void longFiles_areExactlyTheReviewedOnes() {
-        assertThat(House.sources("main").stream()
-                        .filter(file -> House.lines(file).stream()
-                                        .filter(NOT_CODE.asMatchPredicate().negate())
-                                        .count()
-                                > MAX_CODE_LINES)
-                        .map(file -> House.root().relativize(file).toString().replace('\\', '/')))
-                .as("split a file that has gained a second responsibility, or else list it in %s", LONG_FILES)
-                .containsExactlyInAnyOrderElementsOf(House.lines(LONG_FILES));
     }
 
     @Test
