@@ -26,6 +26,7 @@
   <!-- In dependency order. -->
   <modules>
     <module>wire</module>
+    <module>harness</module>
     <module>core</module>
     <module>storage</module>
     <module>sim</module>
@@ -98,7 +99,7 @@
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-candidate</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-testkit-classes</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-testkit</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-bench</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-harness</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-lambdas</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-cli</artifactId><version>${project.version}</version></dependency>
 

@@ -25,6 +25,7 @@
     <!-- Used only during the build, to process the merged jar. -->
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-lambdas</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-harness</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

@@ -18,7 +18,9 @@
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <!-- The harness that starts Matriarch and ZooKeeper server processes. -->
-    <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-bench</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-harness</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
     <!-- For raw frames that no client library sends, and for the history checker. -->
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-wire</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-candidate</artifactId><scope>test</scope></dependency>

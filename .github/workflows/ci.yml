@@ -48,7 +48,7 @@ jobs:
           - suite: simulation
             command: bin/matriarch simulate --for 30m --jobs 2
           - suite: matrix
-            command: mvn verify -Pmatrix -pl compat -am -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false
+            command: mvn verify -Pmatrix -pl compat,bench -am -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false
           - suite: faults
             command: mvn verify -Pfaults -pl compat -am -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false
           - suite: fuzzing

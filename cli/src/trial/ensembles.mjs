@@ -58,7 +58,7 @@ async function ensemble(name, size, { isApache = false, isClassic = false } = {}
       'admin.enableServer=false', ...(size > 1 ? members : []),
       ...(size === 1 || isClassic ? [`clientPort=${ports[2]}`, `clientPortAddress=127.0.0.${i + 1}`] : []), ''].join('\n'));
     const child = isApache
-      ? begin('java', ['-Xmx128m', '-cp', join(root, 'bench/target/apache-lib/*'),
+      ? begin('java', ['-Xmx128m', '-cp', join(root, 'harness/target/apache-lib/*'),
         'org.apache.zookeeper.server.quorum.QuorumPeerMain', join(home, 'zoo.cfg')])
       : begin(matriarch, ['server', join(home, 'zoo.cfg')], { JVMFLAGS: '-Xmx192m', MATRIARCH_BUILD: 'never' });
     child.stdout.resume();

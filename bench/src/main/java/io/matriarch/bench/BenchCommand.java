@@ -2,10 +2,10 @@ package io.matriarch.bench;
 
 import io.matriarch.bench.candidates.CandidatesCommand;
 import io.matriarch.bench.candidates.KillsCommand;
-import io.matriarch.bench.ensemble.ChildProcesses;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.Installation;
 import io.matriarch.bench.report.ReportRun;
+import io.matriarch.harness.ensemble.ChildProcesses;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.Installation;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -73,11 +73,11 @@ public final class BenchCommand implements Callable<Integer> {
     boolean isTls;
 
     @Option(
-            names = "--flavour",
+            names = {"--flavor", "--flavour"},
             paramLabel = "NAME",
             description = "Measure only one implementation: matriarch or apache. No ratio is printed.")
     @Nullable
-    String flavour;
+    String flavor;
 
     @Option(
             names = "--kills",
@@ -119,7 +119,7 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--report",
             paramLabel = "DIR",
             description = "Run the benchmarks of docs/performance.md and write DIR/index.html with charts."
-                    + " Results already in DIR are reused. Can be combined with --quick, --only, --flavour"
+                    + " Results already in DIR are reused. Can be combined with --quick, --only, --flavor"
                     + " and --data-dir.")
     @Nullable
     Path report;
@@ -151,7 +151,7 @@ public final class BenchCommand implements Callable<Integer> {
             return report(report, err);
         }
         BenchSettings settings = settings();
-        if (settings.flavours().contains(Flavour.MATRIARCH)) {
+        if (settings.flavors().contains(Flavor.MATRIARCH)) {
             Installation.prepare(err::println);
         }
         Machine machine = Machine.inspect(settings.directory());
@@ -185,7 +185,7 @@ public final class BenchCommand implements Callable<Integer> {
                     "Unknown benchmark '" + prefix + "' for --only: with --report, expected one of "
                             + String.join(", ", ReportRun.names()));
         }
-        List<Flavour> chosen = flavours();
+        List<Flavor> chosen = flavors();
         Installation.prepare(err::println);
         Path data = dataDirectory == null ? ChildProcesses.temporaryDirectory("matriarch-bench") : dataDirectory;
         ReportRun run = new ReportRun(
@@ -222,7 +222,7 @@ public final class BenchCommand implements Callable<Integer> {
         Duration duration = isQuick ? QUICK_DURATION : Duration.ofSeconds(durationSeconds);
         return new BenchSettings(
                 workloads(),
-                flavours(),
+                flavors(),
                 isQuick ? 1 : rounds,
                 duration,
                 duration.dividedBy(2),
@@ -262,12 +262,12 @@ public final class BenchCommand implements Callable<Integer> {
         return chosen;
     }
 
-    private List<Flavour> flavours() {
-        List<Flavour> chosen = Arrays.stream(Flavour.values())
-                .filter(f -> flavour == null || f.name().equalsIgnoreCase(flavour))
+    private List<Flavor> flavors() {
+        List<Flavor> chosen = Arrays.stream(Flavor.values())
+                .filter(f -> flavor == null || f.name().equalsIgnoreCase(flavor))
                 .toList();
-        require(!chosen.isEmpty(), "--flavour must be matriarch or apache");
-        for (Flavour each : chosen) {
+        require(!chosen.isEmpty(), "--flavor must be matriarch or apache");
+        for (Flavor each : chosen) {
             require(
                     Installation.offers(each),
                     "Cannot start " + each.label() + " servers: run this command in a built checkout of Matriarch");

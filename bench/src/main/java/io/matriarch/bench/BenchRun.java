@@ -1,15 +1,15 @@
 package io.matriarch.bench;
 
-import io.matriarch.bench.ensemble.EnsembleOptions;
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.ServerProcess;
-import io.matriarch.bench.load.FirstWrites;
-import io.matriarch.bench.load.Load;
-import io.matriarch.bench.load.LoadClient;
-import io.matriarch.bench.load.LoadResult;
-import io.matriarch.bench.load.Outage;
-import io.matriarch.bench.load.OutageProbe;
+import io.matriarch.harness.ensemble.EnsembleOptions;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.harness.load.FirstWrites;
+import io.matriarch.harness.load.Load;
+import io.matriarch.harness.load.LoadClient;
+import io.matriarch.harness.load.LoadResult;
+import io.matriarch.harness.load.Outage;
+import io.matriarch.harness.load.OutageProbe;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -52,17 +52,17 @@ final class BenchRun {
     /** Runs all rounds. A failed round is recorded in {@link #failures()}, and the remaining rounds continue. */
     List<Measurement> run() {
         for (int round = 1; round <= settings.rounds(); round++) {
-            List<Flavour> order = new ArrayList<>(settings.flavours());
+            List<Flavor> order = new ArrayList<>(settings.flavors());
             if (round % 2 == 0) {
                 Collections.reverse(order);
             }
-            for (Flavour flavour : order) {
-                String name = "round " + round + "/" + settings.rounds() + ", " + flavour.label();
+            for (Flavor flavor : order) {
+                String name = "round " + round + "/" + settings.rounds() + ", " + flavor.label();
                 progress.accept(name);
                 Path directory = settings.directory()
-                        .resolve("round-" + round + "-" + flavour.name().toLowerCase(Locale.ROOT));
+                        .resolve("round-" + round + "-" + flavor.name().toLowerCase(Locale.ROOT));
                 try {
-                    round(flavour, directory);
+                    round(flavor, directory);
                 } catch (IOException | IllegalStateException e) {
                     failures.add(name + ": " + e.getMessage());
                     progress.accept("  failed: " + e.getMessage());
@@ -80,68 +80,68 @@ final class BenchRun {
         return List.copyOf(failures);
     }
 
-    private void round(Flavour flavour, Path directory) throws IOException {
-        EnsembleOptions options = EnsembleOptions.of(directory, flavour, settings.servers())
+    private void round(Flavor flavor, Path directory) throws IOException {
+        EnsembleOptions options = EnsembleOptions.of(directory, flavor, settings.servers())
                 .withHeapMegabytes(settings.heapMegabytes())
                 .withApacheLogLevel("WARN");
         if (settings.workloads().stream().anyMatch(Workload::isSecure)) {
-            new TlsRun(this, settings).round(flavour, options);
+            new TlsRun(this, settings).round(flavor, options);
             return;
         }
         try (EnsembleProcess ensemble = EnsembleProcess.create(options)) {
-            coldStart(flavour, ensemble);
+            coldStart(flavor, ensemble);
             ensemble.awaitServing(START_BOUND);
             if (Workload.FIRST_WRITES.stream().anyMatch(this::isWanted)) {
-                firstWrites(flavour, ensemble);
+                firstWrites(flavor, ensemble);
             }
             if ((isWanted(Workload.HAND_OVER) || isWanted(Workload.HAND_OVER_CALM))
-                    && flavour == Flavour.MATRIARCH
+                    && flavor == Flavor.MATRIARCH
                     && settings.servers() > 1) {
-                handOvers(flavour, ensemble);
+                handOvers(flavor, ensemble);
             }
             boolean isKilling = isWanted(Workload.FAILOVER) || isWanted(Workload.FAILOVER_MOVED);
             boolean isDisturbing = isKilling || isWanted(Workload.SILENCE);
             List<Workload> loads = withoutCreates();
             if (isDisturbing || !loads.isEmpty()) {
                 // Even with no workloads, this warms up the servers for the following measurements.
-                throughput(flavour, ensemble, loads);
+                throughput(flavor, ensemble, loads);
             }
             if (isKilling) {
                 for (int i = 0; i < settings.kills(); i++) {
                     if (i > 0) {
                         // Warm up the server that was just restarted, because production servers have run for longer.
-                        throughput(flavour, ensemble, List.of());
+                        throughput(flavor, ensemble, List.of());
                     }
-                    failover(flavour, ensemble);
+                    failover(flavor, ensemble);
                 }
             }
             if (isWanted(Workload.SILENCE)) {
-                silence(flavour, ensemble);
+                silence(flavor, ensemble);
             }
             // Runs last, because the large tree that it leaves would slow down the other workloads.
             if (isWanted(Workload.CREATE_PIPELINED)) {
-                throughput(flavour, ensemble, List.of(Workload.CREATE_PIPELINED));
+                throughput(flavor, ensemble, List.of(Workload.CREATE_PIPELINED));
             }
         }
     }
 
-    private void coldStart(Flavour flavour, EnsembleProcess ensemble) throws IOException {
+    private void coldStart(Flavor flavor, EnsembleProcess ensemble) throws IOException {
         try (OutageProbe probe = new OutageProbe(null, addresses(ensemble.servers()), 1)) {
             Outage outage = probe.measure(ensemble::startAll, START_BOUND);
-            add(Measurement.ofMillis(Workload.COLD_START, flavour, millis(outage.ofServing())));
+            add(Measurement.ofMillis(Workload.COLD_START, flavor, millis(outage.ofServing())));
         } catch (IOException e) {
             throw new IOException(e.getMessage() + "\n" + ensemble.logTails(), e);
         }
     }
 
-    private void firstWrites(Flavour flavour, EnsembleProcess ensemble) throws IOException {
+    private void firstWrites(Flavor flavor, EnsembleProcess ensemble) throws IOException {
         List<Duration> medians = FirstWrites.measure(
                 ensemble.servers().get(0).clientAddress(),
                 Workload.FIRST_WRITES.size(),
                 Workload.FIRST_WRITES_EACH,
                 settings.payloadBytes());
         for (int i = 0; i < medians.size(); i++) {
-            add(Measurement.ofMillis(Workload.FIRST_WRITES.get(i), flavour, millis(medians.get(i))));
+            add(Measurement.ofMillis(Workload.FIRST_WRITES.get(i), flavor, millis(medians.get(i))));
         }
     }
 
@@ -152,7 +152,7 @@ final class BenchRun {
                 .toList();
     }
 
-    private void throughput(Flavour flavour, EnsembleProcess ensemble, List<Workload> workloads) throws IOException {
+    private void throughput(Flavor flavor, EnsembleProcess ensemble, List<Workload> workloads) throws IOException {
         try (LoadClient client = new LoadClient(
                 addresses(ensemble.servers()),
                 settings.connectionsPerServer(),
@@ -160,7 +160,7 @@ final class BenchRun {
                 settings.payloadBytes())) {
             warmUp(client);
             for (Workload workload : workloads) {
-                throughput(flavour, ensemble, client, workload);
+                throughput(flavor, ensemble, client, workload);
             }
         }
     }
@@ -171,10 +171,9 @@ final class BenchRun {
         client.run(new Load(Load.Kind.READ, settings.window()), each, Duration.ZERO);
     }
 
-    void throughput(Flavour flavour, EnsembleProcess ensemble, LoadClient client, Workload workload)
-            throws IOException {
+    void throughput(Flavor flavor, EnsembleProcess ensemble, LoadClient client, Workload workload) throws IOException {
         Load load = workload.load(settings.window()).orElseThrow();
-        measure(flavour, ensemble, workload, () -> client.run(load, settings.warmUp(), settings.duration()));
+        measure(flavor, ensemble, workload, () -> client.run(load, settings.warmUp(), settings.duration()));
     }
 
     /** A client workload that returns its result. */
@@ -182,14 +181,14 @@ final class BenchRun {
         LoadResult run() throws IOException;
     }
 
-    void measure(Flavour flavour, EnsembleProcess ensemble, Workload workload, Activity activity) throws IOException {
+    void measure(Flavor flavor, EnsembleProcess ensemble, Workload workload, Activity activity) throws IOException {
         long startNanos = System.nanoTime();
         double cpuSecondsBefore = cpuSeconds(ensemble);
         LoadResult result = activity.run();
         double serverCpus = (cpuSeconds(ensemble) - cpuSecondsBefore) / ((System.nanoTime() - startNanos) / 1e9);
         add(new Measurement(
                 workload,
-                flavour,
+                flavor,
                 result.perSecond(),
                 result.latencyMillis(50),
                 result.latencyMillis(99),
@@ -198,15 +197,15 @@ final class BenchRun {
                 result.errors()));
     }
 
-    private void failover(Flavour flavour, EnsembleProcess ensemble) throws IOException {
+    private void failover(Flavor flavor, EnsembleProcess ensemble) throws IOException {
         ServerProcess leader = ensemble.leader();
         List<ServerProcess> others =
                 ensemble.servers().stream().filter(server -> server != leader).toList();
         try (OutageProbe probe = new OutageProbe(leader.clientAddress(), addresses(others), PROBES_PER_SERVER)) {
             probe.connect(OUTAGE_BOUND);
             Outage outage = probe.measure(leader::signalKill, OUTAGE_BOUND);
-            add(Measurement.ofMillis(Workload.FAILOVER, flavour, millis(outage.ofServing())));
-            add(Measurement.ofMillis(Workload.FAILOVER_MOVED, flavour, millis(outage.ofMoving())));
+            add(Measurement.ofMillis(Workload.FAILOVER, flavor, millis(outage.ofServing())));
+            add(Measurement.ofMillis(Workload.FAILOVER_MOVED, flavor, millis(outage.ofMoving())));
         } catch (IOException e) {
             throw new IOException(e.getMessage() + "\n" + ensemble.logTails(), e);
         }
@@ -216,14 +215,14 @@ final class BenchRun {
     }
 
     /** Runs before the load tests, so that the first transfer of a round runs on cold code, like an operator's first transfer. */
-    private void handOvers(Flavour flavour, EnsembleProcess ensemble) throws IOException {
+    private void handOvers(Flavor flavor, EnsembleProcess ensemble) throws IOException {
         try (LoadClient client =
                 new LoadClient(addresses(ensemble.servers()), 1, ZNODES_PER_CONNECTION, settings.payloadBytes())) {
             client.run(new Load(Load.Kind.WRITE, 1), LeadershipTransferRun.FIRST_WARM_UP, Duration.ZERO);
             for (int i = 0; i < settings.handOvers(); i++) {
                 LeadershipTransferRun handOver = new LeadershipTransferRun(ensemble, client);
-                add(Measurement.ofMillis(Workload.HAND_OVER, flavour, handOver.slowestWriteMillis()));
-                add(Measurement.ofMillis(Workload.HAND_OVER_CALM, flavour, handOver.slowestCalmWriteMillis()));
+                add(Measurement.ofMillis(Workload.HAND_OVER, flavor, handOver.slowestWriteMillis()));
+                add(Measurement.ofMillis(Workload.HAND_OVER_CALM, flavor, handOver.slowestCalmWriteMillis()));
             }
         } catch (IOException e) {
             throw new IOException(e.getMessage() + "\n" + ensemble.logTails(), e);
@@ -231,14 +230,14 @@ final class BenchRun {
     }
 
     /** Runs only once per round, because ZooKeeper needs syncLimit ticks to detect a silent leader. */
-    private void silence(Flavour flavour, EnsembleProcess ensemble) throws IOException {
+    private void silence(Flavor flavor, EnsembleProcess ensemble) throws IOException {
         ServerProcess leader = ensemble.leader();
         List<ServerProcess> others =
                 ensemble.servers().stream().filter(server -> server != leader).toList();
         try (OutageProbe probe = new OutageProbe(null, addresses(others), PROBES_PER_SERVER)) {
             probe.connect(OUTAGE_BOUND);
             Outage outage = probe.measure(leader::pause, OUTAGE_BOUND);
-            add(Measurement.ofMillis(Workload.SILENCE, flavour, millis(outage.ofServing())));
+            add(Measurement.ofMillis(Workload.SILENCE, flavor, millis(outage.ofServing())));
         } catch (IOException e) {
             throw new IOException(e.getMessage() + "\n" + ensemble.logTails(), e);
         } finally {

@@ -1,6 +1,6 @@
 package io.matriarch.bench;
 
-import io.matriarch.bench.ensemble.Flavour;
+import io.matriarch.harness.ensemble.Flavor;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -9,7 +9,7 @@ import java.util.Set;
 /**
  * The settings of a benchmark run.
  * @param workloads the workloads to measure
- * @param flavours the implementations to measure; both for a comparison
+ * @param flavors the implementations to measure; both for a comparison
  * @param rounds how often each ensemble is set up again; results are medians over the rounds
  * @param duration measurement time per throughput workload and round
  * @param warmUp warm-up time before each workload; five times as long before the first of a round
@@ -25,7 +25,7 @@ import java.util.Set;
  */
 public record BenchSettings(
         Set<Workload> workloads,
-        List<Flavour> flavours,
+        List<Flavor> flavors,
         int rounds,
         Duration duration,
         Duration warmUp,

@@ -1,10 +1,10 @@
 package io.matriarch.bench;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.FourLetterWord;
-import io.matriarch.bench.ensemble.ServerProcess;
-import io.matriarch.bench.load.Load;
-import io.matriarch.bench.load.LoadClient;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.FourLetterWord;
+import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.harness.load.Load;
+import io.matriarch.harness.load.LoadClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

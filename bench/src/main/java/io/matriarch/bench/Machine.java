@@ -1,6 +1,6 @@
 package io.matriarch.bench;
 
-import io.matriarch.bench.ensemble.FsyncProbe;
+import io.matriarch.harness.ensemble.FsyncProbe;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.matriarch.bench;
 
-import io.matriarch.bench.ensemble.Flavour;
+import io.matriarch.harness.ensemble.Flavor;
 
 /**
  * One result from one round. The latency and CPU fields are NaN if the result is itself a duration.
@@ -13,7 +13,7 @@ import io.matriarch.bench.ensemble.Flavour;
  */
 public record Measurement(
         Workload workload,
-        Flavour flavour,
+        Flavor flavor,
         double value,
         double p50Millis,
         double p99Millis,
@@ -22,7 +22,7 @@ public record Measurement(
         long errors) {
 
     /** Creates a result that is a duration. */
-    static Measurement ofMillis(Workload workload, Flavour flavour, double millis) {
-        return new Measurement(workload, flavour, millis, Double.NaN, Double.NaN, Double.NaN, Double.NaN, 0);
+    static Measurement ofMillis(Workload workload, Flavor flavor, double millis) {
+        return new Measurement(workload, flavor, millis, Double.NaN, Double.NaN, Double.NaN, Double.NaN, 0);
     }
 }

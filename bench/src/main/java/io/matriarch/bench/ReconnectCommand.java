@@ -1,12 +1,12 @@
 package io.matriarch.bench;
 
-import io.matriarch.bench.ensemble.ChildProcesses;
-import io.matriarch.bench.ensemble.EnsembleOptions;
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.Installation;
-import io.matriarch.bench.ensemble.ServerProcess;
-import io.matriarch.bench.load.ReconnectLoad;
+import io.matriarch.harness.ensemble.ChildProcesses;
+import io.matriarch.harness.ensemble.EnsembleOptions;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.Installation;
+import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.harness.load.ReconnectLoad;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -55,8 +55,11 @@ public final class ReconnectCommand implements Callable<Integer> {
     @Option(names = "--servers", paramLabel = "N", defaultValue = "3", description = "Ensemble size (default 3).")
     private int servers;
 
-    @Option(names = "--flavour", paramLabel = "NAME", description = "Measure only matriarch or only apache.")
-    private @Nullable Flavour flavour;
+    @Option(
+            names = {"--flavor", "--flavour"},
+            paramLabel = "NAME",
+            description = "Measure only matriarch or only apache.")
+    private @Nullable Flavor flavor;
 
     /** Creates the command; picocli sets the options. */
     public ReconnectCommand() {}
@@ -92,15 +95,15 @@ public final class ReconnectCommand implements Callable<Integer> {
                 "lost sessions");
         int lost = 0;
         for (int size : clientCounts) {
-            for (Flavour each : Flavour.values()) {
-                lost += flavour == null || flavour == each ? measure(each, size, out) : 0;
+            for (Flavor each : Flavor.values()) {
+                lost += flavor == null || flavor == each ? measure(each, size, out) : 0;
             }
         }
         return lost == 0 ? 0 : 1;
     }
 
     /** Prints one row of results and returns the number of lost sessions. */
-    private int measure(Flavour of, int size, PrintWriter out) throws IOException {
+    private int measure(Flavor of, int size, PrintWriter out) throws IOException {
         EnsembleOptions options = EnsembleOptions.of(
                         ChildProcesses.temporaryDirectory("matriarch-bench-reconnect-"), of, servers)
                 .withHeapMegabytes(512)

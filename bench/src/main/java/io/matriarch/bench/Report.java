@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.matriarch.bench.ensemble.Flavour;
+import io.matriarch.harness.ensemble.Flavor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,8 +82,8 @@ final class Report {
                 ROW,
                 "median [min..max]",
                 "",
-                Flavour.MATRIARCH.label(),
-                Flavour.APACHE.label(),
+                Flavor.MATRIARCH.label(),
+                Flavor.APACHE.label(),
                 "ratio",
                 "p50/p99 ms, Matriarch | ZooKeeper"));
         for (Workload workload : Workload.values()) {
@@ -154,8 +154,8 @@ final class Report {
         node.put("workload", workload.label());
         node.put("unit", workload.unit().label());
         node.put("better", workload.unit().isMoreBetter() ? "more" : "less");
-        for (Map.Entry<String, Flavour> entry :
-                List.of(Map.entry("matriarch", Flavour.MATRIARCH), Map.entry("apache", Flavour.APACHE))) {
+        for (Map.Entry<String, Flavor> entry :
+                List.of(Map.entry("matriarch", Flavor.MATRIARCH), Map.entry("apache", Flavor.APACHE))) {
             summary(workload, entry.getValue()).ifPresent(summary -> node.set(entry.getKey(), json(summary)));
         }
         ratio(workload).ifPresent(ratio -> node.put("ratio", ratio));
@@ -180,8 +180,8 @@ final class Report {
     }
 
     private String row(Workload workload) {
-        Optional<Summary> matriarch = summary(workload, Flavour.MATRIARCH);
-        Optional<Summary> zookeeper = summary(workload, Flavour.APACHE);
+        Optional<Summary> matriarch = summary(workload, Flavor.MATRIARCH);
+        Optional<Summary> zookeeper = summary(workload, Flavor.APACHE);
         return String.format(
                 Locale.ROOT,
                 ROW,
@@ -199,15 +199,15 @@ final class Report {
     /** Formats TLS throughput relative to plaintext, and the server CPU time per request. Empty if not measured. */
     private String tlsOverhead(Workload clear, Workload secure) {
         StringBuilder text = new StringBuilder();
-        for (Flavour flavour : settings.flavours()) {
-            Optional<Summary> before = summary(clear, flavour);
-            Optional<Summary> after = summary(secure, flavour);
+        for (Flavor flavor : settings.flavors()) {
+            Optional<Summary> before = summary(clear, flavor);
+            Optional<Summary> after = summary(secure, flavor);
             if (before.isPresent() && after.isPresent()) {
                 text.append(String.format(
                         Locale.ROOT,
                         "%s, %s: TLS reaches %.0f %% of plaintext throughput;"
                                 + " server CPU time per request: %.1f us plaintext, %.1f us TLS%n",
-                        flavour.label(),
+                        flavor.label(),
                         clear.label(),
                         100 * after.get().median() / before.get().median(),
                         microsEach(before.get()),
@@ -235,12 +235,12 @@ final class Report {
                 summary.median(Measurement::p99Millis));
     }
 
-    private Optional<Summary> summary(Workload workload, Flavour flavour) {
-        return Summary.of(measurements, workload, flavour);
+    private Optional<Summary> summary(Workload workload, Flavor flavor) {
+        return Summary.of(measurements, workload, flavor);
     }
 
     private Optional<Double> ratio(Workload workload) {
-        return summary(workload, Flavour.MATRIARCH).flatMap(matriarch -> summary(workload, Flavour.APACHE)
+        return summary(workload, Flavor.MATRIARCH).flatMap(matriarch -> summary(workload, Flavor.APACHE)
                 .map(zookeeper -> matriarch.median() / zookeeper.median()));
     }
 

@@ -1,6 +1,6 @@
 package io.matriarch.bench;
 
-import io.matriarch.bench.ensemble.Flavour;
+import io.matriarch.harness.ensemble.Flavor;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -10,14 +10,14 @@ import java.util.function.ToDoubleFunction;
  * The results of one implementation for one workload, over all rounds.
  * @param values the results in measurement order; never empty
  */
-record Summary(Workload workload, Flavour flavour, List<Measurement> values) {
+record Summary(Workload workload, Flavor flavor, List<Measurement> values) {
 
     /** Returns the summary for this workload and implementation, or empty if there are no results. */
-    static Optional<Summary> of(List<Measurement> all, Workload workload, Flavour flavour) {
+    static Optional<Summary> of(List<Measurement> all, Workload workload, Flavor flavor) {
         List<Measurement> values = all.stream()
-                .filter(m -> m.workload() == workload && m.flavour() == flavour)
+                .filter(m -> m.workload() == workload && m.flavor() == flavor)
                 .toList();
-        return values.isEmpty() ? Optional.empty() : Optional.of(new Summary(workload, flavour, values));
+        return values.isEmpty() ? Optional.empty() : Optional.of(new Summary(workload, flavor, values));
     }
 
     double median() {

@@ -1,12 +1,12 @@
 package io.matriarch.bench;
 
-import io.matriarch.bench.ensemble.Certificates;
-import io.matriarch.bench.ensemble.EnsembleOptions;
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.ServerProcess;
-import io.matriarch.bench.load.HandshakeLoad;
-import io.matriarch.bench.load.LoadClient;
+import io.matriarch.harness.ensemble.Certificates;
+import io.matriarch.harness.ensemble.EnsembleOptions;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.harness.load.HandshakeLoad;
+import io.matriarch.harness.load.LoadClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ final class TlsRun {
         this.settings = settings;
     }
 
-    void round(Flavour flavour, EnsembleOptions options) throws IOException {
+    void round(Flavor flavor, EnsembleOptions options) throws IOException {
         Certificates certificates = new Certificates(options.directory().resolve("keys"));
         Path key = certificates.issue("server", Certificates.LOOPBACK);
         Supplier<SSLContext> contexts = certificates.contexts(certificates.issue("client", null));
@@ -51,14 +51,14 @@ final class TlsRun {
                         isSecure ? contexts.get() : null)) {
                     run.warmUp(client);
                     for (Workload load : loads) {
-                        run.throughput(flavour, ensemble, client, load);
+                        run.throughput(flavor, ensemble, client, load);
                     }
                 }
             }
             if (settings.workloads().contains(Workload.TLS_HANDSHAKE)) {
                 HandshakeLoad handshakes = new HandshakeLoad(servers, contexts);
                 run.measure(
-                        flavour,
+                        flavor,
                         ensemble,
                         Workload.TLS_HANDSHAKE,
                         () -> handshakes.run(

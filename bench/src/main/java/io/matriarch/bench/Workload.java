@@ -1,6 +1,6 @@
 package io.matriarch.bench;
 
-import io.matriarch.bench.load.Load;
+import io.matriarch.harness.load.Load;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;

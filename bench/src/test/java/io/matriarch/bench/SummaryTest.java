@@ -3,7 +3,7 @@ package io.matriarch.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.matriarch.bench.ensemble.Flavour;
+import io.matriarch.harness.ensemble.Flavor;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,19 +15,19 @@ import org.junit.jupiter.api.Test;
 class SummaryTest {
     @Test
     void medianOfAnOddNumberIsTheMiddleFigure() {
-        assertThat(times(Flavour.APACHE, 9, 1, 4).median()).isEqualTo(4);
+        assertThat(times(Flavor.APACHE, 9, 1, 4).median()).isEqualTo(4);
     }
 
     @Test
     void medianOfAnEvenNumberLiesBetweenTheMiddleTwo() {
-        assertThat(times(Flavour.APACHE, 9, 1, 4, 6).median()).isEqualTo(5);
+        assertThat(times(Flavor.APACHE, 9, 1, 4, 6).median()).isEqualTo(5);
     }
 
     @Test
     void jsonHoldsBothFiguresAndTheirRatio() {
         List<Measurement> all = new ArrayList<>();
-        all.addAll(times(Flavour.MATRIARCH, 40, 60, 50).values());
-        all.addAll(times(Flavour.APACHE, 200, 100, 900).values());
+        all.addAll(times(Flavor.MATRIARCH, 40, 60, 50).values());
+        all.addAll(times(Flavor.APACHE, 200, 100, 900).values());
 
         JsonNode result = report(all).json().path("results").path(0);
 
@@ -39,25 +39,25 @@ class SummaryTest {
     }
 
     @Test
-    void ofOneFlavourAloneThereIsNoRatio() {
-        Report report = report(times(Flavour.APACHE, 200).values());
+    void ofOneFlavorAloneThereIsNoRatio() {
+        Report report = report(times(Flavor.APACHE, 200).values());
 
         assertThat(report.json().path("results").path(0).has("ratio")).isFalse();
         assertThat(report.table()).contains("failover").contains("200.0 [200.0..200.0]");
     }
 
-    private static Summary times(Flavour flavour, double... millis) {
+    private static Summary times(Flavor flavor, double... millis) {
         List<Measurement> measurements = new ArrayList<>();
         for (double each : millis) {
-            measurements.add(Measurement.ofMillis(Workload.FAILOVER, flavour, each));
+            measurements.add(Measurement.ofMillis(Workload.FAILOVER, flavor, each));
         }
-        return Summary.of(measurements, Workload.FAILOVER, flavour).orElseThrow();
+        return Summary.of(measurements, Workload.FAILOVER, flavor).orElseThrow();
     }
 
     private static Report report(List<Measurement> measurements) {
         BenchSettings settings = new BenchSettings(
                 EnumSet.of(Workload.FAILOVER),
-                List.of(Flavour.values()),
+                List.of(Flavor.values()),
                 3,
                 Duration.ofSeconds(1),
                 Duration.ZERO,

@@ -104,6 +104,28 @@ class ModuleArrowsTest {
     }
 
     @Test
+    void harness_usesWireAndClientLibraries_andIsNotShipped() {
+        mayUse(
+                "harness",
+                "javax.security..",
+                "io.matriarch.wire..",
+                "org.HdrHistogram..",
+                "org.apache.zookeeper.client..");
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("io.matriarch.harness..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("io.matriarch.harness..")
+                .check(House.CLASSES);
+    }
+
+    @Test
+    void loadGenerator_sharesNoCodeWithTheServersThatItMeasures() {
+        mayUse("harness.load", "org.HdrHistogram..");
+    }
+
+    @Test
     void packages_haveNoCycles() {
         slices().matching("io.matriarch.(**)").should().beFreeOfCycles().check(House.CLASSES);
     }

@@ -5,11 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.FourLetterWord;
-import io.matriarch.bench.ensemble.Installation;
-import io.matriarch.bench.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.FourLetterWord;
+import io.matriarch.harness.ensemble.Installation;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -58,7 +58,7 @@ final class Adoption {
             }
             for (ServerProcess server : inOrder) {
                 stopOurs(server);
-                server.startAs(Flavour.APACHE);
+                server.startAs(Flavor.APACHE);
                 awaitServing(server);
                 awaitWrites(writer);
             }

@@ -2,8 +2,8 @@ package io.matriarch.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
 import java.util.Collections;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -19,7 +19,7 @@ class AdoptionTest {
     @Test
     void aServerThatStandsAlone_movesThereAndBack() throws Exception {
         EnsembleProcess ensemble =
-                SERVERS.create("alone", Collections.nCopies(1, Flavour.APACHE), UnaryOperator.identity());
+                SERVERS.create("alone", Collections.nCopies(1, Flavor.APACHE), UnaryOperator.identity());
         assertThat(new Adoption(ensemble).thereAndBack().complaints()).isEmpty();
     }
 }

@@ -3,9 +3,9 @@ package io.matriarch.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -42,7 +42,7 @@ class AuditLogAgainstApacheTest {
     void sameLinesOnTheSameServers() throws Exception {
         EnsembleProcess ensemble = SERVERS.create(
                 "audited",
-                List.of(Flavour.APACHE, Servers.ours(), Servers.ours()),
+                List.of(Flavor.APACHE, Servers.underTest(), Servers.underTest()),
                 options -> options.withSetting("audit.enable", "true"));
         ensemble.startAll();
         ensemble.awaitServing(Clients.SERVING_BOUND);
@@ -119,7 +119,7 @@ class AuditLogAgainstApacheTest {
     }
 
     private static List<String> all(ServerProcess server) {
-        Path file = server.flavour() == Flavour.APACHE
+        Path file = server.flavor() == Flavor.APACHE
                 ? server.log()
                 : server.directory().resolve("zookeeper_audit.log");
         try {

@@ -3,7 +3,7 @@ package io.matriarch.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.matriarch.bench.ensemble.Flavour;
+import io.matriarch.harness.ensemble.Flavor;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -49,11 +49,12 @@ class CClientTest {
     @Test
     void answersAreThoseOfApache() throws Exception {
         assumeTrue(Files.isExecutable(CLIENT), "Debian's zookeeper-bin is not installed");
-        List<String> ours = talk(servers.start("own-c", List.of(Servers.ours())).connectString());
+        List<String> ours =
+                talk(servers.start("own-c", List.of(Servers.underTest())).connectString());
         assertThat(ours).hasSizeGreaterThan(COMMANDS.size() / 2);
         assertThat(ours)
                 .isEqualTo(
-                        talk(servers.start("apache-c", List.of(Flavour.APACHE)).connectString()));
+                        talk(servers.start("apache-c", List.of(Flavor.APACHE)).connectString()));
     }
 
     /** What the client says of each answer: its code, names and values, without times and ids. */

@@ -3,8 +3,8 @@ package io.matriarch.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Timeout(90)
 class CandidateElectionTest {
     @RegisterExtension
-    static final Servers SERVERS = Servers.ofOurs(3);
+    static final Servers SERVERS = Servers.of(3);
 
     @Test
     void fourCandidatesElectALeaderThatOutlivesTheServersLeader() throws Exception {

@@ -3,11 +3,11 @@ package io.matriarch.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.matriarch.bench.ensemble.Certificates;
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.FreePorts;
-import io.matriarch.bench.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.Certificates;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.FreePorts;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,22 +45,22 @@ class ClientTlsChangesMatrix {
     /** The new certificate is shown to whoever comes next; whoever is connected notices nothing. */
     @ParameterizedTest
     @EnumSource
-    void certificateIsRenewedUnderLoad(Flavour flavour) throws Exception {
+    void certificateIsRenewedUnderLoad(Flavor flavor) throws Exception {
         int port = FreePorts.next();
-        Path key = certificates.issue("server-" + flavour, Certificates.LOOPBACK);
-        EnsembleProcess alone = SERVERS.create("renewed-" + flavour, List.of(flavour), options -> certificates
+        Path key = certificates.issue("server-" + flavor, Certificates.LOOPBACK);
+        EnsembleProcess alone = SERVERS.create("renewed-" + flavor, List.of(flavor), options -> certificates
                 .serving(options, port, key)
                 .withSetting("client.certReload", "true"));
         alone.startAll();
         alone.awaitServing(Clients.SERVING_BOUND);
         String before = shownOn(port);
         try (Writer writer = new Writer("127.0.0.1:" + port, alice, "/written", REST)) {
-            certificates.issue("server-" + flavour, Certificates.LOOPBACK);
+            certificates.issue("server-" + flavor, Certificates.LOOPBACK);
             await("another certificate").atMost(BOUND).until(() -> !shownOn(port)
                     .equals(before));
             int count = writer.count();
             await("writes go on").atMost(BOUND).until(() -> writer.count() > count + 20);
-            staysOutWhereTheNameIsWrong(flavour, port);
+            staysOutWhereTheNameIsWrong(flavor, port);
             writer.stopWriting();
             assertThat(writer.losses()).isZero();
             assertThat(writer.reconnects()).isZero();
@@ -68,9 +68,9 @@ class ClientTlsChangesMatrix {
         alone.close();
     }
 
-    private static void staysOutWhereTheNameIsWrong(Flavour flavour, int port) throws Exception {
+    private static void staysOutWhereTheNameIsWrong(Flavor flavor, int port) throws Exception {
         String before = shownOn(port);
-        certificates.issue("server-" + flavour, "san=dns:elsewhere.example");
+        certificates.issue("server-" + flavor, "san=dns:elsewhere.example");
         await("a certificate for another name").atMost(BOUND).until(() -> !shownOn(port)
                 .equals(before));
         ZooKeeper client = new ZooKeeper("127.0.0.1:" + port, Clients.SESSION_TIMEOUT_MILLIS, event -> {}, alice);
@@ -97,10 +97,10 @@ class ClientTlsChangesMatrix {
     /** Clients move from clear text to TLS one by one on the port that they know, and then nobody speaks clear text. */
     @ParameterizedTest
     @EnumSource
-    void clientsMoveOverToTlsOneByOne(Flavour flavour) throws Exception {
-        Path key = certificates.issue("unified-" + flavour, Certificates.LOOPBACK);
+    void clientsMoveOverToTlsOneByOne(Flavor flavor) throws Exception {
+        Path key = certificates.issue("unified-" + flavor, Certificates.LOOPBACK);
         EnsembleProcess ensemble =
-                SERVERS.create("moved-" + flavour, List.of(flavour), options -> certificates.withKey(options, key));
+                SERVERS.create("moved-" + flavor, List.of(flavor), options -> certificates.withKey(options, key));
         ServerProcess server = ensemble.server(1);
         ensemble.startAll();
         ensemble.awaitServing(Clients.SERVING_BOUND);
@@ -116,7 +116,7 @@ class ClientTlsChangesMatrix {
                 assertThat(second.losses()).isZero();
             }
         }
-        if (flavour == Flavour.MATRIARCH) {
+        if (flavor == Flavor.MATRIARCH) {
             assertThat(Files.readString(server.log())).contains("a client at 127.0.0.1 uses plaintext; set");
         }
         ensemble.close();

@@ -2,10 +2,10 @@ package io.matriarch.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.bench.ensemble.Certificates;
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.FreePorts;
+import io.matriarch.harness.ensemble.Certificates;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,9 +56,9 @@ class ClientTlsTest {
         strangersAlice = strangers.issue("alice", null);
     }
 
-    private static List<String> script(Flavour flavour) throws Exception {
+    private static List<String> script(Flavor flavor) throws Exception {
         int port = FreePorts.next();
-        EnsembleProcess alone = SERVERS.create(flavour.name(), List.of(flavour), options -> certificates
+        EnsembleProcess alone = SERVERS.create(flavor.name(), List.of(flavor), options -> certificates
                 .serving(options, port, server)
                 .withSetting("X509AuthenticationProvider.superUser", "CN=root"));
         alone.startAll();
@@ -68,7 +68,7 @@ class ClientTlsTest {
         outcomes.add("owner: " + access(secure, alone.connectString()));
         outcomes.add("word: " + word(port));
         outcomes.addAll(refused(secure, alone.connectString()));
-        if (flavour == Flavour.MATRIARCH) {
+        if (flavor == Flavor.MATRIARCH) {
             assertThat(Files.readString(alone.server(1).log()))
                     .contains(
                             "its certificate CN=late is expired or not yet valid",
@@ -160,11 +160,11 @@ class ClientTlsTest {
 
     @Test
     void everyCertificateComesToTheSame() throws Exception {
-        List<String> expected = script(Flavour.APACHE);
+        List<String> expected = script(Flavor.APACHE);
         assertThat(expected)
                 .startsWith("owner: x509:CN=alice, others: NOAUTH", "word: Mode: standalone")
                 .hasSize(8);
         assertThat(expected.subList(2, 8)).allMatch(line -> line.endsWith(": CONNECTING"));
-        assertThat(script(Servers.ours())).isEqualTo(expected);
+        assertThat(script(Servers.underTest())).isEqualTo(expected);
     }
 }

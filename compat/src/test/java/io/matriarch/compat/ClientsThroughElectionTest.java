@@ -2,9 +2,9 @@ package io.matriarch.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -93,7 +93,7 @@ class ClientsThroughElectionTest {
 
     @Test
     void writesUnderWaySurviveTheLeaderTheyWerePassedOnTo() throws Exception {
-        EnsembleProcess ensemble = SERVERS.start("through", Collections.nCopies(3, Flavour.MATRIARCH));
+        EnsembleProcess ensemble = SERVERS.start("through", Collections.nCopies(3, Flavor.MATRIARCH));
         ServerProcess leader = ensemble.leader();
         List<Stream> streams = new ArrayList<>();
         for (ServerProcess server : ensemble.servers()) {

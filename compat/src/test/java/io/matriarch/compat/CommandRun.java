@@ -1,6 +1,6 @@
 package io.matriarch.compat;
 
-import io.matriarch.bench.ensemble.Installation;
+import io.matriarch.harness.ensemble.Installation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

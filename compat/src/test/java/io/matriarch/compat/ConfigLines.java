@@ -1,6 +1,6 @@
 package io.matriarch.compat;
 
-import io.matriarch.bench.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,10 +2,10 @@ package io.matriarch.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.ServerProcess;
 import io.matriarch.compat.SharedDirectory.Handover;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,10 +26,10 @@ class DataDirectoryTest {
     // Those with compressed snapshots purge at every start, so that the old, plain ones are of no help.
     @ParameterizedTest(name = "begun by {0}, a snapshot every {1} transactions, compressed by {2}")
     @CsvSource({"MATRIARCH, 12, ''", "APACHE, 100000, ''", "MATRIARCH, 8, gz", "MATRIARCH, 8, snappy"})
-    void whatOneWroteTheOtherOpens(Flavour first, int snapCount, String compression) throws Exception {
-        List<Flavour> turns = first == Flavour.APACHE
-                ? List.of(Flavour.APACHE, Servers.ours(), Flavour.APACHE)
-                : List.of(Servers.ours(), Flavour.APACHE, Servers.ours());
+    void whatOneWroteTheOtherOpens(Flavor first, int snapCount, String compression) throws Exception {
+        List<Flavor> turns = first == Flavor.APACHE
+                ? List.of(Flavor.APACHE, Servers.underTest(), Flavor.APACHE)
+                : List.of(Servers.underTest(), Flavor.APACHE, Servers.underTest());
         EnsembleProcess ensemble = SERVERS.create(
                 first + "-" + snapCount + compression, List.of(turns.get(0)), options -> options.withSetting(
                                 "snapCount", String.valueOf(snapCount))

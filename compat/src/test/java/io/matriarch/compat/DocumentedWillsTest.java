@@ -3,7 +3,7 @@ package io.matriarch.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.matriarch.bench.ensemble.Installation;
+import io.matriarch.harness.ensemble.Installation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -61,7 +61,7 @@ class DocumentedWillsTest {
             """;
 
     @RegisterExtension
-    static final Servers SERVERS = Servers.ofOurs(1);
+    static final Servers SERVERS = Servers.of(1);
 
     @TempDir
     private Path directory;

@@ -2,9 +2,9 @@ package io.matriarch.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -68,7 +68,7 @@ class EnsembleVerifyTest {
     @Test
     void ourLeadersEnsembleIsEqualUnderLoad() throws Exception {
         EnsembleProcess ensemble = SERVERS.create(
-                "ours-led", List.of(Flavour.APACHE, Servers.ours(), Servers.ours()), UnaryOperator.identity());
+                "ours-led", List.of(Flavor.APACHE, Servers.underTest(), Servers.underTest()), UnaryOperator.identity());
         startLedByLast(ensemble);
         create(ensemble, "/data");
         try (Writer writer = new Writer(ensemble.connectString(), "/writer")) {
@@ -88,8 +88,8 @@ class EnsembleVerifyTest {
     }
 
     private static EnsembleProcess apacheLed(String name) {
-        EnsembleProcess ensemble =
-                SERVERS.create(name, List.of(Servers.ours(), Flavour.APACHE, Flavour.APACHE), UnaryOperator.identity());
+        EnsembleProcess ensemble = SERVERS.create(
+                name, List.of(Servers.underTest(), Flavor.APACHE, Flavor.APACHE), UnaryOperator.identity());
         startLedByLast(ensemble);
         return ensemble;
     }

@@ -2,11 +2,11 @@ package io.matriarch.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.bench.ensemble.EnsembleOptions;
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.FourLetterWord;
-import io.matriarch.bench.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.EnsembleOptions;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.FourLetterWord;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -34,8 +34,8 @@ class FloodsAgainstApacheTest {
 
     private static List<ServerProcess> both(String name, UnaryOperator<EnsembleOptions> options) {
         List<ServerProcess> servers = new ArrayList<>();
-        for (Flavour flavour : List.of(Flavour.APACHE, Servers.ours())) {
-            EnsembleProcess ensemble = SERVERS.create(name + "-" + servers.size(), List.of(flavour), options);
+        for (Flavor flavor : List.of(Flavor.APACHE, Servers.underTest())) {
+            EnsembleProcess ensemble = SERVERS.create(name + "-" + servers.size(), List.of(flavor), options);
             ensemble.startAll();
             ensemble.awaitServing(Clients.SERVING_BOUND);
             servers.add(ensemble.server(1));

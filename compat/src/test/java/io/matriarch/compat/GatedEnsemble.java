@@ -2,10 +2,10 @@ package io.matriarch.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.bench.ensemble.EnsembleOptions;
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.EnsembleOptions;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,34 +25,34 @@ final class GatedEnsemble implements AutoCloseable {
     static final Duration BOUND = Duration.ofSeconds(60);
 
     private final EnsembleProcess ensemble;
-    private final Flavour learnerFlavour;
+    private final Flavor learnerFlavor;
     private final QuorumGate gate;
 
-    private GatedEnsemble(EnsembleProcess ensemble, Flavour learnerFlavour) throws IOException {
+    private GatedEnsemble(EnsembleProcess ensemble, Flavor learnerFlavor) throws IOException {
         this.ensemble = ensemble;
-        this.learnerFlavour = learnerFlavour;
+        this.learnerFlavor = learnerFlavor;
         ConfigLines config = new ConfigLines(learner());
         gate = new QuorumGate(config.quorumPort(3));
         config.replaceQuorumPort(3, gate.port());
     }
 
     /** Lays it out, lets all write the same, and ends all. */
-    static GatedEnsemble create(Servers servers, String name, Flavour learner, Flavour leader) throws Exception {
+    static GatedEnsemble create(Servers servers, String name, Flavor learner, Flavor leader) throws Exception {
         return create(servers, name, learner, leader, UnaryOperator.identity());
     }
 
     /** The same with other settings. Server 2 is the leader's like. */
     static GatedEnsemble create(
-            Servers servers, String name, Flavour learner, Flavour leader, UnaryOperator<EnsembleOptions> options)
+            Servers servers, String name, Flavor learner, Flavor leader, UnaryOperator<EnsembleOptions> options)
             throws Exception {
         return create(servers, name, List.of(learner, leader, leader), options);
     }
 
     /** The same of these servers 1, 2 and 3. */
     static GatedEnsemble create(
-            Servers servers, String name, List<Flavour> flavours, UnaryOperator<EnsembleOptions> options)
+            Servers servers, String name, List<Flavor> flavors, UnaryOperator<EnsembleOptions> options)
             throws Exception {
-        GatedEnsemble gated = new GatedEnsemble(servers.create(name, flavours, options), flavours.get(0));
+        GatedEnsemble gated = new GatedEnsemble(servers.create(name, flavors, options), flavors.get(0));
         gated.startWithoutLearner();
         gated.startLearner();
         gated.awaitServing();
@@ -97,7 +97,7 @@ final class GatedEnsemble implements AutoCloseable {
 
     /** Whoever ran on its directory meanwhile. */
     void startLearner() {
-        learner().startAs(learnerFlavour);
+        learner().startAs(learnerFlavor);
     }
 
     void startAll() {

@@ -2,10 +2,10 @@ package io.matriarch.compat;
 
 import static org.awaitility.Awaitility.await;
 
-import io.matriarch.bench.candidates.FaultyProxy;
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.ServerProcess;
-import io.matriarch.bench.ensemble.ServerStatus;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.ServerStatus;
+import io.matriarch.harness.proxy.TcpProxy;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -23,7 +23,7 @@ final class HostedEnsemble implements AutoCloseable {
     private final EnsembleProcess ensemble;
     private final NetworkHosts hosts;
     private final VoteRelay votes = new VoteRelay();
-    private final List<FaultyProxy> cables = new ArrayList<>();
+    private final List<TcpProxy> cables = new ArrayList<>();
 
     /** Gives the servers of {@code ensemble}, none of which runs, their hosts. */
     HostedEnsemble(EnsembleProcess ensemble) throws IOException {
@@ -44,7 +44,7 @@ final class HostedEnsemble implements AutoCloseable {
         int sid = server.sid();
         String host = hosts.address(sid);
         int clientPort = server.clientAddress().getPort();
-        cables.add(new FaultyProxy(server.clientAddress(), new InetSocketAddress(host, clientPort)));
+        cables.add(new TcpProxy(server.clientAddress(), new InetSocketAddress(host, clientPort)));
         ConfigLines config = new ConfigLines(server);
         config.remove("server.");
         config.remove("clientPortAddress=");
@@ -92,7 +92,7 @@ final class HostedEnsemble implements AutoCloseable {
     public void close() throws IOException {
         ensemble.close();
         votes.close();
-        cables.forEach(FaultyProxy::close);
+        cables.forEach(TcpProxy::close);
         hosts.close();
     }
 }

@@ -2,12 +2,12 @@ package io.matriarch.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.bench.ensemble.EnsembleOptions;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.ServerProcess;
 import io.matriarch.compat.QuorumGate.Method;
 import io.matriarch.compat.QuorumGate.Place;
 import io.matriarch.compat.UncommittedTail.Layout;
+import io.matriarch.harness.ensemble.EnsembleOptions;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -107,20 +107,20 @@ final class InterruptedSynchronization {
 
     /** Whose servers meet, and what is sent when a learner is ahead. */
     enum Pair {
-        OURS_JOINS_APACHES(Flavour.APACHE, Method.TRUNC),
-        APACHES_JOINS_OURS(Flavour.MATRIARCH, Method.SNAP),
-        OURS_JOINS_OURS(Flavour.MATRIARCH, Method.TRUNC);
+        OURS_JOINS_APACHES(Flavor.APACHE, Method.TRUNC),
+        APACHES_JOINS_OURS(Flavor.MATRIARCH, Method.SNAP),
+        OURS_JOINS_OURS(Flavor.MATRIARCH, Method.TRUNC);
 
-        private final Flavour leader;
+        private final Flavor leader;
         private final Method whenAhead;
 
-        Pair(Flavour leader, Method whenAhead) {
+        Pair(Flavor leader, Method whenAhead) {
             this.leader = leader;
             this.whenAhead = whenAhead;
         }
 
-        private Flavour learner() {
-            return this == APACHES_JOINS_OURS ? Flavour.APACHE : Flavour.MATRIARCH;
+        private Flavor learner() {
+            return this == APACHES_JOINS_OURS ? Flavor.APACHE : Flavor.MATRIARCH;
         }
 
         /** Lays the ensemble out. */

@@ -3,10 +3,10 @@ package io.matriarch.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.matriarch.bench.ensemble.EnsembleOptions;
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.EnsembleOptions;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -57,16 +57,16 @@ class KerberosMixedEnsembleMatrix {
 
     static Stream<Arguments> mixtures() {
         return Stream.of(
-                Arguments.of("two of ours", List.of(Servers.ours(), Servers.ours(), Flavour.APACHE)),
-                Arguments.of("two of Apache's", List.of(Flavour.APACHE, Flavour.APACHE, Servers.ours())));
+                Arguments.of("two of ours", List.of(Servers.underTest(), Servers.underTest(), Flavor.APACHE)),
+                Arguments.of("two of Apache's", List.of(Flavor.APACHE, Flavor.APACHE, Servers.underTest())));
     }
 
     /** Each kind leads once: the leader is killed twice, and once it was the largest. */
     @ParameterizedTest(name = "{0}")
     @MethodSource("mixtures")
-    void electsReplicatesAndOutlivesItsLeaders(String name, List<Flavour> flavours) throws Exception {
+    void electsReplicatesAndOutlivesItsLeaders(String name, List<Flavor> flavors) throws Exception {
         EnsembleProcess ensemble =
-                SERVERS.create(name.replaceAll("[^A-Za-z]+", "-"), flavours, options -> secured(options, "jaas.conf"));
+                SERVERS.create(name.replaceAll("[^A-Za-z]+", "-"), flavors, options -> secured(options, "jaas.conf"));
         ensemble.startAll();
         ensemble.awaitServing(BOUND);
         try (Writer writer = new Writer(ensemble.connectString(), "/written")) {
@@ -90,7 +90,7 @@ class KerberosMixedEnsembleMatrix {
     @Test
     void verifyJoinsAZooKeeperLeaderWithKerberos() throws Exception {
         EnsembleProcess ensemble = SERVERS.create(
-                "verified", List.of(Flavour.APACHE, Flavour.APACHE), options -> secured(options, "jaas.conf"));
+                "verified", List.of(Flavor.APACHE, Flavor.APACHE), options -> secured(options, "jaas.conf"));
         ensemble.startAll();
         ensemble.awaitServing(BOUND);
         Path settings = Files.writeString(
@@ -114,8 +114,8 @@ class KerberosMixedEnsembleMatrix {
     /** Its principal is of a host that is no member's: neither kind lets it in. */
     @Test
     void serverOfAnotherHostStaysOut() throws Exception {
-        for (Flavour stranger : List.of(Servers.ours(), Flavour.APACHE)) {
-            Flavour other = stranger == Flavour.APACHE ? Servers.ours() : Flavour.APACHE;
+        for (Flavor stranger : List.of(Servers.underTest(), Flavor.APACHE)) {
+            Flavor other = stranger == Flavor.APACHE ? Servers.underTest() : Flavor.APACHE;
             EnsembleProcess ensemble = SERVERS.create(
                     "stranger-" + stranger, List.of(other, stranger), options -> secured(options, "elsewhere.conf"));
             ensemble.startAll();
@@ -133,7 +133,7 @@ class KerberosMixedEnsembleMatrix {
 
     private static ServerProcess oursOf(EnsembleProcess ensemble) {
         return ensemble.servers().stream()
-                .filter(server -> server.toString().contains(Servers.ours().label()))
+                .filter(server -> server.toString().contains(Servers.underTest().label()))
                 .findFirst()
                 .orElseThrow();
     }

@@ -1,6 +1,6 @@
 package io.matriarch.compat;
 
-import io.matriarch.bench.ensemble.EnsembleOptions;
+import io.matriarch.harness.ensemble.EnsembleOptions;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -2,9 +2,9 @@ package io.matriarch.compat;
 
 import static org.awaitility.Awaitility.await;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -37,7 +37,7 @@ final class KillsInTurn {
 
     private final EnsembleProcess ensemble;
     private final Set<Integer> observers;
-    private final Map<Flavour, Set<String>> modes = new EnumMap<>(Flavour.class);
+    private final Map<Flavor, Set<String>> modes = new EnumMap<>(Flavor.class);
     private final Verdict verdict = new Verdict();
     private int turn;
     private int kills;
@@ -82,13 +82,13 @@ final class KillsInTurn {
         return verdict;
     }
 
-    /** Servers of this flavour were in these roles: leader, follower, observer. */
-    void requireRoles(Flavour flavour, List<String> roles) {
-        verdict.requireRoles(flavour, modes.getOrDefault(flavour, Set.of()), roles);
+    /** Servers of this flavor were in these roles: leader, follower, observer. */
+    void requireRoles(Flavor flavor, List<String> roles) {
+        verdict.requireRoles(flavor, modes.getOrDefault(flavor, Set.of()), roles);
     }
 
     MatrixTable.Row row(String version, String setting) {
-        String roles = String.join(", ", modes.getOrDefault(Flavour.APACHE, Set.of()));
+        String roles = String.join(", ", modes.getOrDefault(Flavor.APACHE, Set.of()));
         return new MatrixTable.Row(
                 version,
                 setting,
@@ -164,7 +164,7 @@ final class KillsInTurn {
 
     private void noteModes() {
         for (ServerProcess server : ensemble.running()) {
-            server.status().ifPresent(status -> modes.computeIfAbsent(server.flavour(), any -> new LinkedHashSet<>())
+            server.status().ifPresent(status -> modes.computeIfAbsent(server.flavor(), any -> new LinkedHashSet<>())
                     .add(status.mode()));
         }
     }

@@ -3,8 +3,8 @@ package io.matriarch.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,7 @@ class LeaderLatchTest {
     private static final String PATH = "/service/latch";
 
     @RegisterExtension
-    static final Servers SERVERS = Servers.ofOurs(3);
+    static final Servers SERVERS = Servers.of(3);
 
     /** One process's view: a client and its latch. */
     private record Participant(CuratorFramework client, LeaderLatch latch) {

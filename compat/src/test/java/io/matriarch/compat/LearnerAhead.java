@@ -2,11 +2,11 @@ package io.matriarch.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.bench.ensemble.EnsembleOptions;
-import io.matriarch.bench.ensemble.Flavour;
 import io.matriarch.compat.QuorumGate.Method;
 import io.matriarch.compat.QuorumGate.Place;
 import io.matriarch.compat.UncommittedTail.Layout;
+import io.matriarch.harness.ensemble.EnsembleOptions;
+import io.matriarch.harness.ensemble.Flavor;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
@@ -16,7 +16,7 @@ final class LearnerAhead {
     private LearnerAhead() {}
 
     /** It comes to what the others have, in memory and on its disk, and by this method at first. */
-    static void isCutBack(Servers servers, Flavour learner, Flavour leader, Layout layout, Method method)
+    static void isCutBack(Servers servers, Flavor learner, Flavor leader, Layout layout, Method method)
             throws Exception {
         String name = (learner + "-behind-" + leader + "-" + layout).toLowerCase(Locale.ROOT);
         try (GatedEnsemble ensemble = GatedEnsemble.create(servers, name, learner, leader)) {
@@ -53,9 +53,9 @@ final class LearnerAhead {
      * @param learner server 2, which has a tail in the epoch before
      */
     static void isCutBackByALeaderWithoutAQuorum(
-            Servers servers, String who, Flavour learner, UnaryOperator<EnsembleOptions> options) throws Exception {
-        List<Flavour> flavours = List.of(Servers.ours(), learner, Servers.ours());
-        try (GatedEnsemble ensemble = GatedEnsemble.create(servers, who + "-behind-new-leader", flavours, options)) {
+            Servers servers, String who, Flavor learner, UnaryOperator<EnsembleOptions> options) throws Exception {
+        List<Flavor> flavors = List.of(Servers.underTest(), learner, Servers.underTest());
+        try (GatedEnsemble ensemble = GatedEnsemble.create(servers, who + "-behind-new-leader", flavors, options)) {
             ensemble.startWithoutLearner();
             ensemble.write("/missed", 5, 10);
             ensemble.killAll();

@@ -3,9 +3,9 @@ package io.matriarch.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -49,9 +49,9 @@ final class Migration {
             watching.getChildren("/watched", true);
             writers.add(new Writer(ensemble.connectString(), "/first", Duration.ofMillis(10)));
             writers.add(new Writer(ensemble.connectString(), "/second", Duration.ofMillis(10)));
-            replaceEach(Servers.ours(), writers);
+            replaceEach(Servers.underTest(), writers);
             verifyAsAnOperatorDoes();
-            replaceEach(Flavour.APACHE, writers);
+            replaceEach(Flavor.APACHE, writers);
             for (Writer writer : writers) {
                 writer.stopWriting();
                 acknowledged += writer.count();
@@ -81,7 +81,7 @@ final class Migration {
                 verdict.of(Verdict.Check.DIFFERING).size());
     }
 
-    private void replaceEach(Flavour by, List<Writer> writers) {
+    private void replaceEach(Flavor by, List<Writer> writers) {
         List<ServerProcess> inOrder = new ArrayList<>(ensemble.servers());
         ServerProcess leader = ensemble.leader();
         inOrder.remove(leader);

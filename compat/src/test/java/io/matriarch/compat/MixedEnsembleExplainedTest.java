@@ -2,9 +2,9 @@ package io.matriarch.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -18,8 +18,8 @@ class MixedEnsembleExplainedTest {
 
     @Test
     void statusSafeToStopAndExplainTellOfApachesServerWhatItShows() throws Exception {
-        Flavour ours = Servers.ours();
-        EnsembleProcess ensemble = SERVERS.start("explained", List.of(ours, ours, Flavour.APACHE));
+        Flavor ours = Servers.underTest();
+        EnsembleProcess ensemble = SERVERS.start("explained", List.of(ours, ours, Flavor.APACHE));
         try {
             String servers = ensemble.connectString();
             ServerProcess first = ensemble.leader();

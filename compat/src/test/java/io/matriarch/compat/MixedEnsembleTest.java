@@ -3,9 +3,9 @@ package io.matriarch.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
@@ -25,16 +25,16 @@ class MixedEnsembleTest {
     static final Servers SERVERS = Servers.onDemand();
 
     static Stream<Arguments> mixtures() {
-        Flavour ours = Servers.ours();
+        Flavor ours = Servers.underTest();
         return Stream.of(
-                Arguments.of("two of ours, one of Apache's", List.of(ours, ours, Flavour.APACHE)),
-                Arguments.of("one of ours, two of Apache's", List.of(Flavour.APACHE, Flavour.APACHE, ours)));
+                Arguments.of("two of ours, one of Apache's", List.of(ours, ours, Flavor.APACHE)),
+                Arguments.of("one of ours, two of Apache's", List.of(Flavor.APACHE, Flavor.APACHE, ours)));
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mixtures")
-    void formsElectsReplicatesAndOutlivesEachLeader(String name, List<Flavour> flavours) throws Exception {
-        EnsembleProcess ensemble = SERVERS.start(name.replaceAll("[^a-z]+", "-"), flavours);
+    void formsElectsReplicatesAndOutlivesEachLeader(String name, List<Flavor> flavors) throws Exception {
+        EnsembleProcess ensemble = SERVERS.start(name.replaceAll("[^a-z]+", "-"), flavors);
         try (Writer writer = new Writer(ensemble.connectString(), "/written")) {
             writeThroughEach(ensemble, "0");
             for (int round = 1; round <= 2; round++) {

@@ -2,10 +2,10 @@ package io.matriarch.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.FourLetterWord;
-import io.matriarch.bench.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.FourLetterWord;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,15 +39,15 @@ class MonitorKeysTest {
 
     @Test
     void standalone() throws IOException {
-        ServerProcess theirs = servers.start("apache", List.of(Flavour.APACHE)).server(1);
-        ServerProcess own = servers.start("own", List.of(Servers.ours())).server(1);
+        ServerProcess theirs = servers.start("apache", List.of(Flavor.APACHE)).server(1);
+        ServerProcess own = servers.start("own", List.of(Servers.underTest())).server(1);
         compare(keys(own), keys(theirs), documented());
     }
 
     @Test
     void followersOfTheSameLeader() throws IOException {
-        List<Flavour> flavours = List.of(Flavour.APACHE, Servers.ours(), Servers.ours());
-        EnsembleProcess mixed = servers.create("mixed", flavours, UnaryOperator.identity());
+        List<Flavor> flavors = List.of(Flavor.APACHE, Servers.underTest(), Servers.underTest());
+        EnsembleProcess mixed = servers.create("mixed", flavors, UnaryOperator.identity());
         mixed.startAll();
         mixed.awaitServing(Duration.ofMinutes(3));
         Map<String, Kind> theirs = keys(mixed.server(1));

@@ -3,10 +3,10 @@ package io.matriarch.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.ServerProcess;
-import io.matriarch.bench.ensemble.ServerStatus;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.ServerStatus;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
@@ -27,8 +27,8 @@ class ObserverEnsembleMatrix {
     static final Servers SERVERS = Servers.onDemand();
 
     static Stream<Arguments> mixtures() {
-        Flavour ours = Servers.ours();
-        Flavour apache = Flavour.APACHE;
+        Flavor ours = Servers.underTest();
+        Flavor apache = Flavor.APACHE;
         return Stream.of(
                 Arguments.of("ours observes two of ours and one of Apache's", List.of(ours, ours, apache, ours)),
                 Arguments.of("ours observes Apache's", List.of(apache, apache, ours)),
@@ -37,10 +37,10 @@ class ObserverEnsembleMatrix {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mixtures")
-    void servesThroughTheObserverAndOutlivesLeaderAndObserver(String name, List<Flavour> flavours) throws Exception {
-        int last = flavours.size();
+    void servesThroughTheObserverAndOutlivesLeaderAndObserver(String name, List<Flavor> flavors) throws Exception {
+        int last = flavors.size();
         EnsembleProcess ensemble = SERVERS.create(
-                name.replaceAll("[^a-z]+", "-"), flavours, options -> options.withObservers(Set.of(last)));
+                name.replaceAll("[^a-z]+", "-"), flavors, options -> options.withObservers(Set.of(last)));
         ensemble.startAll();
         ensemble.awaitServing(Clients.SERVING_BOUND);
         ServerProcess observer = ensemble.server(last);

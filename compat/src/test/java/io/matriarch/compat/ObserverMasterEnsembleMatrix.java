@@ -3,12 +3,12 @@ package io.matriarch.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.matriarch.bench.ensemble.EnsembleOptions;
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.FourLetterWord;
-import io.matriarch.bench.ensemble.ServerProcess;
-import io.matriarch.bench.ensemble.ServerStatus;
+import io.matriarch.harness.ensemble.EnsembleOptions;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.FourLetterWord;
+import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.ServerStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ServerSocket;
@@ -38,8 +38,8 @@ class ObserverMasterEnsembleMatrix {
     static final Servers SERVERS = Servers.onDemand();
 
     static Stream<Arguments> mixtures() {
-        Flavour ours = Servers.ours();
-        Flavour apache = Flavour.APACHE;
+        Flavor ours = Servers.underTest();
+        Flavor apache = Flavor.APACHE;
         return Stream.of(
                 Arguments.of("observers of both at followers of ours", List.of(ours, ours, ours, apache, ours)),
                 Arguments.of("observers of ours at followers of Apaches", List.of(apache, apache, apache, ours, ours)),
@@ -48,9 +48,9 @@ class ObserverMasterEnsembleMatrix {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mixtures")
-    void writesThroughObserversOutliveTheirFollowerAndTheLeader(String name, List<Flavour> flavours) throws Exception {
+    void writesThroughObserversOutliveTheirFollowerAndTheLeader(String name, List<Flavor> flavors) throws Exception {
         EnsembleProcess ensemble = SERVERS.create(
-                name.replaceAll("[^A-Za-z]+", "-"), flavours, ObserverMasterEnsembleMatrix::withObserversAtFollowers);
+                name.replaceAll("[^A-Za-z]+", "-"), flavors, ObserverMasterEnsembleMatrix::withObserversAtFollowers);
         ensemble.startAll();
         ensemble.awaitServing(BOUND);
         List<ServerProcess> observers = ensemble.servers().subList(3, 5);

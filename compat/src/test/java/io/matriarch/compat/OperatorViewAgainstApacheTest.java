@@ -2,9 +2,9 @@ package io.matriarch.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -36,8 +36,8 @@ class OperatorViewAgainstApacheTest {
         Set<String> needless = new TreeSet<>(documented);
         Map<String, String> missing = new TreeMap<>();
         for (int count : List.of(1, 4)) {
-            Map<String, Map<String, String>> theirs = views("apache" + count, Flavour.APACHE, count);
-            Map<String, Map<String, String>> ours = views("ours" + count, Servers.ours(), count);
+            Map<String, Map<String, String>> theirs = views("apache" + count, Flavor.APACHE, count);
+            Map<String, Map<String, String>> ours = views("ours" + count, Servers.underTest(), count);
             assertThat(ours.keySet()).isEqualTo(theirs.keySet());
             theirs.forEach((role, all) -> {
                 Map<String, String> own = ours.get(role);
@@ -65,8 +65,8 @@ class OperatorViewAgainstApacheTest {
     }
 
     /** Of one server in each role. */
-    private Map<String, Map<String, String>> views(String name, Flavour flavour, int count) throws Exception {
-        EnsembleProcess ensemble = SERVERS.create(name, Collections.nCopies(count, flavour), options -> (count == 1
+    private Map<String, Map<String, String>> views(String name, Flavor flavor, int count) throws Exception {
+        EnsembleProcess ensemble = SERVERS.create(name, Collections.nCopies(count, flavor), options -> (count == 1
                         ? options
                         : options.withObservers(Set.of(count)))
                 .withApacheLibrary(LIBRARY)

@@ -3,9 +3,9 @@ package io.matriarch.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -32,15 +32,15 @@ class OracleEnsembleTest {
 
     static Stream<Arguments> pairs() {
         return Stream.of(
-                Arguments.of("ours first", List.of(Servers.ours(), Flavour.APACHE)),
-                Arguments.of("Apaches first", List.of(Flavour.APACHE, Servers.ours())));
+                Arguments.of("ours first", List.of(Servers.underTest(), Flavor.APACHE)),
+                Arguments.of("Apaches first", List.of(Flavor.APACHE, Servers.underTest())));
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("pairs")
-    void eachGoesOnAloneWhenItsFileSaysSoAndTheOtherCatchesUp(String name, List<Flavour> flavours) throws Exception {
+    void eachGoesOnAloneWhenItsFileSaysSoAndTheOtherCatchesUp(String name, List<Flavor> flavors) throws Exception {
         EnsembleProcess pair = SERVERS.create(
-                name.replace(' ', '-'), flavours, options -> options.withSetting("oraclePath", "./" + FILE));
+                name.replace(' ', '-'), flavors, options -> options.withSetting("oraclePath", "./" + FILE));
         for (ServerProcess server : pair.servers()) {
             say(server, '0');
         }

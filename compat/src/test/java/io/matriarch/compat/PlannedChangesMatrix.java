@@ -2,9 +2,9 @@ package io.matriarch.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -29,8 +29,8 @@ class PlannedChangesMatrix {
     @RegisterExtension
     static final Servers SERVERS = Servers.onDemand();
 
-    private static EnsembleProcess ensemble(String name, List<Flavour> flavours) {
-        return SERVERS.start(name, flavours);
+    private static EnsembleProcess ensemble(String name, List<Flavor> flavors) {
+        return SERVERS.start(name, flavors);
     }
 
     /** One writer through each server, which stay with that server. */
@@ -74,7 +74,7 @@ class PlannedChangesMatrix {
 
     @Test
     void aChosenServerLeadsAndNoClientLosesItsConnection() throws Exception {
-        EnsembleProcess ensemble = ensemble("wish", Collections.nCopies(3, Flavour.MATRIARCH));
+        EnsembleProcess ensemble = ensemble("wish", Collections.nCopies(3, Flavor.MATRIARCH));
         List<Writer> writers = writers(ensemble, ensemble.servers());
         for (int i = 0; i < 4; i++) {
             ServerProcess target = ensemble.follower();
@@ -99,7 +99,7 @@ class PlannedChangesMatrix {
 
     @Test
     void aLeaderThatStopsHandsOverAndClientsOfTheOthersNoticeNothing() throws Exception {
-        EnsembleProcess ensemble = ensemble("stop", Collections.nCopies(3, Flavour.MATRIARCH));
+        EnsembleProcess ensemble = ensemble("stop", Collections.nCopies(3, Flavor.MATRIARCH));
         ServerProcess leader = ensemble.leader();
         List<ServerProcess> others =
                 ensemble.servers().stream().filter(server -> server != leader).toList();
@@ -114,7 +114,7 @@ class PlannedChangesMatrix {
 
     @Test
     void aPausedLeaderIsReplacedLongBeforeSyncLimitAndComesBackAsAFollower() throws Exception {
-        EnsembleProcess ensemble = ensemble("pause", Collections.nCopies(3, Flavour.MATRIARCH));
+        EnsembleProcess ensemble = ensemble("pause", Collections.nCopies(3, Flavor.MATRIARCH));
         ServerProcess leader = ensemble.leader();
         List<ServerProcess> others =
                 ensemble.servers().stream().filter(server -> server != leader).toList();
@@ -137,10 +137,10 @@ class PlannedChangesMatrix {
     /** Ours say in their first word that they know heartbeats and hand-overs; an Apache server takes no notice, and is sent nothing new. */
     @Test
     void anApacheMemberIsNotDisturbedByAnyOfIt() throws Exception {
-        EnsembleProcess ensemble = ensemble("mixed", List.of(Flavour.APACHE, Flavour.MATRIARCH, Flavour.MATRIARCH));
+        EnsembleProcess ensemble = ensemble("mixed", List.of(Flavor.APACHE, Flavor.MATRIARCH, Flavor.MATRIARCH));
         ServerProcess apache = ensemble.server(1);
         ServerProcess leader = ensemble.leader();
-        assertThat(leader.flavour()).isEqualTo(Flavour.MATRIARCH);
+        assertThat(leader.flavor()).isEqualTo(Flavor.MATRIARCH);
         ServerProcess target = ensemble.server(leader.sid() == 2 ? 3 : 2);
         List<Writer> writers = writers(ensemble, List.of(apache, target));
         CommandRun refused = CommandRun.of(

@@ -2,10 +2,10 @@ package io.matriarch.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.ServerProcess;
 import io.matriarch.compat.Verdict.Check;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ class PlantedFaultsTest {
     @Test
     void whatIsChangedInOneServersLogIsReported() throws Exception {
         EnsembleProcess ensemble = SERVERS.create(
-                "tampered", List.of(Servers.ours(), Flavour.APACHE, Flavour.APACHE), UnaryOperator.identity());
+                "tampered", List.of(Servers.underTest(), Flavor.APACHE, Flavor.APACHE), UnaryOperator.identity());
         // Apache's leads, so that transactions carry digests whatever ours does.
         ensemble.server(2).start();
         ensemble.server(3).start();
@@ -94,7 +94,7 @@ class PlantedFaultsTest {
 
     @Test
     void aSessionThatEndedIsReported() throws Exception {
-        EnsembleProcess ensemble = SERVERS.start("session", List.of(Servers.ours()));
+        EnsembleProcess ensemble = SERVERS.start("session", List.of(Servers.underTest()));
         try (Writer writer = new Writer(ensemble.connectString(), "/writer")) {
             assertThat(new Verdict().requireSession(writer).complaints()).isEmpty();
             writer.expireSession(ensemble.connectString());
@@ -107,7 +107,7 @@ class PlantedFaultsTest {
 
     @Test
     void aRoleThatWasNeverTakenIsReported() {
-        Verdict verdict = new Verdict().requireRoles(Flavour.APACHE, Set.of("follower"), List.of("leader", "follower"));
+        Verdict verdict = new Verdict().requireRoles(Flavor.APACHE, Set.of("follower"), List.of("leader", "follower"));
         assertThat(verdict.of(Check.ROLE))
                 .containsExactly("Apache ZooKeeper was never seen as leader, only as [follower]");
     }

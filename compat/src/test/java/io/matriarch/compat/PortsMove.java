@@ -3,10 +3,10 @@ package io.matriarch.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.FreePorts;
-import io.matriarch.bench.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.FreePorts;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -38,8 +38,8 @@ final class PortsMove {
     private final List<Writer> writers = new ArrayList<>();
 
     /** Three voters, of which the third leads. */
-    PortsMove(Servers servers, String name, List<Flavour> flavours) throws IOException {
-        ensemble = servers.create(name, flavours, options -> options.withSetting("reconfigEnabled", "true")
+    PortsMove(Servers servers, String name, List<Flavor> flavors) throws IOException {
+        ensemble = servers.create(name, flavors, options -> options.withSetting("reconfigEnabled", "true")
                 .withSetting("DigestAuthenticationProvider.superDigest", SuperUser.DIGEST));
         ConfigLines config = new ConfigLines(ensemble.server(1));
         for (ServerProcess server : ensemble.servers()) {

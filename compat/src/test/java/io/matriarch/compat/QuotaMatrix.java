@@ -2,10 +2,10 @@ package io.matriarch.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.bench.ensemble.EnsembleOptions;
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.EnsembleOptions;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -107,10 +107,10 @@ class QuotaMatrix {
     }
 
     /** What comes of each write, and the usage after it. */
-    private static List<String> played(Flavour flavour, boolean isEnforced) throws Exception {
+    private static List<String> played(Flavor flavor, boolean isEnforced) throws Exception {
         EnsembleProcess alone = SERVERS.create(
-                flavour + "-" + isEnforced,
-                List.of(flavour),
+                flavor + "-" + isEnforced,
+                List.of(flavor),
                 options -> options.withSetting("enforceQuota", String.valueOf(isEnforced)));
         alone.startAll();
         alone.awaitServing(Clients.SERVING_BOUND);
@@ -144,15 +144,15 @@ class QuotaMatrix {
     @ParameterizedTest(name = "enforced: {0}")
     @ValueSource(booleans = {true, false})
     void everyWriteComesToWhatItDoesAtApache(boolean isEnforced) throws Exception {
-        List<String> expected = played(Flavour.APACHE, isEnforced);
+        List<String> expected = played(Flavor.APACHE, isEnforced);
         assertThat(String.join("\n", expected).contains("QUOTAEXCEEDED")).isEqualTo(isEnforced);
-        assertThat(played(Servers.ours(), isEnforced)).isEqualTo(expected);
+        assertThat(played(Servers.underTest(), isEnforced)).isEqualTo(expected);
     }
 
     @ParameterizedTest(name = "begun by {0}")
     @EnumSource
-    void whatOneCountedTheOtherGoesOnWith(Flavour first) throws Exception {
-        Flavour second = first == Flavour.APACHE ? Servers.ours() : Flavour.APACHE;
+    void whatOneCountedTheOtherGoesOnWith(Flavor first) throws Exception {
+        Flavor second = first == Flavor.APACHE ? Servers.underTest() : Flavor.APACHE;
         EnsembleProcess ensemble = SERVERS.create("turns-" + first, List.of(first), QuotaMatrix::enforcing);
         ServerProcess server = ensemble.server(1);
         List<String> before = List.of();
@@ -186,7 +186,7 @@ class QuotaMatrix {
     @Test
     void inAMixedEnsembleEveryServerCountsTheSame() throws Exception {
         EnsembleProcess ensemble = SERVERS.create(
-                "mixed", List.of(Servers.ours(), Flavour.APACHE, Servers.ours()), QuotaMatrix::enforcing);
+                "mixed", List.of(Servers.underTest(), Flavor.APACHE, Servers.underTest()), QuotaMatrix::enforcing);
         ensemble.startAll();
         ensemble.awaitServing(Clients.SERVING_BOUND);
         List<ZooKeeper> clients = new ArrayList<>();

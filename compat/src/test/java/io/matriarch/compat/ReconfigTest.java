@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.ServerProcess;
-import io.matriarch.bench.ensemble.ServerStatus;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.ServerStatus;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * ZAB-14 with Apache's client and Apache's servers: a server joins, the leader is taken out, comes back as an observer and
- * as a participant, and the files that one flavour wrote are what the other starts from.
+ * as a participant, and the files that one flavor wrote are what the other starts from.
  */
 @Timeout(240)
 class ReconfigTest {
@@ -46,8 +46,8 @@ class ReconfigTest {
     private List<String> serverLines;
 
     static Stream<Arguments> mixtures() {
-        Flavour ours = Servers.ours();
-        Flavour apache = Flavour.APACHE;
+        Flavor ours = Servers.underTest();
+        Flavor apache = Flavor.APACHE;
         return Stream.of(
                 Arguments.of("ours only", List.of(ours, ours, ours, ours)),
                 Arguments.of("ours leads Apache's", List.of(apache, apache, ours, apache)),
@@ -56,13 +56,13 @@ class ReconfigTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mixtures")
-    void membersComeGoAndChangeTheirRole(String name, List<Flavour> flavours) throws Exception {
+    void membersComeGoAndChangeTheirRole(String name, List<Flavor> flavors) throws Exception {
         try {
-            layOut(name.replaceAll("[^a-zA-Z]+", "-"), flavours);
+            layOut(name.replaceAll("[^a-zA-Z]+", "-"), flavors);
             join();
             takeOutTheLeader();
             changeRoles();
-            startAllAsTheOtherFlavour();
+            startAllAsTheOtherFlavor();
         } finally {
             if (admin != null) {
                 admin.close();
@@ -72,8 +72,8 @@ class ReconfigTest {
     }
 
     /** Servers 1 to 3 know of three; 4 knows of four and does not run. Server 3 leads: at first only 2 is beside it. */
-    private void layOut(String name, List<Flavour> flavours) throws IOException {
-        ensemble = SERVERS.create(name, flavours, options -> options.withSetting("reconfigEnabled", "true")
+    private void layOut(String name, List<Flavor> flavors) throws IOException {
+        ensemble = SERVERS.create(name, flavors, options -> options.withSetting("reconfigEnabled", "true")
                 .withSetting("DigestAuthenticationProvider.superDigest", SuperUser.DIGEST));
         List<String> lines = Files.readAllLines(file(4, "zoo.cfg"));
         serverLines = lines.stream().filter(line -> line.startsWith("server.")).toList();
@@ -145,12 +145,12 @@ class ReconfigTest {
         write("roles");
     }
 
-    /** Each flavour starts from the files of the other. */
-    private void startAllAsTheOtherFlavour() throws Exception {
+    /** Each flavor starts from the files of the other. */
+    private void startAllAsTheOtherFlavor() throws Exception {
         String before = text(admin.getConfig(false, null));
         ensemble.servers().forEach(ServerProcess::kill);
         for (ServerProcess server : ensemble.servers()) {
-            server.startAs(server.flavour() == Flavour.APACHE ? Servers.ours() : Flavour.APACHE);
+            server.startAs(server.flavor() == Flavor.APACHE ? Servers.underTest() : Flavor.APACHE);
         }
         ensemble.awaitServing(Clients.SERVING_BOUND);
         for (ServerProcess server : ensemble.servers()) {
@@ -162,7 +162,7 @@ class ReconfigTest {
                 Clients.close(client);
             }
         }
-        write("other-flavour");
+        write("other-flavor");
     }
 
     // --- small things ------------------------------------------------------------------------------------------------

@@ -1,6 +1,6 @@
 package io.matriarch.compat;
 
-import io.matriarch.bench.ensemble.Flavour;
+import io.matriarch.harness.ensemble.Flavor;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -15,16 +15,16 @@ class ReconfigurationMatrix {
 
     @Test
     void portsMoveOfOursAlone() throws Exception {
-        new PortsMove(SERVERS, "ours", Collections.nCopies(3, Servers.ours())).run();
+        new PortsMove(SERVERS, "ours", Collections.nCopies(3, Servers.underTest())).run();
     }
 
     @Test
     void portsMoveWhileOursLeadsApaches() throws Exception {
-        new PortsMove(SERVERS, "ours-leads", List.of(Flavour.APACHE, Servers.ours(), Servers.ours())).run();
+        new PortsMove(SERVERS, "ours-leads", List.of(Flavor.APACHE, Servers.underTest(), Servers.underTest())).run();
     }
 
     @Test
     void portsMoveWhileApachesLeadsOurs() throws Exception {
-        new PortsMove(SERVERS, "apaches-leads", List.of(Servers.ours(), Servers.ours(), Flavour.APACHE)).run();
+        new PortsMove(SERVERS, "apaches-leads", List.of(Servers.underTest(), Servers.underTest(), Flavor.APACHE)).run();
     }
 }

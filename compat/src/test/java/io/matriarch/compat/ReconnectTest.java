@@ -3,8 +3,8 @@ package io.matriarch.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.apache.zookeeper.CreateMode;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Timeout(60)
 class ReconnectTest {
     @RegisterExtension
-    static final Servers SERVERS = Servers.ofOurs(3);
+    static final Servers SERVERS = Servers.of(3);
 
     @Test
     void watchesTellOfWhatHappenedMeanwhileAndStayArmedWhereNothingDid() throws Exception {

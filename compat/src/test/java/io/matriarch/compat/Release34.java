@@ -3,10 +3,10 @@ package io.matriarch.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.ServerProcess;
-import io.matriarch.bench.ensemble.ServerStatus;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.ServerStatus;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -20,8 +20,8 @@ final class Release34 {
     private Release34() {}
 
     /** Lays it out; all hold elections by {@code algorithm}. */
-    static EnsembleProcess create(Servers servers, String name, String algorithm, List<Flavour> flavours) {
-        return servers.create(name + "-" + algorithm, flavours, options -> options.withSetting("electionAlg", algorithm)
+    static EnsembleProcess create(Servers servers, String name, String algorithm, List<Flavor> flavors) {
+        return servers.create(name + "-" + algorithm, flavors, options -> options.withSetting("electionAlg", algorithm)
                 .withSetting("tickTime", "1000")
                 // Else what 3.4 does not know would be refused for another reason.
                 .withSetting("extendedTypesEnabled", "true")
@@ -31,8 +31,8 @@ final class Release34 {
     }
 
     /** The same, and starts it. */
-    static EnsembleProcess start(Servers servers, String name, String algorithm, List<Flavour> flavours) {
-        EnsembleProcess ensemble = create(servers, name, algorithm, flavours);
+    static EnsembleProcess start(Servers servers, String name, String algorithm, List<Flavor> flavors) {
+        EnsembleProcess ensemble = create(servers, name, algorithm, flavors);
         ensemble.startAll();
         ensemble.awaitServing(BOUND);
         return ensemble;

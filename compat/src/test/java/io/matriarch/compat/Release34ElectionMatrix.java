@@ -2,9 +2,9 @@ package io.matriarch.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,10 +22,10 @@ class Release34ElectionMatrix {
     @RegisterExtension
     static final Servers SERVERS = Servers.onDemand();
 
-    private static List<Flavour> oursAt(int sid) {
-        List<Flavour> flavours = new ArrayList<>(Collections.nCopies(3, Flavour.APACHE));
-        flavours.set(sid - 1, Servers.ours());
-        return flavours;
+    private static List<Flavor> oursAt(int sid) {
+        List<Flavor> flavors = new ArrayList<>(Collections.nCopies(3, Flavor.APACHE));
+        flavors.set(sid - 1, Servers.underTest());
+        return flavors;
     }
 
     @ParameterizedTest(name = "ours is server {0}")

@@ -2,10 +2,10 @@ package io.matriarch.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.ServerProcess;
-import io.matriarch.bench.ensemble.ServerStatus;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.ServerStatus;
 import io.matriarch.wire.election.PeerState;
 import io.matriarch.wire.election.VoteDatagram;
 import java.time.Duration;
@@ -32,8 +32,8 @@ class Release34HostsMatrix {
     @RegisterExtension
     static final Servers SERVERS = Servers.onDemand();
 
-    private static HostedEnsemble create(String name, String algorithm, Flavour... flavours) throws Exception {
-        return new HostedEnsemble(Release34.create(SERVERS, name, algorithm, List.of(flavours)));
+    private static HostedEnsemble create(String name, String algorithm, Flavor... flavors) throws Exception {
+        return new HostedEnsemble(Release34.create(SERVERS, name, algorithm, List.of(flavors)));
     }
 
     /**
@@ -42,7 +42,7 @@ class Release34HostsMatrix {
      */
     @Test
     void oldServersWithChallengesElectWithOursOnceTheyAreStartedAnew() throws Exception {
-        try (HostedEnsemble hosted = create("left-alone", "2", Flavour.APACHE, Flavour.APACHE, Servers.ours())) {
+        try (HostedEnsemble hosted = create("left-alone", "2", Flavor.APACHE, Flavor.APACHE, Servers.underTest())) {
             EnsembleProcess servers = hosted.processes();
             hosted.start(1, 2, 3);
             hosted.awaitServing(3, BOUND);
@@ -77,7 +77,7 @@ class Release34HostsMatrix {
     /** Ours is left with each of the others in turn. */
     @Test
     void oneLeaderInTheEndThoughVotesGetLost() throws Exception {
-        try (HostedEnsemble hosted = create("lossy", "1", Flavour.APACHE, Servers.ours(), Flavour.APACHE)) {
+        try (HostedEnsemble hosted = create("lossy", "1", Flavor.APACHE, Servers.underTest(), Flavor.APACHE)) {
             EnsembleProcess servers = hosted.processes();
             hosted.votes().harm(HARMED_PERCENT);
             hosted.start(1, 2, 3);
@@ -102,7 +102,7 @@ class Release34HostsMatrix {
     /** The same with challenges, without a loss of the leader: after one, servers of 3.4 may need a new start. */
     @Test
     void oneLeaderThoughVotesWithChallengesGetLost() throws Exception {
-        try (HostedEnsemble hosted = create("lossy", "2", Flavour.APACHE, Servers.ours(), Flavour.APACHE)) {
+        try (HostedEnsemble hosted = create("lossy", "2", Flavor.APACHE, Servers.underTest(), Flavor.APACHE)) {
             EnsembleProcess servers = hosted.processes();
             hosted.votes().harm(HARMED_PERCENT);
             long beganNanos = System.nanoTime();
@@ -125,7 +125,7 @@ class Release34HostsMatrix {
     /** ELECTION-9.3, c: it hears the old votes of both others at once, and they follow somebody. */
     @Test
     void oursStartsLateAndNeverLeads() throws Exception {
-        try (HostedEnsemble hosted = create("late", "1", Flavour.APACHE, Flavour.APACHE, Servers.ours())) {
+        try (HostedEnsemble hosted = create("late", "1", Flavor.APACHE, Flavor.APACHE, Servers.underTest())) {
             EnsembleProcess servers = hosted.processes();
             hosted.start(1, 2);
             servers.awaitServing(BOUND);
@@ -139,7 +139,7 @@ class Release34HostsMatrix {
     /** ELECTION-9.3, b. */
     @Test
     void oursNeverSaysThatItFollowsTheDeadLeader() throws Exception {
-        try (HostedEnsemble hosted = create("dead", "1", Flavour.APACHE, Servers.ours(), Flavour.APACHE)) {
+        try (HostedEnsemble hosted = create("dead", "1", Flavor.APACHE, Servers.underTest(), Flavor.APACHE)) {
             EnsembleProcess servers = hosted.processes();
             hosted.start(1, 2, 3);
             servers.awaitServing(BOUND);

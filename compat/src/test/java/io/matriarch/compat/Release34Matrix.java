@@ -2,9 +2,9 @@ package io.matriarch.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,15 +23,15 @@ class Release34Matrix {
     @RegisterExtension
     static final Servers SERVERS = Servers.onDemand();
 
-    private static EnsembleProcess start(String name, String algorithm, Flavour... flavours) {
-        return Release34.start(SERVERS, name, algorithm, List.of(flavours));
+    private static EnsembleProcess start(String name, String algorithm, Flavor... flavors) {
+        return Release34.start(SERVERS, name, algorithm, List.of(flavors));
     }
 
     /** Ours is the one with the middle id: it follows, and leads when the highest has died. */
     @ParameterizedTest(name = "electionAlg={0}")
     @ValueSource(strings = {"0", "1", "3"})
     void eachIsKilledInTurnAndNothingIsLost(String algorithm) throws Exception {
-        EnsembleProcess ensemble = start("kills", algorithm, Flavour.APACHE, Servers.ours(), Flavour.APACHE);
+        EnsembleProcess ensemble = start("kills", algorithm, Flavor.APACHE, Servers.underTest(), Flavor.APACHE);
         List<Integer> leaders = new ArrayList<>();
         try (Writer writer = new Writer(ensemble.connectString(), "/writer", Duration.ofMillis(10))) {
             Release34.awaitWrites(writer);
@@ -57,7 +57,7 @@ class Release34Matrix {
     @ParameterizedTest(name = "electionAlg={0}")
     @ValueSource(strings = {"0", "1", "3"})
     void eachIsReplacedAndNothingIsLost(String algorithm) throws Exception {
-        EnsembleProcess ensemble = start("migration", algorithm, Flavour.APACHE, Flavour.APACHE, Flavour.APACHE);
+        EnsembleProcess ensemble = start("migration", algorithm, Flavor.APACHE, Flavor.APACHE, Flavor.APACHE);
         try (Writer writer = new Writer(ensemble.connectString(), "/writer", Duration.ofMillis(10))) {
             Release34.awaitWrites(writer);
             List<ServerProcess> inOrder = new ArrayList<>(ensemble.servers());
@@ -67,7 +67,7 @@ class Release34Matrix {
             for (ServerProcess server : inOrder) {
                 server.stop();
                 Release34.awaitWrites(writer);
-                server.startAs(Servers.ours());
+                server.startAs(Servers.underTest());
                 ensemble.awaitServing(Release34.BOUND);
                 Release34.awaitWrites(writer);
             }

@@ -3,9 +3,9 @@ package io.matriarch.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
 import io.matriarch.wire.client.OpCode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -38,8 +38,8 @@ class Release34WritesMatrix {
     @ParameterizedTest(name = "electionAlg={0}")
     @ValueSource(strings = {"1", "3"})
     void allTreesStayTheSame(String algorithm) throws Exception {
-        EnsembleProcess ensemble =
-                Release34.start(SERVERS, "writes", algorithm, List.of(Flavour.APACHE, Servers.ours(), Flavour.APACHE));
+        EnsembleProcess ensemble = Release34.start(
+                SERVERS, "writes", algorithm, List.of(Flavor.APACHE, Servers.underTest(), Flavor.APACHE));
         ServerProcess ours = ensemble.server(2);
         List<String> modes = new ArrayList<>();
         modes.add(ours.status().orElseThrow().mode());

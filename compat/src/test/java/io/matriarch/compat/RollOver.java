@@ -3,9 +3,9 @@ package io.matriarch.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,10 +30,10 @@ final class RollOver {
     private final List<Writer> writers = new ArrayList<>();
 
     /** Three voters; the third is ours and leads. */
-    RollOver(Servers servers, String name, List<Flavour> flavours, int lastCounter) {
+    RollOver(Servers servers, String name, List<Flavor> flavors, int lastCounter) {
         this.lastCounter = lastCounter;
         ensemble = servers.create(
-                name, flavours, options -> options.withSetting("testingonly.lastCounter", "" + lastCounter));
+                name, flavors, options -> options.withSetting("testingonly.lastCounter", "" + lastCounter));
     }
 
     /**
@@ -114,13 +114,13 @@ final class RollOver {
                 acknowledged(),
                 linesWith(".* rolls over to epoch .*"),
                 linesWith(".* has no zxids left.*"),
-                noticed(Flavour.MATRIARCH),
-                noticed(Flavour.APACHE));
+                noticed(Flavor.MATRIARCH),
+                noticed(Flavor.APACHE));
     }
 
-    private Noticed noticed(Flavour flavour) {
+    private Noticed noticed(Flavor flavor) {
         List<Writer> some = writers.stream()
-                .filter(writer -> ensemble.server(writers.indexOf(writer) + 1).flavour() == flavour)
+                .filter(writer -> ensemble.server(writers.indexOf(writer) + 1).flavor() == flavor)
                 .toList();
         return new Noticed(
                 some.stream().mapToInt(Writer::losses).sum(),

@@ -2,7 +2,7 @@ package io.matriarch.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.bench.ensemble.Flavour;
+import io.matriarch.harness.ensemble.Flavor;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -19,8 +19,8 @@ class RollOverMatrix {
     /** Ours are a quorum: they go on together, and Apache's comes back. */
     @Test
     void oneOfApachesAmongOurs() throws Exception {
-        List<Flavour> flavours = List.of(Flavour.APACHE, Servers.ours(), Servers.ours());
-        RollOver.Outcome outcome = new RollOver(SERVERS, "two-of-ours", flavours, LAST_COUNTER).run();
+        List<Flavor> flavors = List.of(Flavor.APACHE, Servers.underTest(), Servers.underTest());
+        RollOver.Outcome outcome = new RollOver(SERVERS, "two-of-ours", flavors, LAST_COUNTER).run();
         assertThat(outcome.rollOvers()).isGreaterThan(1);
         assertThat(outcome.stepsDown()).isZero();
         assertThat(outcome.ours().errors()).isZero();
@@ -30,8 +30,8 @@ class RollOverMatrix {
     /** Ours alone is none: it steps down at the last id, as Apache's do. */
     @Test
     void oneOfOursAmongApaches() throws Exception {
-        List<Flavour> flavours = List.of(Flavour.APACHE, Flavour.APACHE, Servers.ours());
-        RollOver.Outcome outcome = new RollOver(SERVERS, "one-of-ours", flavours, LAST_COUNTER).run();
+        List<Flavor> flavors = List.of(Flavor.APACHE, Flavor.APACHE, Servers.underTest());
+        RollOver.Outcome outcome = new RollOver(SERVERS, "one-of-ours", flavors, LAST_COUNTER).run();
         assertThat(outcome.rollOvers()).isZero();
         assertThat(outcome.stepsDown()).isPositive();
     }

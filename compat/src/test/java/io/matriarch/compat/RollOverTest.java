@@ -15,7 +15,8 @@ class RollOverTest {
 
     @Test
     void noClientNoticesTheEndOfAnEpoch() throws Exception {
-        RollOver.Outcome outcome = new RollOver(SERVERS, "ours", Collections.nCopies(3, Servers.ours()), 400).run();
+        RollOver.Outcome outcome =
+                new RollOver(SERVERS, "ours", Collections.nCopies(3, Servers.underTest()), 400).run();
         assertThat(outcome.rollOvers()).isGreaterThan(1);
         assertThat(outcome.stepsDown()).isZero();
         assertThat(outcome.ours().errors()).isZero();

@@ -3,12 +3,12 @@ package io.matriarch.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.matriarch.bench.ensemble.Certificates;
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.FreePorts;
-import io.matriarch.bench.ensemble.Installation;
 import io.matriarch.candidate.LastWill;
+import io.matriarch.harness.ensemble.Certificates;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.FreePorts;
+import io.matriarch.harness.ensemble.Installation;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -88,7 +88,7 @@ class SecuredCommandsMatrix {
         Path users = file("server.jaas", "Server { " + MODULE + "user_ann=\"secret\"; };");
         int port = FreePorts.next();
         server = SERVERS.create(
-                "secured-" + isApache, List.of(isApache ? Flavour.APACHE : Servers.ours()), options -> certificates
+                "secured-" + isApache, List.of(isApache ? Flavor.APACHE : Servers.underTest()), options -> certificates
                         .serving(options, port, key)
                         .withSetting("authProvider.sasl", "org.apache.zookeeper.server.auth.SASLAuthenticationProvider")
                         .withJvmFlag("-Djava.security.auth.login.config=" + users)

@@ -3,10 +3,10 @@ package io.matriarch.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.matriarch.bench.ensemble.EnsembleOptions;
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.EnsembleOptions;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -42,8 +42,8 @@ class SecuredMixedEnsembleMatrix {
     }
 
     static Stream<Arguments> mixtures() {
-        List<Flavour> mostlyOurs = List.of(Servers.ours(), Servers.ours(), Flavour.APACHE);
-        List<Flavour> mostlyApaches = List.of(Flavour.APACHE, Flavour.APACHE, Servers.ours());
+        List<Flavor> mostlyOurs = List.of(Servers.underTest(), Servers.underTest(), Flavor.APACHE);
+        List<Flavor> mostlyApaches = List.of(Flavor.APACHE, Flavor.APACHE, Servers.underTest());
         UnaryOperator<EnsembleOptions> tls = options -> security.withTls(options);
         UnaryOperator<EnsembleOptions> sasl = options -> security.withSasl(options);
         UnaryOperator<EnsembleOptions> both = options -> security.withSasl(security.withTls(options));
@@ -58,8 +58,8 @@ class SecuredMixedEnsembleMatrix {
     @ParameterizedTest(name = "{0}")
     @MethodSource("mixtures")
     void electsReplicatesAndOutlivesItsLeaders(
-            String name, List<Flavour> flavours, UnaryOperator<EnsembleOptions> secured) throws Exception {
-        EnsembleProcess ensemble = SERVERS.create(name.replaceAll("[^A-Za-z]+", "-"), flavours, secured);
+            String name, List<Flavor> flavors, UnaryOperator<EnsembleOptions> secured) throws Exception {
+        EnsembleProcess ensemble = SERVERS.create(name.replaceAll("[^A-Za-z]+", "-"), flavors, secured);
         ensemble.startAll();
         ensemble.awaitServing(BOUND);
         try (Writer writer = new Writer(ensemble.connectString(), "/written")) {
@@ -89,7 +89,7 @@ class SecuredMixedEnsembleMatrix {
     void verifyJoinsAZooKeeperLeaderWithTlsAndSasl() throws Exception {
         EnsembleProcess ensemble = SERVERS.create(
                 "verified",
-                List.of(Flavour.APACHE, Flavour.APACHE),
+                List.of(Flavor.APACHE, Flavor.APACHE),
                 options -> security.withSasl(security.withTls(options)));
         ensemble.startAll();
         ensemble.awaitServing(BOUND);
@@ -112,7 +112,7 @@ class SecuredMixedEnsembleMatrix {
     @Test
     void tlsIsRolledOutUnderLoad() throws Exception {
         EnsembleProcess ensemble = SERVERS.create(
-                "rolled-out", List.of(Servers.ours(), Flavour.APACHE, Servers.ours()), security::withStores);
+                "rolled-out", List.of(Servers.underTest(), Flavor.APACHE, Servers.underTest()), security::withStores);
         ensemble.startAll();
         ensemble.awaitServing(BOUND);
         try (Writer writer = new Writer(ensemble.connectString(), "/written")) {
@@ -132,8 +132,8 @@ class SecuredMixedEnsembleMatrix {
     /** A server of ours that does not know the password never gets in, and the others do not mind. */
     @Test
     void serverWithoutThePasswordStaysOut() throws Exception {
-        EnsembleProcess ensemble =
-                SERVERS.create("stranger", List.of(Servers.ours(), Flavour.APACHE, Servers.ours()), security::withSasl);
+        EnsembleProcess ensemble = SERVERS.create(
+                "stranger", List.of(Servers.underTest(), Flavor.APACHE, Servers.underTest()), security::withSasl);
         PeerSecurity.reconfigure(
                 ensemble.server(3),
                 Map.of("quorum.auth.learnerRequireSasl", "false", "quorum.auth.serverRequireSasl", "false"));

@@ -1,9 +1,9 @@
 package io.matriarch.compat;
 
-import io.matriarch.bench.ensemble.EnsembleOptions;
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.Installation;
+import io.matriarch.harness.ensemble.EnsembleOptions;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.Installation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,26 +22,26 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
  * The server processes of one test class, in {@code target/compat/<class>}, where their logs stay. Killed after the last test; a test
  * that fails shows the ends of their logs.
  *
- * <p>With {@code -Dcompat.ours=APACHE} Apache's servers stand in for ours: the tests must pass then too, which tells a wrong test from
+ * <p>With {@code -Dcompat.flavor=APACHE} ZooKeeper servers replace Matriarch. The tests must pass then too, which tells a wrong test from
  * a wrong server.
  */
 public final class Servers implements BeforeAllCallback, AfterAllCallback, TestExecutionExceptionHandler {
-    private final List<Flavour> flavours;
+    private final List<Flavor> flavors;
     private final List<EnsembleProcess> started = new ArrayList<>();
     private Path directory = Path.of("target", "compat");
 
-    private Servers(List<Flavour> flavours) {
-        this.flavours = flavours;
+    private Servers(List<Flavor> flavors) {
+        this.flavors = flavors;
     }
 
-    /** Whose server is under test. */
-    public static Flavour ours() {
-        return Flavour.valueOf(System.getProperty("compat.ours", "MATRIARCH"));
+    /** Returns the implementation under test. */
+    public static Flavor underTest() {
+        return Flavor.valueOf(System.getProperty("compat.flavor", "MATRIARCH"));
     }
 
-    /** {@code count} servers of ours, started before the first test. */
-    public static Servers ofOurs(int count) {
-        return new Servers(Collections.nCopies(count, ours()));
+    /** {@code count} servers of the implementation under test, started before the first test. */
+    public static Servers of(int count) {
+        return new Servers(Collections.nCopies(count, underTest()));
     }
 
     /** Servers are started by the tests themselves. */
@@ -55,9 +55,9 @@ public final class Servers implements BeforeAllCallback, AfterAllCallback, TestE
     }
 
     /** Lays out further servers in a directory of this name, and starts none. */
-    public EnsembleProcess create(String name, List<Flavour> ofFlavours, UnaryOperator<EnsembleOptions> options) {
+    public EnsembleProcess create(String name, List<Flavor> ofFlavors, UnaryOperator<EnsembleOptions> options) {
         // Servers that live for seconds do best with the first compiler and the simplest collector.
-        EnsembleOptions small = EnsembleOptions.of(directory.resolve(name), ofFlavours)
+        EnsembleOptions small = EnsembleOptions.of(directory.resolve(name), ofFlavors)
                 .withJvmFlag("-XX:TieredStopAtLevel=1")
                 .withJvmFlag("-XX:+UseSerialGC");
         EnsembleProcess ensemble = EnsembleProcess.create(options.apply(small));
@@ -66,8 +66,8 @@ public final class Servers implements BeforeAllCallback, AfterAllCallback, TestE
     }
 
     /** Starts further servers and waits until they serve. */
-    public EnsembleProcess start(String name, List<Flavour> ofFlavours) {
-        EnsembleProcess ensemble = create(name, ofFlavours, UnaryOperator.identity());
+    public EnsembleProcess start(String name, List<Flavor> ofFlavors) {
+        EnsembleProcess ensemble = create(name, ofFlavors, UnaryOperator.identity());
         ensemble.startAll();
         ensemble.awaitServing(Clients.SERVING_BOUND);
         return ensemble;
@@ -77,11 +77,11 @@ public final class Servers implements BeforeAllCallback, AfterAllCallback, TestE
     public void beforeAll(ExtensionContext context) throws IOException {
         directory = directory.resolve(context.getRequiredTestClass().getSimpleName());
         delete(directory);
-        if (ours() == Flavour.MATRIARCH) {
+        if (underTest() == Flavor.MATRIARCH) {
             Installation.prepare(line -> {});
         }
-        if (!flavours.isEmpty()) {
-            EnsembleProcess ensemble = create("ensemble", flavours, UnaryOperator.identity());
+        if (!flavors.isEmpty()) {
+            EnsembleProcess ensemble = create("ensemble", flavors, UnaryOperator.identity());
             try {
                 ensemble.startAll();
                 ensemble.awaitServing(Clients.SERVING_BOUND);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Timeout(90)
 class ServiceDirectoryTest {
     @RegisterExtension
-    static final Servers SERVERS = Servers.ofOurs(1);
+    static final Servers SERVERS = Servers.of(1);
 
     @Test
     void bothSeeEachOther() throws Exception {

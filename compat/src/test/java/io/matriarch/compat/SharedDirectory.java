@@ -2,9 +2,9 @@ package io.matriarch.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -56,12 +56,12 @@ final class SharedDirectory {
      * @param handovers how each but the last ends
      * @return how many znodes were compared, summed over the hand-overs
      */
-    static int takeTurns(EnsembleProcess ensemble, List<Flavour> turns, List<Handover> handovers) throws Exception {
+    static int takeTurns(EnsembleProcess ensemble, List<Flavor> turns, List<Handover> handovers) throws Exception {
         return takeTurns(ensemble, turns, handovers, NOTHING);
     }
 
     /** The same with something beside it. */
-    static int takeTurns(EnsembleProcess ensemble, List<Flavour> turns, List<Handover> handovers, Beside beside)
+    static int takeTurns(EnsembleProcess ensemble, List<Flavor> turns, List<Handover> handovers, Beside beside)
             throws Exception {
         ServerProcess server = ensemble.server(1);
         server.startAs(turns.get(0));

@@ -2,8 +2,8 @@ package io.matriarch.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,16 +26,16 @@ class ShellOnApacheTest {
     private static final Path TRANSCRIPTS = Path.of("../cli/src/test/resources/shell");
 
     @ParameterizedTest
-    @EnumSource(Flavour.class)
-    void serversOfBothKindsAnswerTheShellAlike(Flavour flavour) throws Exception {
-        EnsembleProcess server = SERVERS.start(flavour.name(), List.of(flavour));
+    @EnumSource(Flavor.class)
+    void serversOfBothKindsAnswerTheShellAlike(Flavor flavor) throws Exception {
+        EnsembleProcess server = SERVERS.start(flavor.name(), List.of(flavor));
         for (String name : List.of("znodes", "access")) {
             List<String> lines = Files.readAllLines(TRANSCRIPTS.resolve(name + ".txt"));
             List<String> transcript = lines.subList(lines.indexOf("----") + 1, lines.size());
             String script = said(transcript, true);
             CommandRun run = shell(server, script);
             assertThat(normal(run.text()))
-                    .as(name + " on " + flavour)
+                    .as(name + " on " + flavor)
                     .isEqualTo(said(transcript, false).strip());
             assertThat(run.exit()).isEqualTo(1);
         }
@@ -43,9 +43,9 @@ class ShellOnApacheTest {
 
     /** Apache's server counts usage and honours hard limits when told to; the shell shows what it counts. */
     @ParameterizedTest
-    @EnumSource(value = Flavour.class, names = "APACHE")
-    void usageThatAServerCountsIsShown(Flavour flavour) throws Exception {
-        EnsembleProcess server = SERVERS.start("quota", List.of(flavour));
+    @EnumSource(value = Flavor.class, names = "APACHE")
+    void usageThatAServerCountsIsShown(Flavor flavor) throws Exception {
+        EnsembleProcess server = SERVERS.start("quota", List.of(flavor));
         CommandRun run = shell(server, """
                 create /app 0123456789
                 create /app/a

@@ -1,12 +1,12 @@
 package io.matriarch.compat;
 
-import io.matriarch.bench.ensemble.Flavour;
 import io.matriarch.compat.InterruptedSynchronization.Lag;
 import io.matriarch.compat.InterruptedSynchronization.Pair;
 import io.matriarch.compat.InterruptedSynchronization.Victims;
 import io.matriarch.compat.QuorumGate.Method;
 import io.matriarch.compat.QuorumGate.Place;
 import io.matriarch.compat.UncommittedTail.Layout;
+import io.matriarch.harness.ensemble.Flavor;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -42,14 +42,14 @@ class SynchronizationMatrix {
         "MATRIARCH, MATRIARCH, SNAPSHOT_BELOW, TRUNC",
         "MATRIARCH, MATRIARCH, SNAPSHOTS_ABOVE, TRUNC"
     })
-    void learnerAhead(Flavour learner, Flavour leader, Layout layout, Method method) throws Exception {
+    void learnerAhead(Flavor learner, Flavor leader, Layout layout, Method method) throws Exception {
         LearnerAhead.isCutBack(SERVERS, learner, leader, layout, method);
     }
 
     /** Each of Apache's releases does the same in {@link VersionMatrix}. */
     @Test
     void learnerOfOursAheadOfANewLeader() throws Exception {
-        LearnerAhead.isCutBackByALeaderWithoutAQuorum(SERVERS, "ours", Servers.ours(), UnaryOperator.identity());
+        LearnerAhead.isCutBackByALeaderWithoutAQuorum(SERVERS, "ours", Servers.underTest(), UnaryOperator.identity());
     }
 
     @ParameterizedTest(name = "{0}, {1}")

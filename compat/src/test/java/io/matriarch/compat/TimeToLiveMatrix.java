@@ -3,11 +3,11 @@ package io.matriarch.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.matriarch.bench.ensemble.EnsembleOptions;
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.ServerProcess;
 import io.matriarch.compat.session.FrameClient;
+import io.matriarch.harness.ensemble.EnsembleOptions;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.client.OpCode;
@@ -83,10 +83,10 @@ class TimeToLiveMatrix {
         return new Request.Create(opcode, path, Bytes.utf8("x"), Acl.OPEN, flags, ttlMillis);
     }
 
-    private static List<String> answers(Flavour flavour, boolean isGranted) throws Exception {
+    private static List<String> answers(Flavor flavor, boolean isGranted) throws Exception {
         EnsembleProcess alone = SERVERS.create(
-                flavour + "-" + isGranted,
-                List.of(flavour),
+                flavor + "-" + isGranted,
+                List.of(flavor),
                 options -> options.withSetting("extendedTypesEnabled", String.valueOf(isGranted)));
         alone.startAll();
         alone.awaitServing(Clients.SERVING_BOUND);
@@ -105,20 +105,20 @@ class TimeToLiveMatrix {
     @ParameterizedTest(name = "granted: {0}")
     @ValueSource(booleans = {false, true})
     void whatIsRefusedIsRefusedAsByApache(boolean isGranted) throws Exception {
-        assertThat(answers(Servers.ours(), isGranted)).isEqualTo(answers(Flavour.APACHE, isGranted));
+        assertThat(answers(Servers.underTest(), isGranted)).isEqualTo(answers(Flavor.APACHE, isGranted));
     }
 
     // --- one directory -------------------------------------------------------------------------------------------
 
     @ParameterizedTest(name = "begun by {0}, a snapshot every {1} transactions")
     @CsvSource({"APACHE, 6", "MATRIARCH, 6", "APACHE, 100000", "MATRIARCH, 100000"})
-    void whatOneCreatesTheOtherKeepsAndRemoves(Flavour first, int snapCount) throws Exception {
-        Flavour second = first == Flavour.APACHE ? Servers.ours() : Flavour.APACHE;
+    void whatOneCreatesTheOtherKeepsAndRemoves(Flavor first, int snapCount) throws Exception {
+        Flavor second = first == Flavor.APACHE ? Servers.underTest() : Flavor.APACHE;
         EnsembleProcess ensemble =
                 SERVERS.create("turns-" + first + snapCount, List.of(first), options -> granting(options)
                         .withSetting("snapCount", String.valueOf(snapCount)));
         ServerProcess server = ensemble.server(1);
-        List<Flavour> turns = List.of(first, second, first);
+        List<Flavor> turns = List.of(first, second, first);
         List<String> before = List.of();
         for (int turn = 0; turn < turns.size(); turn++) {
             server.startAs(turns.get(turn));
@@ -150,7 +150,7 @@ class TimeToLiveMatrix {
     @Test
     void inAMixedEnsembleTheyGoEverywhereWhoeverLeads() throws Exception {
         EnsembleProcess ensemble = SERVERS.create(
-                "mixed", List.of(Servers.ours(), Flavour.APACHE, Servers.ours()), TimeToLiveMatrix::granting);
+                "mixed", List.of(Servers.underTest(), Flavor.APACHE, Servers.underTest()), TimeToLiveMatrix::granting);
         ensemble.startAll();
         ensemble.awaitServing(Clients.SERVING_BOUND);
         List<ZooKeeper> clients = new ArrayList<>();

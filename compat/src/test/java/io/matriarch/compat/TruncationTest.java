@@ -1,8 +1,8 @@
 package io.matriarch.compat;
 
-import io.matriarch.bench.ensemble.Flavour;
 import io.matriarch.compat.QuorumGate.Method;
 import io.matriarch.compat.UncommittedTail.Layout;
+import io.matriarch.harness.ensemble.Flavor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -15,6 +15,6 @@ class TruncationTest {
 
     @Test
     void apachesLeaderCutsOurLogAtASnapshot() throws Exception {
-        LearnerAhead.isCutBack(SERVERS, Servers.ours(), Flavour.APACHE, Layout.SNAPSHOT_BELOW, Method.TRUNC);
+        LearnerAhead.isCutBack(SERVERS, Servers.underTest(), Flavor.APACHE, Layout.SNAPSHOT_BELOW, Method.TRUNC);
     }
 }

@@ -1,8 +1,8 @@
 package io.matriarch.compat;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +38,7 @@ final class UncommittedTail {
 
     /**
      * Writes to the directory of a server that is down, as is its ensemble, and that has what {@link SharedDirectory#writeMuch} wrote in turn 0.
-     * Its flavour is Apache's afterwards.
+     * Its flavor is Apache's afterwards.
      */
     static void write(ServerProcess server, Layout layout) throws Exception {
         ConfigLines config = new ConfigLines(server);
@@ -62,7 +62,7 @@ final class UncommittedTail {
     }
 
     private static void writeAlone(ServerProcess server, int part) throws Exception {
-        server.startAs(Flavour.APACHE);
+        server.startAs(Flavor.APACHE);
         server.awaitServing(Clients.SERVING_BOUND);
         ZooKeeper client = Clients.connect(EnsembleProcess.connectString(List.of(server)));
         try {

@@ -2,9 +2,9 @@ package io.matriarch.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -54,19 +54,19 @@ class UnreachableLeaderEnsembleMatrix {
     }
 
     static Stream<Arguments> mixtures() {
-        Flavour ours = Servers.ours();
+        Flavor ours = Servers.underTest();
         return Stream.of(
-                Arguments.of(List.of(Flavour.APACHE, ours, ours), Port.REFUSES),
-                Arguments.of(List.of(Flavour.APACHE, ours, ours), Port.ACCEPTS_IN_SILENCE),
-                Arguments.of(List.of(ours, ours, Flavour.APACHE), Port.REFUSES));
+                Arguments.of(List.of(Flavor.APACHE, ours, ours), Port.REFUSES),
+                Arguments.of(List.of(Flavor.APACHE, ours, ours), Port.ACCEPTS_IN_SILENCE),
+                Arguments.of(List.of(ours, ours, Flavor.APACHE), Port.REFUSES));
     }
 
     @ParameterizedTest
     @MethodSource("mixtures")
-    void theOthersElectWhomTheyCanFollow(List<Flavour> flavours, Port port) throws Exception {
-        String name = (flavours.get(2) + "-" + port).toLowerCase(Locale.ROOT);
+    void theOthersElectWhomTheyCanFollow(List<Flavor> flavors, Port port) throws Exception {
+        String name = (flavors.get(2) + "-" + port).toLowerCase(Locale.ROOT);
         try (NetworkChannel closed = port.open();
-                EnsembleProcess ensemble = SERVERS.create(name, flavours, UnaryOperator.identity())) {
+                EnsembleProcess ensemble = SERVERS.create(name, flavors, UnaryOperator.identity())) {
             int closedPort = ((InetSocketAddress) closed.getLocalAddress()).getPort();
             for (int sid : List.of(1, 2)) {
                 new ConfigLines(ensemble.server(sid)).replaceQuorumPort(3, closedPort);

@@ -1,6 +1,6 @@
 package io.matriarch.compat;
 
-import io.matriarch.bench.ensemble.Flavour;
+import io.matriarch.harness.ensemble.Flavor;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -109,10 +109,10 @@ final class Verdict {
     }
 
     /** Servers of this kind were seen in each of these roles. */
-    Verdict requireRoles(Flavour flavour, Set<String> seen, List<String> wanted) {
+    Verdict requireRoles(Flavor flavor, Set<String> seen, List<String> wanted) {
         wanted.stream()
                 .filter(role -> !seen.contains(role))
-                .forEach(role -> add(Check.ROLE, flavour.label() + " was never seen as " + role + ", only as " + seen));
+                .forEach(role -> add(Check.ROLE, flavor.label() + " was never seen as " + role + ", only as " + seen));
         return this;
     }
 

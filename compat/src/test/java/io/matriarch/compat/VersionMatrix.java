@@ -2,11 +2,11 @@ package io.matriarch.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.bench.ensemble.EnsembleOptions;
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.ServerProcess;
 import io.matriarch.compat.SharedDirectory.Handover;
+import io.matriarch.harness.ensemble.EnsembleOptions;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -38,8 +38,8 @@ class VersionMatrix {
     private static final String COMPRESSION = "-Dzookeeper.snapshot.compression.method=";
     private static final String OURS = "ours";
     private static final List<String> BOTH_ROLES = List.of("leader", "follower");
-    private static final List<Flavour> TURNS =
-            List.of(Flavour.APACHE, Servers.ours(), Flavour.APACHE, Servers.ours(), Flavour.APACHE);
+    private static final List<Flavor> TURNS =
+            List.of(Flavor.APACHE, Servers.underTest(), Flavor.APACHE, Servers.underTest(), Flavor.APACHE);
     private static final List<Handover> HANDOVERS =
             List.of(Handover.KILLED, Handover.KILLED, Handover.STOPPED, Handover.STOPPED);
     private static final MatrixTable TABLE = new MatrixTable();
@@ -110,7 +110,7 @@ class VersionMatrix {
     void migratesThereAndBack(String version) throws Exception {
         EnsembleProcess ensemble = SERVERS.create(
                 version + "-migration",
-                Collections.nCopies(3, Flavour.APACHE),
+                Collections.nCopies(3, Flavor.APACHE),
                 options -> options.withApacheLibrary(library(version)));
         try {
             Migration migration = new Migration(ensemble);
@@ -126,7 +126,7 @@ class VersionMatrix {
     @MethodSource("versions")
     void learnerAheadOfANewLeader(String version) throws Exception {
         LearnerAhead.isCutBackByALeaderWithoutAQuorum(
-                SERVERS, version, Flavour.APACHE, options -> options.withApacheLibrary(library(version)));
+                SERVERS, version, Flavor.APACHE, options -> options.withApacheLibrary(library(version)));
     }
 
     @ParameterizedTest(name = "directory of {0}, bare logs")
@@ -147,7 +147,7 @@ class VersionMatrix {
     void oneDirectoryOfChangedMembers(String version) throws Exception {
         EnsembleProcess ensemble = SERVERS.create(
                 version + "-directory-members",
-                List.of(Flavour.APACHE),
+                List.of(Flavor.APACHE),
                 options -> options.withApacheLibrary(library(version)));
         DynamicMembers members = new DynamicMembers(ensemble.server(1));
         TABLE.addDirectory(
@@ -172,7 +172,7 @@ class VersionMatrix {
     @MethodSource("versionsWithDigests")
     void complainsOfADigest(String version) throws Exception {
         EnsembleProcess ensemble = SERVERS.create(
-                version + "-tampered", List.of(Flavour.APACHE), options -> options.withApacheLibrary(library(version)));
+                version + "-tampered", List.of(Flavor.APACHE), options -> options.withApacheLibrary(library(version)));
         ServerProcess server = ensemble.server(1);
         server.start();
         server.awaitServing(Clients.SERVING_BOUND);
@@ -197,18 +197,17 @@ class VersionMatrix {
     /** Members are {@link #OURS} or releases of Apache's. */
     private static void killEachInTurn(String label, String setting, List<String> members, Set<Integer> observers)
             throws Exception {
-        List<Flavour> flavours = members.stream()
-                .map(member -> member.equals(OURS) ? Servers.ours() : Flavour.APACHE)
+        List<Flavor> flavors = members.stream()
+                .map(member -> member.equals(OURS) ? Servers.underTest() : Flavor.APACHE)
                 .toList();
-        EnsembleProcess ensemble =
-                SERVERS.create(label + "-" + setting.replaceAll("[^a-z0-9]+", "-"), flavours, options -> withLibraries(
-                                options, members)
+        EnsembleProcess ensemble = SERVERS.create(
+                label + "-" + setting.replaceAll("[^a-z0-9]+", "-"), flavors, options -> withLibraries(options, members)
                         .withObservers(observers));
         try {
             KillsInTurn kills = new KillsInTurn(ensemble, observers);
             Verdict verdict = kills.run();
-            for (Flavour flavour : Set.copyOf(flavours)) {
-                kills.requireRoles(flavour, rolesOf(flavour, flavours, observers));
+            for (Flavor flavor : Set.copyOf(flavors)) {
+                kills.requireRoles(flavor, rolesOf(flavor, flavors, observers));
             }
             TABLE.add(kills.row(label, setting));
             assertThat(verdict.complaints()).isEmpty();
@@ -227,10 +226,10 @@ class VersionMatrix {
         return with;
     }
 
-    private static List<String> rolesOf(Flavour flavour, List<Flavour> flavours, Set<Integer> observers) {
+    private static List<String> rolesOf(Flavor flavor, List<Flavor> flavors, Set<Integer> observers) {
         List<String> roles = new ArrayList<>();
-        for (int sid = 1; sid <= flavours.size(); sid++) {
-            if (flavours.get(sid - 1) == flavour) {
+        for (int sid = 1; sid <= flavors.size(); sid++) {
+            if (flavors.get(sid - 1) == flavor) {
                 roles.addAll(observers.contains(sid) ? List.of("observer") : BOTH_ROLES);
             }
         }
@@ -239,7 +238,7 @@ class VersionMatrix {
 
     private static void shareDirectory(String version, int snapCount, String compression) throws Exception {
         EnsembleProcess ensemble =
-                SERVERS.create(version + "-directory-" + snapCount + compression, List.of(Flavour.APACHE), options -> {
+                SERVERS.create(version + "-directory-" + snapCount + compression, List.of(Flavor.APACHE), options -> {
                     EnsembleOptions with = options.withSetting("snapCount", String.valueOf(snapCount))
                             .withApacheLibrary(library(version));
                     return compression.isEmpty() ? with : with.withJvmFlag(COMPRESSION + compression);

@@ -1,5 +1,6 @@
 package io.matriarch.bench.candidates;
 
+import io.matriarch.harness.proxy.TcpProxy;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -58,7 +59,7 @@ final class CandidateFailoverBenchmark {
         String path = nextPath();
         CompletableFuture<Long> firstLeads = new CompletableFuture<>();
         CompletableFuture<Long> secondLeads = new CompletableFuture<>();
-        try (FaultyProxy cable = new FaultyProxy(port)) {
+        try (TcpProxy cable = new TcpProxy(port)) {
             MeasuredCandidate first = library.enter(cable.connectString(), path, timeoutMillis, firstLeads::complete);
             await(firstLeads);
             MeasuredCandidate second = library.enter(direct(), path, timeoutMillis, secondLeads::complete);

@@ -1,11 +1,11 @@
 package io.matriarch.bench.candidates;
 
-import io.matriarch.bench.ensemble.ChildProcesses;
-import io.matriarch.bench.ensemble.EnsembleOptions;
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.FsyncProbe;
-import io.matriarch.bench.ensemble.Installation;
+import io.matriarch.harness.ensemble.ChildProcesses;
+import io.matriarch.harness.ensemble.EnsembleOptions;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.FsyncProbe;
+import io.matriarch.harness.ensemble.Installation;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -83,15 +83,15 @@ public final class CandidatesCommand implements Callable<Integer> {
                 WARM_UPS);
         out.printf(
                 Locale.ROOT, LINE, "server", "candidates", "after resigning", "fsync latency", "crash, after timeout");
-        for (Flavour flavour : Flavour.values()) {
-            measure(flavour, out);
+        for (Flavor flavor : Flavor.values()) {
+            measure(flavor, out);
         }
         return 0;
     }
 
-    private void measure(Flavour flavour, PrintWriter out) throws IOException, InterruptedException {
+    private void measure(Flavor flavor, PrintWriter out) throws IOException, InterruptedException {
         Path directory = ChildProcesses.temporaryDirectory("matriarch-bench-candidates-");
-        EnsembleOptions options = EnsembleOptions.of(directory, flavour, 1)
+        EnsembleOptions options = EnsembleOptions.of(directory, flavor, 1)
                 .withSetting("tickTime", Integer.toString(tickMillis))
                 .withApacheLogLevel("WARN");
         try (EnsembleProcess server = EnsembleProcess.start(options);
@@ -120,7 +120,7 @@ public final class CandidatesCommand implements Callable<Integer> {
             samples.forEach((library, of) -> out.printf(
                     Locale.ROOT,
                     LINE,
-                    flavour.label(),
+                    flavor.label(),
                     library.label(),
                     figure(of.resigned),
                     figure(of.forced),

@@ -1,14 +1,14 @@
 package io.matriarch.bench.candidates;
 
-import io.matriarch.bench.ensemble.ChildProcesses;
-import io.matriarch.bench.ensemble.EnsembleOptions;
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.Installation;
-import io.matriarch.bench.ensemble.ServerProcess;
 import io.matriarch.bench.etcd.EtcdEnsemble;
-import io.matriarch.bench.load.CycleLoad;
-import io.matriarch.bench.load.ShortSession;
+import io.matriarch.harness.ensemble.ChildProcesses;
+import io.matriarch.harness.ensemble.EnsembleOptions;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.Installation;
+import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.harness.load.CycleLoad;
+import io.matriarch.harness.load.ShortSession;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -93,15 +93,15 @@ public final class KillsCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         Installation.prepare(spec.commandLine().getErr()::println);
         out.printf(Locale.ROOT, LINE, "candidates", "servers", "kills", "median ms", "max ms");
-        for (Flavour flavour : Flavour.values()) {
-            try (EnsembleProcess servers = start(flavour)) {
+        for (Flavor flavor : Flavor.values()) {
+            try (EnsembleProcess servers = start(flavor)) {
                 new CycleLoad(
                                 servers.servers().stream()
                                         .map(ServerProcess::clientAddress)
                                         .toList(),
                                 ShortSession::use)
                         .run(Duration.ofSeconds(warmUpSeconds), Duration.ZERO);
-                measure(flavour, servers.connectString(), out);
+                measure(flavor, servers.connectString(), out);
             }
         }
         Path file = picture;
@@ -111,18 +111,18 @@ public final class KillsCommand implements Callable<Integer> {
         return 0;
     }
 
-    private static EnsembleProcess start(Flavour flavour) throws IOException {
+    private static EnsembleProcess start(Flavor flavor) throws IOException {
         Path directory = ChildProcesses.temporaryDirectory("matriarch-bench-kills-");
-        return EnsembleProcess.start(EnsembleOptions.of(directory, flavour, 3).withApacheLogLevel("WARN"));
+        return EnsembleProcess.start(EnsembleOptions.of(directory, flavor, 3).withApacheLogLevel("WARN"));
     }
 
-    private void measure(Flavour flavour, String servers, PrintWriter out) throws IOException, InterruptedException {
+    private void measure(Flavor flavor, String servers, PrintWriter out) throws IOException, InterruptedException {
         tell(
                 out,
-                flavour.label(),
-                ProcessFailoverBenchmark.inJava("Matriarch, with a last will", "matriarch", servers, "/ours"),
+                flavor.label(),
+                ProcessFailoverBenchmark.inJava("Matriarch, with a last will", "matriarch", servers, "/matriarch"),
                 kills);
-        if (others == 0 || flavour == Flavour.MATRIARCH) {
+        if (others == 0 || flavor == Flavor.MATRIARCH) {
             return;
         }
         List<ProcessFailoverBenchmark> slow = new ArrayList<>();
@@ -139,7 +139,7 @@ public final class KillsCommand implements Callable<Integer> {
             }
             List<CompletableFuture<Void>> measured = slow.stream()
                     .map(succession -> CompletableFuture.runAsync(() -> {
-                        String label = succession.label().startsWith("etcd") ? "etcd" : flavour.label();
+                        String label = succession.label().startsWith("etcd") ? "etcd" : flavor.label();
                         try {
                             tell(out, label, succession, others);
                         } catch (IOException e) {

@@ -1,6 +1,6 @@
 package io.matriarch.bench.candidates;
 
-import io.matriarch.bench.ensemble.ChildProcesses;
+import io.matriarch.harness.ensemble.ChildProcesses;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

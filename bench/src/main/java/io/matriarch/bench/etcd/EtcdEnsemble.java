@@ -1,7 +1,7 @@
 package io.matriarch.bench.etcd;
 
-import io.matriarch.bench.ensemble.ChildProcesses;
-import io.matriarch.bench.ensemble.FreePorts;
+import io.matriarch.harness.ensemble.ChildProcesses;
+import io.matriarch.harness.ensemble.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

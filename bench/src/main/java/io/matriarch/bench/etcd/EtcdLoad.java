@@ -1,6 +1,6 @@
 package io.matriarch.bench.etcd;
 
-import io.matriarch.bench.load.LoadResult;
+import io.matriarch.harness.load.LoadResult;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;

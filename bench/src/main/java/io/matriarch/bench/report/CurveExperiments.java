@@ -1,8 +1,8 @@
 package io.matriarch.bench.report;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.load.RequestGenerator;
-import io.matriarch.bench.load.Swarm;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.load.RequestGenerator;
+import io.matriarch.harness.load.Swarm;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.matriarch.bench.report;
 
 import io.matriarch.bench.etcd.EtcdEnsemble;
 import io.matriarch.bench.etcd.EtcdLoad;
-import io.matriarch.bench.load.LoadResult;
+import io.matriarch.harness.load.LoadResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

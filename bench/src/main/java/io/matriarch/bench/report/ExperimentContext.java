@@ -1,11 +1,11 @@
 package io.matriarch.bench.report;
 
-import io.matriarch.bench.ensemble.EnsembleOptions;
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.ServerProcess;
-import io.matriarch.bench.load.LoadResult;
-import io.matriarch.bench.load.RequestGenerator;
-import io.matriarch.bench.load.Swarm;
+import io.matriarch.harness.ensemble.EnsembleOptions;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.harness.load.LoadResult;
+import io.matriarch.harness.load.RequestGenerator;
+import io.matriarch.harness.load.Swarm;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -53,7 +53,7 @@ final class ExperimentContext {
 
     /** Returns the ensemble options that all experiments use. The heap must be large enough for the tree. */
     EnsembleOptions options(int servers, int heapMegabytes) {
-        return EnsembleOptions.of(directory, contestant.flavour(), servers)
+        return EnsembleOptions.of(directory, contestant.flavor(), servers)
                 .withHeapMegabytes(heapMegabytes)
                 .withApacheLogLevel("WARN");
     }

@@ -1,6 +1,6 @@
 package io.matriarch.bench.report;
 
-import io.matriarch.bench.ensemble.Flavour;
+import io.matriarch.harness.ensemble.Flavor;
 import java.util.Locale;
 
 /** A server implementation in the report. */
@@ -25,11 +25,11 @@ enum Implementation {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Returns the corresponding {@link Flavour}. Not available for etcd. */
-    Flavour flavour() {
+    /** Returns the corresponding {@link Flavor}. Not available for etcd. */
+    Flavor flavor() {
         return switch (this) {
-            case MATRIARCH -> Flavour.MATRIARCH;
-            case APACHE -> Flavour.APACHE;
+            case MATRIARCH -> Flavor.MATRIARCH;
+            case APACHE -> Flavor.APACHE;
             case ETCD -> throw new IllegalStateException("etcd does not implement the ZooKeeper protocol");
         };
     }

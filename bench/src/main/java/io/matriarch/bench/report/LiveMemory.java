@@ -1,6 +1,6 @@
 package io.matriarch.bench.report;
 
-import io.matriarch.bench.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;

@@ -1,15 +1,15 @@
 package io.matriarch.bench.report;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.ServerProcess;
-import io.matriarch.bench.load.CycleLoad;
-import io.matriarch.bench.load.FirstWrites;
-import io.matriarch.bench.load.LoadResult;
-import io.matriarch.bench.load.Outage;
-import io.matriarch.bench.load.OutageProbe;
-import io.matriarch.bench.load.RequestGenerator;
-import io.matriarch.bench.load.ShortSession;
-import io.matriarch.bench.load.Swarm;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.harness.load.CycleLoad;
+import io.matriarch.harness.load.FirstWrites;
+import io.matriarch.harness.load.LoadResult;
+import io.matriarch.harness.load.Outage;
+import io.matriarch.harness.load.OutageProbe;
+import io.matriarch.harness.load.RequestGenerator;
+import io.matriarch.harness.load.ShortSession;
+import io.matriarch.harness.load.Swarm;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;

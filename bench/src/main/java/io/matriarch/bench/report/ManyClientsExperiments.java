@@ -1,9 +1,9 @@
 package io.matriarch.bench.report;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.ServerProcess;
-import io.matriarch.bench.load.RequestGenerator;
-import io.matriarch.bench.load.Swarm;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.harness.load.RequestGenerator;
+import io.matriarch.harness.load.Swarm;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;

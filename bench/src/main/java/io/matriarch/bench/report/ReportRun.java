@@ -1,7 +1,7 @@
 package io.matriarch.bench.report;
 
-import io.matriarch.bench.ensemble.Flavour;
 import io.matriarch.bench.etcd.EtcdEnsemble;
+import io.matriarch.harness.ensemble.Flavor;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -32,7 +32,7 @@ public final class ReportRun {
      * @param runs the number of runs per experiment; curves run once
      * @param isQuick whether to run a smoke test with small sizes
      * @param only name prefixes of the experiments to run; empty for all
-     * @param flavours the implementations to measure; with both, etcd is measured too if it is installed
+     * @param flavors the implementations to measure; with both, etcd is measured too if it is installed
      * @param dataDirectory the directory for temporary server data
      * @param etcd the directory of etcd, or null to use the PATH
      */
@@ -43,7 +43,7 @@ public final class ReportRun {
             int runs,
             boolean isQuick,
             List<String> only,
-            List<Flavour> flavours,
+            List<Flavor> flavors,
             Path dataDirectory,
             @Nullable Path etcd) {}
 
@@ -111,8 +111,8 @@ public final class ReportRun {
 
     private boolean isHere(Implementation contestant) {
         return contestant == Implementation.ETCD
-                ? settings.flavours().size() == Flavour.values().length && EtcdEnsemble.isInstalled(settings.etcd())
-                : settings.flavours().contains(contestant.flavour());
+                ? settings.flavors().size() == Flavor.values().length && EtcdEnsemble.isInstalled(settings.etcd())
+                : settings.flavors().contains(contestant.flavor());
     }
 
     private boolean measure(Experiment experiment, Implementation contestant, int run) throws IOException {

@@ -1,11 +1,11 @@
 package io.matriarch.bench.report;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.ServerProcess;
-import io.matriarch.bench.load.OutageProbe;
-import io.matriarch.bench.load.RealisticTree;
-import io.matriarch.bench.load.RequestGenerator;
-import io.matriarch.bench.load.Swarm;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.harness.load.OutageProbe;
+import io.matriarch.harness.load.RealisticTree;
+import io.matriarch.harness.load.RequestGenerator;
+import io.matriarch.harness.load.Swarm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

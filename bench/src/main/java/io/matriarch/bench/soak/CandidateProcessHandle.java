@@ -1,8 +1,8 @@
 package io.matriarch.bench.soak;
 
-import io.matriarch.bench.candidates.FaultyProxy;
-import io.matriarch.bench.ensemble.ChildProcesses;
-import io.matriarch.bench.ensemble.ProcessSignal;
+import io.matriarch.harness.ensemble.ChildProcesses;
+import io.matriarch.harness.ensemble.ProcessSignal;
+import io.matriarch.harness.proxy.TcpProxy;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,7 +29,7 @@ final class CandidateProcessHandle implements AutoCloseable {
     private final String name;
     private final int candidates;
     private final SoakSettings settings;
-    private final List<FaultyProxy> cables;
+    private final List<TcpProxy> cables;
     private final LeadershipChecker witness;
     private final SynchronousQueue<Size> sizes = new SynchronousQueue<>();
     private @Nullable Process process;
@@ -39,7 +39,7 @@ final class CandidateProcessHandle implements AutoCloseable {
         this.name = name;
         this.candidates = candidates;
         this.settings = settings;
-        this.cables = ports.stream().map(FaultyProxy::new).toList();
+        this.cables = ports.stream().map(TcpProxy::new).toList();
         this.witness = witness;
     }
 
@@ -57,7 +57,7 @@ final class CandidateProcessHandle implements AutoCloseable {
     }
 
     void start() {
-        String servers = cables.stream().map(FaultyProxy::connectString).collect(Collectors.joining(","));
+        String servers = cables.stream().map(TcpProxy::connectString).collect(Collectors.joining(","));
         Path errors = settings.directory().resolve(name + ".log");
         try {
             Process started = new ProcessBuilder(
@@ -100,7 +100,7 @@ final class CandidateProcessHandle implements AutoCloseable {
         ChildProcesses.ended(killed);
         witness.killed(prefix(), at);
         // The sockets of a killed process close, so the proxies must close their server connections too.
-        cables.forEach(FaultyProxy::breakConnections);
+        cables.forEach(TcpProxy::breakConnections);
     }
 
     void pause() {
@@ -113,17 +113,17 @@ final class CandidateProcessHandle implements AutoCloseable {
 
     /** Starts dropping all traffic in both directions. */
     void silence() {
-        cables.forEach(FaultyProxy::dropTraffic);
+        cables.forEach(TcpProxy::dropTraffic);
     }
 
     /** Stops dropping traffic. */
     void heal() {
-        cables.forEach(FaultyProxy::heal);
+        cables.forEach(TcpProxy::heal);
     }
 
     /** Closes all connections of the process. */
     void breakConnections() {
-        cables.forEach(FaultyProxy::breakConnections);
+        cables.forEach(TcpProxy::breakConnections);
     }
 
     /** Makes the leader resign, if this process hosts it. */
@@ -159,7 +159,7 @@ final class CandidateProcessHandle implements AutoCloseable {
         if (isAlive()) {
             kill();
         }
-        cables.forEach(FaultyProxy::close);
+        cables.forEach(TcpProxy::close);
     }
 
     private Process running() {

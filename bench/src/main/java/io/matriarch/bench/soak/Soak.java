@@ -1,8 +1,8 @@
 package io.matriarch.bench.soak;
 
-import io.matriarch.bench.ensemble.EnsembleOptions;
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.EnsembleOptions;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -39,7 +39,7 @@ public final class Soak {
     }
 
     private SoakReport run() throws InterruptedException {
-        EnsembleOptions options = EnsembleOptions.of(settings.directory(), settings.flavour(), settings.servers())
+        EnsembleOptions options = EnsembleOptions.of(settings.directory(), settings.flavor(), settings.servers())
                 .withSetting("tickTime", Integer.toString(settings.tickMillis()))
                 .withSetting("syncLimit", Integer.toString(SoakSettings.SYNC_LIMIT))
                 .withApacheLogLevel("WARN");

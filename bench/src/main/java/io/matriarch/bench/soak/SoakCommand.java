@@ -1,7 +1,7 @@
 package io.matriarch.bench.soak;
 
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.Installation;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.Installation;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -35,7 +35,7 @@ import picocli.CommandLine.TypeConversionException;
             "Examples:",
             "  matriarch soak --for 10m",
             "  matriarch soak --for 1m --candidates 20 --processes 4 --seed 7 --story",
-            "  matriarch soak --for 10m --flavour apache"
+            "  matriarch soak --for 10m --flavor apache"
         })
 public final class SoakCommand implements Callable<Integer> {
     @Spec
@@ -74,11 +74,11 @@ public final class SoakCommand implements Callable<Integer> {
     private int servers;
 
     @Option(
-            names = "--flavour",
+            names = {"--flavor", "--flavour"},
             paramLabel = "NAME",
             defaultValue = "matriarch",
             description = "Server implementation: matriarch or apache (default matriarch).")
-    private Flavour flavour;
+    private Flavor flavor;
 
     @Option(
             names = "--session-timeout",
@@ -136,11 +136,11 @@ public final class SoakCommand implements Callable<Integer> {
         require(candidates <= 10_000, "--candidates must be at most 10000");
         require(tickMillis >= 1 && timeoutMillis >= 2 * tickMillis, "--session-timeout must be two ticks or more");
         require(
-                Installation.offers(flavour),
-                "Cannot start " + flavour.label() + " servers: run this command in a built checkout of Matriarch");
+                Installation.offers(flavor),
+                "Cannot start " + flavor.label() + " servers: run this command in a built checkout of Matriarch");
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();
-        if (flavour == Flavour.MATRIARCH) {
+        if (flavor == Flavor.MATRIARCH) {
             Installation.prepare(err::println);
         }
         SoakSettings settings = settings();
@@ -151,7 +151,7 @@ public final class SoakCommand implements Callable<Integer> {
                 candidates,
                 processes,
                 servers,
-                flavour.label(),
+                flavor.label(),
                 tickMillis,
                 timeoutMillis,
                 settings.directory());
@@ -174,7 +174,7 @@ public final class SoakCommand implements Callable<Integer> {
                 duration,
                 seed == null ? ThreadLocalRandom.current().nextInt(1_000_000) : seed,
                 kinds == null ? EnumSet.allOf(FaultKind.class) : kinds,
-                flavour,
+                flavor,
                 servers,
                 candidates,
                 processes,

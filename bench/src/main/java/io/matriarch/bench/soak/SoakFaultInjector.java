@@ -1,7 +1,7 @@
 package io.matriarch.bench.soak;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;

@@ -1,6 +1,6 @@
 package io.matriarch.bench.soak;
 
-import io.matriarch.bench.ensemble.Flavour;
+import io.matriarch.harness.ensemble.Flavor;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
@@ -10,7 +10,7 @@ import java.util.Set;
  * @param duration how long faults are injected
  * @param seed the random seed
  * @param kinds the faults to inject; at least one
- * @param flavour the server implementation
+ * @param flavor the server implementation
  * @param servers the ensemble size
  * @param candidates the number of candidates, with one session each, spread evenly over the processes
  * @param processes the number of candidate processes
@@ -23,7 +23,7 @@ public record SoakSettings(
         Duration duration,
         long seed,
         Set<FaultKind> kinds,
-        Flavour flavour,
+        Flavor flavor,
         int servers,
         int candidates,
         int processes,

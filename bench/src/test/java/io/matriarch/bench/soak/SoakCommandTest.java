@@ -17,7 +17,7 @@ class SoakCommandTest {
         "--servers 10, from 1 to 9",
         "--session-timeout 900 --tick 500, two ticks or more",
         "--for 10, is not a duration",
-        "--flavour zab, --flavour"
+        "--flavor zab, --flavor"
     })
     void wrongOptions_areRefusedWithAReason(String options, String reason) {
         StringWriter err = new StringWriter();

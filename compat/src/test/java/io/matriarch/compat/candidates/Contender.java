@@ -1,13 +1,13 @@
 package io.matriarch.compat.candidates;
 
-import io.matriarch.bench.candidates.FaultyProxy;
+import io.matriarch.harness.proxy.TcpProxy;
 
 /** One candidate of any library, with a cable of its own. It tells a {@link Witness} when it begins and ceases to lead. */
 interface Contender {
     /** What its znode says. */
     String name();
 
-    FaultyProxy cable();
+    TcpProxy cable();
 
     /** Gives its place up, and stands again at the end of the line. */
     void resign() throws Exception;

@@ -1,6 +1,6 @@
 package io.matriarch.compat.candidates;
 
-import io.matriarch.bench.candidates.FaultyProxy;
+import io.matriarch.harness.proxy.TcpProxy;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryForever;
@@ -11,7 +11,7 @@ final class CuratorClients {
 
     private CuratorClients() {}
 
-    static CuratorFramework start(FaultyProxy cable) {
+    static CuratorFramework start(TcpProxy cable) {
         CuratorFramework client = CuratorFrameworkFactory.newClient(
                 cable.connectString(),
                 MixedCandidatesMatrix.SESSION_TIMEOUT_MILLIS,

@@ -2,10 +2,10 @@ package io.matriarch.compat.candidates;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
 import io.matriarch.candidate.ElectionSession;
 import io.matriarch.compat.Servers;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -37,13 +37,13 @@ class CutStepsMatrix {
     @RegisterExtension
     static final Servers SERVERS = Servers.onDemand();
 
-    private static final Map<Flavour, EnsembleProcess> ENSEMBLES = new EnumMap<>(Flavour.class);
+    private static final Map<Flavor, EnsembleProcess> ENSEMBLES = new EnumMap<>(Flavor.class);
     private static final ExecutorService THREADS = Executors.newFixedThreadPool(AT_ONCE);
 
     @BeforeAll
     static void start() {
-        for (Flavour flavour : Flavour.values()) {
-            ENSEMBLES.put(flavour, SERVERS.start(flavour.name(), List.of(flavour)));
+        for (Flavor flavor : Flavor.values()) {
+            ENSEMBLES.put(flavor, SERVERS.start(flavor.name(), List.of(flavor)));
         }
     }
 
@@ -54,13 +54,13 @@ class CutStepsMatrix {
 
     static Stream<Arguments> recipes() {
         return Stream.of(Recipe.values())
-                .flatMap(recipe -> Stream.of(Flavour.values()).map(flavour -> Arguments.of(recipe, flavour)));
+                .flatMap(recipe -> Stream.of(Flavor.values()).map(flavor -> Arguments.of(recipe, flavor)));
     }
 
     @ParameterizedTest
     @MethodSource("recipes")
-    void recipeHolds_whereverItsConnectionIsCut(Recipe recipe, Flavour flavour) {
-        int port = ENSEMBLES.get(flavour).server(1).clientAddress().getPort();
+    void recipeHolds_whereverItsConnectionIsCut(Recipe recipe, Flavor flavor) {
+        int port = ENSEMBLES.get(flavor).server(1).clientAddress().getPort();
         List<CompletableFuture<Boolean>> uses = new ArrayList<>();
         for (int step = 1; step <= MOST_STEPS; step++) {
             for (StepCable.Cut cut : StepCable.Cut.values()) {

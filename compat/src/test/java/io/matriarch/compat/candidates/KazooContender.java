@@ -1,7 +1,7 @@
 package io.matriarch.compat.candidates;
 
-import io.matriarch.bench.candidates.FaultyProxy;
 import io.matriarch.compat.Kazoo;
+import io.matriarch.harness.proxy.TcpProxy;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -12,12 +12,12 @@ import java.nio.charset.StandardCharsets;
 /** kazoo's Election, in a Python process: {@code kazoo_contender.py}. */
 final class KazooContender implements Contender {
     private final String name;
-    private final FaultyProxy cable;
+    private final TcpProxy cable;
     private final Witness witness;
     private final Process process;
     private final PrintWriter commands;
 
-    KazooContender(String name, FaultyProxy cable, String path, Witness witness) throws IOException {
+    KazooContender(String name, TcpProxy cable, String path, Witness witness) throws IOException {
         this.name = name;
         this.cable = cable;
         this.witness = witness;
@@ -57,7 +57,7 @@ final class KazooContender implements Contender {
     }
 
     @Override
-    public FaultyProxy cable() {
+    public TcpProxy cable() {
         return cable;
     }
 

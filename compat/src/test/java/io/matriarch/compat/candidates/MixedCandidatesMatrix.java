@@ -3,13 +3,13 @@ package io.matriarch.compat.candidates;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.matriarch.bench.candidates.FaultyProxy;
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
 import io.matriarch.candidate.Layout;
 import io.matriarch.compat.Clients;
 import io.matriarch.compat.Kazoo;
 import io.matriarch.compat.Servers;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.proxy.TcpProxy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ class MixedCandidatesMatrix {
     @RegisterExtension
     static final Servers SERVERS = Servers.onDemand();
 
-    private static final Map<Flavour, EnsembleProcess> ENSEMBLES = new HashMap<>();
+    private static final Map<Flavor, EnsembleProcess> ENSEMBLES = new HashMap<>();
 
     private final Witness witness = new Witness();
     private final List<Contender> contenders = new ArrayList<>();
@@ -52,7 +52,7 @@ class MixedCandidatesMatrix {
 
     /** How the other library's contenders are made. */
     private interface Maker {
-        Contender enter(String name, FaultyProxy cable, String path, Witness witness) throws Exception;
+        Contender enter(String name, TcpProxy cable, String path, Witness witness) throws Exception;
     }
 
     @AfterEach
@@ -66,55 +66,55 @@ class MixedCandidatesMatrix {
         }
     }
 
-    private static EnsembleProcess ensemble(Flavour flavour) {
-        EnsembleProcess known = ENSEMBLES.get(flavour);
+    private static EnsembleProcess ensemble(Flavor flavor) {
+        EnsembleProcess known = ENSEMBLES.get(flavor);
         if (known != null) {
             return known;
         }
         EnsembleProcess made = SERVERS.create(
-                flavour.name(),
-                Collections.nCopies(flavour == Flavour.APACHE ? 1 : 3, flavour),
+                flavor.name(),
+                Collections.nCopies(flavor == Flavor.APACHE ? 1 : 3, flavor),
                 options -> options.withSetting("tickTime", "500"));
-        ENSEMBLES.put(flavour, made);
+        ENSEMBLES.put(flavor, made);
         made.startAll();
         made.awaitServing(BOUND);
         return made;
     }
 
     @ParameterizedTest
-    @EnumSource(Flavour.class)
-    void withCuratorsLeaderLatch(Flavour flavour) throws Exception {
-        inTurn(flavour, Layout.CURATOR_LATCH, LatchContender::new);
+    @EnumSource(Flavor.class)
+    void withCuratorsLeaderLatch(Flavor flavor) throws Exception {
+        inTurn(flavor, Layout.CURATOR_LATCH, LatchContender::new);
     }
 
     @ParameterizedTest
-    @EnumSource(Flavour.class)
-    void withCuratorsLeaderSelector(Flavour flavour) throws Exception {
-        inTurn(flavour, Layout.CURATOR_SELECTOR, SelectorContender::new);
+    @EnumSource(Flavor.class)
+    void withCuratorsLeaderSelector(Flavor flavor) throws Exception {
+        inTurn(flavor, Layout.CURATOR_SELECTOR, SelectorContender::new);
     }
 
     @ParameterizedTest
-    @EnumSource(Flavour.class)
-    void withKazoosElection(Flavour flavour) throws Exception {
+    @EnumSource(Flavor.class)
+    void withKazoosElection(Flavor flavor) throws Exception {
         Assumptions.assumeTrue(Kazoo.isInstalled(), "no kazoo here: apt-get install python3-kazoo");
-        inTurn(flavour, Layout.KAZOO, KazooContender::new);
+        inTurn(flavor, Layout.KAZOO, KazooContender::new);
     }
 
     @ParameterizedTest
-    @EnumSource(Flavour.class)
-    void withMastersOfMesossKind(Flavour flavour) throws Exception {
-        inTurn(flavour, Layout.MESOS, MesosContender::new);
+    @EnumSource(Flavor.class)
+    void withMastersOfMesossKind(Flavor flavor) throws Exception {
+        inTurn(flavor, Layout.MESOS, MesosContender::new);
     }
 
-    private void inTurn(Flavour flavour, Layout layout, Maker others) throws Exception {
-        EnsembleProcess ensemble = ensemble(flavour);
+    private void inTurn(Flavor flavor, Layout layout, Maker others) throws Exception {
+        EnsembleProcess ensemble = ensemble(flavor);
         observer = Clients.connect(ensemble.connectString());
         String path = "/" + layout.name().toLowerCase(Locale.ROOT);
         observer.create(path, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         for (int i = 0; i < CONTENDERS; i++) {
             int size = ensemble.servers().size();
-            FaultyProxy cable = new FaultyProxy(
-                    ensemble.server(1 + i % size).clientAddress().getPort());
+            TcpProxy cable =
+                    new TcpProxy(ensemble.server(1 + i % size).clientAddress().getPort());
             contenders.add(
                     i % 2 == 0
                             ? OurContender.enter("ours" + i, cable, path, layout, witness)

@@ -1,6 +1,6 @@
 package io.matriarch.compat.fault;
 
-import io.matriarch.bench.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;

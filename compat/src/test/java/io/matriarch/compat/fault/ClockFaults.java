@@ -4,16 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.offset;
 import static org.awaitility.Awaitility.await;
 
-import io.matriarch.bench.ensemble.EnsembleOptions;
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.FourLetterWord;
-import io.matriarch.bench.ensemble.Installation;
-import io.matriarch.bench.ensemble.ServerProcess;
 import io.matriarch.compat.Clients;
 import io.matriarch.compat.RecordingWatcher;
 import io.matriarch.compat.Servers;
 import io.matriarch.compat.SilentSession;
 import io.matriarch.compat.history.JudgedClients;
+import io.matriarch.harness.ensemble.EnsembleOptions;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.FourLetterWord;
+import io.matriarch.harness.ensemble.Installation;
+import io.matriarch.harness.ensemble.ServerProcess;
 import io.matriarch.sim.history.HistoryReport;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -71,7 +71,7 @@ class ClockFaults {
     @Test
     void nobodyElectsAndNoSessionEndsBeforeOrAfterItsTime() throws Exception {
         EnsembleProcess ensemble =
-                SERVERS.create("jumps", Collections.nCopies(3, Servers.ours()), ClockFaults::options);
+                SERVERS.create("jumps", Collections.nCopies(3, Servers.underTest()), ClockFaults::options);
         try {
             for (ServerProcess server : ensemble.servers()) {
                 machines.add(MachineFaults.in(server.directory()));

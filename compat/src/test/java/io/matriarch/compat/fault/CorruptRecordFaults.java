@@ -3,11 +3,11 @@ package io.matriarch.compat.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.ServerProcess;
 import io.matriarch.compat.Clients;
 import io.matriarch.compat.Servers;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,23 +46,23 @@ class CorruptRecordFaults {
 
     @Test
     void matriarchRecoversWheneverEachRecordHasAnIntactCopy() throws Exception {
-        Map<String, Integer> outcomes = run(Servers.ours());
+        Map<String, Integer> outcomes = run(Servers.underTest());
 
         assertThat(outcomes.keySet()).isSubsetOf("recoverable RECOVERED", "unrecoverable UNAVAILABLE");
     }
 
     @Test
     void zooKeeperRunsTheSameCombinations() throws Exception {
-        Map<String, Integer> outcomes = run(Flavour.APACHE);
+        Map<String, Integer> outcomes = run(Flavor.APACHE);
 
         assertThat(outcomes.keySet()).as("the corruption takes effect").contains("unrecoverable UNAVAILABLE");
     }
 
-    private static Map<String, Integer> run(Flavour flavour) throws Exception {
+    private static Map<String, Integer> run(Flavor flavor) throws Exception {
         Map<String, Integer> outcomes = new TreeMap<>();
         try (EnsembleProcess ensemble = SERVERS.create(
-                "corrupt-" + flavour,
-                Collections.nCopies(3, flavour),
+                "corrupt-" + flavor,
+                Collections.nCopies(3, flavor),
                 options -> options.withSetting("preAllocSize", "64"))) {
             List<DataDirectory> directories = fill(ensemble);
             Random random = new Random(SEED);
@@ -71,7 +71,7 @@ class CorruptRecordFaults {
                 corrupt(directories, combination, random);
                 boolean isRecoverable = (combination & (combination >> RECORDS) & (combination >> (2 * RECORDS))) == 0;
                 Outcome outcome = start(ensemble);
-                if (outcome == Outcome.UNAVAILABLE && flavour != Flavour.APACHE) {
+                if (outcome == Outcome.UNAVAILABLE && flavor != Flavor.APACHE) {
                     for (ServerProcess server : ensemble.servers()) {
                         assertThat(server.awaitOwnEnd(Addresses.START_BOUND)).isEqualTo(EXIT_STORAGE);
                         assertThat(server.logTail()).containsPattern("record 0x[0-9a-f]+ is needed. No other server");
@@ -81,7 +81,7 @@ class CorruptRecordFaults {
                 outcomes.merge((isRecoverable ? "recoverable " : "unrecoverable ") + outcome, 1, Integer::sum);
             }
         }
-        System.out.println("corrupted records, " + flavour.label() + ", seed " + SEED + ": " + outcomes);
+        System.out.println("corrupted records, " + flavor.label() + ", seed " + SEED + ": " + outcomes);
         return outcomes;
     }
 

@@ -2,10 +2,10 @@ package io.matriarch.compat.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.ServerProcess;
 import io.matriarch.compat.Servers;
 import io.matriarch.compat.history.JudgedClients;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.ServerProcess;
 import io.matriarch.sim.history.HistoryReport;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,7 +32,7 @@ class DiskSpaceFaults {
     @ValueSource(strings = {"follower", "leader"})
     void aFullDiskStopsItsServerAndNobodyElse(String role) throws Exception {
         EnsembleProcess ensemble = SERVERS.create(
-                role, Collections.nCopies(3, Servers.ours()), options -> options.withSetting("preAllocSize", "64")
+                role, Collections.nCopies(3, Servers.underTest()), options -> options.withSetting("preAllocSize", "64")
                         .withSetting("snapCount", "2000"));
         List<SmallDisk> disks = new ArrayList<>();
         try {

@@ -2,10 +2,10 @@ package io.matriarch.compat.fault;
 
 import static org.awaitility.Awaitility.await;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.ServerProcess;
 import io.matriarch.compat.Clients;
 import io.matriarch.compat.TreeDump;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -3,13 +3,13 @@ package io.matriarch.compat.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.FourLetterWord;
-import io.matriarch.bench.ensemble.ServerProcess;
-import io.matriarch.bench.ensemble.ServerStatus;
 import io.matriarch.compat.Clients;
 import io.matriarch.compat.Servers;
 import io.matriarch.compat.history.JudgedClients;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.FourLetterWord;
+import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.ServerStatus;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -151,7 +151,8 @@ class ForceFaults {
     }
 
     private EnsembleProcess start(String name) throws Exception {
-        EnsembleProcess ensemble = SERVERS.create(name, Collections.nCopies(3, Servers.ours()), HeartbeatBounds::in);
+        EnsembleProcess ensemble =
+                SERVERS.create(name, Collections.nCopies(3, Servers.underTest()), HeartbeatBounds::in);
         for (ServerProcess server : ensemble.servers()) {
             Path directory = server.directory();
             machines.add(MachineFaults.in(directory));

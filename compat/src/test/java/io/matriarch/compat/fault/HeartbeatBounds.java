@@ -1,6 +1,6 @@
 package io.matriarch.compat.fault;
 
-import io.matriarch.bench.ensemble.EnsembleOptions;
+import io.matriarch.harness.ensemble.EnsembleOptions;
 
 /** How long a silent leader is followed: as by default, or {@code -Dfaults.heartbeatMillis=N}, to see what a wrong bound does. */
 final class HeartbeatBounds {

@@ -2,8 +2,8 @@ package io.matriarch.compat.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
 import io.matriarch.compat.Servers;
+import io.matriarch.harness.ensemble.EnsembleProcess;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -38,7 +38,7 @@ class KillFaults {
         // Each start begins a log: a thousand of the usual size would fill disks.
         EnsembleProcess ensemble = SERVERS.create(
                 "in-a-row",
-                Collections.nCopies(VOTERS + 1, Servers.ours()),
+                Collections.nCopies(VOTERS + 1, Servers.underTest()),
                 options -> options.withObservers(Set.of(OBSERVER)).withSetting("preAllocSize", "64"));
         try {
             ensemble.startAll();

@@ -3,13 +3,13 @@ package io.matriarch.compat.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.ServerProcess;
-import io.matriarch.bench.load.Outage;
-import io.matriarch.bench.load.OutageProbe;
 import io.matriarch.compat.Clients;
 import io.matriarch.compat.Writer;
 import io.matriarch.compat.history.JudgedClients;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.harness.load.Outage;
+import io.matriarch.harness.load.OutageProbe;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

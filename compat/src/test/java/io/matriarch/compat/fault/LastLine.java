@@ -2,7 +2,7 @@ package io.matriarch.compat.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.bench.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;

@@ -2,12 +2,12 @@ package io.matriarch.compat.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.bench.ensemble.EnsembleOptions;
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.load.Load;
-import io.matriarch.bench.load.LoadClient;
-import io.matriarch.bench.load.LoadResult;
 import io.matriarch.compat.Servers;
+import io.matriarch.harness.ensemble.EnsembleOptions;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.load.Load;
+import io.matriarch.harness.load.LoadClient;
+import io.matriarch.harness.load.LoadResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -44,7 +44,8 @@ class LoadFaults {
 
     @Test
     void nobodyElectsWhileEveryProcessorIsBusy() throws Exception {
-        EnsembleProcess ensemble = SERVERS.create("busy", Collections.nCopies(3, Servers.ours()), LoadFaults::options);
+        EnsembleProcess ensemble =
+                SERVERS.create("busy", Collections.nCopies(3, Servers.underTest()), LoadFaults::options);
         ExecutorService threads = Executors.newCachedThreadPool();
         try {
             ensemble.startAll();
@@ -60,7 +61,7 @@ class LoadFaults {
 
     /** As users run it: the launcher's own flags, and a heap as in the benches. */
     private static EnsembleOptions options(EnsembleOptions small) {
-        return HeartbeatBounds.in(EnsembleOptions.of(small.directory(), small.flavours()));
+        return HeartbeatBounds.in(EnsembleOptions.of(small.directory(), small.flavors()));
     }
 
     private static void keepBusy(EnsembleProcess ensemble, ExecutorService threads, Hogs hogs) throws IOException {

@@ -2,8 +2,8 @@ package io.matriarch.compat.fault;
 
 import static org.awaitility.Awaitility.await;
 
-import io.matriarch.bench.ensemble.Installation;
 import io.matriarch.compat.NetworkHosts;
+import io.matriarch.harness.ensemble.Installation;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

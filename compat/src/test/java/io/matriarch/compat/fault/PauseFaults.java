@@ -2,11 +2,11 @@ package io.matriarch.compat.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.ServerProcess;
-import io.matriarch.bench.ensemble.ServerStatus;
 import io.matriarch.compat.Servers;
 import io.matriarch.compat.history.JudgedClients;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.ServerStatus;
 import io.matriarch.sim.history.HistoryReport;
 import java.time.Duration;
 import java.util.Collections;
@@ -44,8 +44,8 @@ class PauseFaults {
         "follower, 100", "follower, 300", "follower, 2000", "follower, 15000"
     })
     void nobodyIsShownWhatIsNotTrueAnyMore(String role, int pauseMillis) throws Exception {
-        EnsembleProcess ensemble =
-                SERVERS.create(role + "-" + pauseMillis, Collections.nCopies(3, Servers.ours()), HeartbeatBounds::in);
+        EnsembleProcess ensemble = SERVERS.create(
+                role + "-" + pauseMillis, Collections.nCopies(3, Servers.underTest()), HeartbeatBounds::in);
         ensemble.startAll();
         ensemble.awaitServing(Addresses.START_BOUND);
         try (JudgedClients clients =

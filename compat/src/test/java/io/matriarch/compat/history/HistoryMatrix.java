@@ -1,6 +1,6 @@
 package io.matriarch.compat.history;
 
-import static io.matriarch.bench.ensemble.Flavour.APACHE;
+import static io.matriarch.harness.ensemble.Flavor.APACHE;
 
 import io.matriarch.compat.Servers;
 import java.util.List;
@@ -16,6 +16,6 @@ class HistoryMatrix {
 
     @Test
     void oursWithOneOfApaches() throws Exception {
-        HistoryTest.judge(SERVERS, "mixed", List.of(Servers.ours(), APACHE, Servers.ours()));
+        HistoryTest.judge(SERVERS, "mixed", List.of(Servers.underTest(), APACHE, Servers.underTest()));
     }
 }

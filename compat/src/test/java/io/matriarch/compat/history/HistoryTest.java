@@ -2,11 +2,11 @@ package io.matriarch.compat.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.ServerProcess;
 import io.matriarch.compat.Clients;
 import io.matriarch.compat.Servers;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
 import io.matriarch.sim.history.HistoryReport;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -32,15 +32,15 @@ class HistoryTest {
 
     @Test
     void ofOurs() throws Exception {
-        judge(SERVERS, "ours", List.of(Servers.ours(), Servers.ours(), Servers.ours()));
+        judge(SERVERS, "ours", List.of(Servers.underTest(), Servers.underTest(), Servers.underTest()));
     }
 
-    static void judge(Servers servers, String name, List<Flavour> flavours) throws Exception {
-        EnsembleProcess ensemble = servers.start(name, flavours);
+    static void judge(Servers servers, String name, List<Flavor> flavors) throws Exception {
+        EnsembleProcess ensemble = servers.start(name, flavors);
         List<InetSocketAddress> addresses =
                 ensemble.servers().stream().map(ServerProcess::clientAddress).toList();
         Set<InetSocketAddress> apaches = ensemble.servers().stream()
-                .filter(server -> server.flavour() == Flavour.APACHE)
+                .filter(server -> server.flavor() == Flavor.APACHE)
                 .map(ServerProcess::clientAddress)
                 .collect(Collectors.toSet());
         try (JudgedClients clients = JudgedClients.startAmong(apaches, "/history", CLIENTS, addresses, SEED)) {
@@ -54,7 +54,7 @@ class HistoryTest {
             }
             clients.awaitReplies(REPLIES_BETWEEN_KILLS);
             HistoryReport report = clients.judge();
-            System.out.println("history of " + flavours + ", seed " + SEED + ", kills " + KILLS + ": " + report);
+            System.out.println("history of " + flavors + ", seed " + SEED + ", kills " + KILLS + ": " + report);
             assertThat(report.acknowledgedWrites()).isGreaterThan(REPLIES_BETWEEN_KILLS * KILLS);
             assertThat(report.events()).isGreaterThan(KILLS);
             assertThat(clients.reconnects()).isPositive();

@@ -2,11 +2,11 @@ package io.matriarch.compat.login;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.bench.ensemble.EnsembleOptions;
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
 import io.matriarch.compat.Clients;
 import io.matriarch.compat.Servers;
+import io.matriarch.harness.ensemble.EnsembleOptions;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -104,9 +104,9 @@ class ApacheClientLoginTest {
         }
     }
 
-    private static Map<String, String> play(String name, Flavour flavour, UnaryOperator<EnsembleOptions> settings)
+    private static Map<String, String> play(String name, Flavor flavor, UnaryOperator<EnsembleOptions> settings)
             throws Exception {
-        try (EnsembleProcess alone = SERVERS.create(name + "-" + flavour, List.of(flavour), settings)) {
+        try (EnsembleProcess alone = SERVERS.create(name + "-" + flavor, List.of(flavor), settings)) {
             alone.startAll();
             alone.awaitServing(Clients.SERVING_BOUND);
             Map<String, String> outcomes = new TreeMap<>();
@@ -124,8 +124,8 @@ class ApacheClientLoginTest {
                 ? options
                 : Passwords.knownTo(options, FILES)
                         .withSetting("sessionRequireClientSASLAuth", String.valueOf(name.equals("required")));
-        Map<String, String> expected = play(name, Flavour.APACHE, settings);
+        Map<String, String> expected = play(name, Flavor.APACHE, settings);
         assertThat(expected).hasSize(4);
-        assertThat(play(name, Servers.ours(), settings)).isEqualTo(expected);
+        assertThat(play(name, Servers.underTest(), settings)).isEqualTo(expected);
     }
 }

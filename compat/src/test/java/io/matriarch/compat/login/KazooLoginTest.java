@@ -3,12 +3,12 @@ package io.matriarch.compat.login;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.matriarch.bench.ensemble.EnsembleOptions;
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
 import io.matriarch.compat.Clients;
 import io.matriarch.compat.Kazoo;
 import io.matriarch.compat.Servers;
+import io.matriarch.harness.ensemble.EnsembleOptions;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -47,9 +47,9 @@ class KazooLoginTest {
         }
     }
 
-    private static List<String> play(String name, Flavour flavour, UnaryOperator<EnsembleOptions> settings)
+    private static List<String> play(String name, Flavor flavor, UnaryOperator<EnsembleOptions> settings)
             throws IOException, InterruptedException {
-        try (EnsembleProcess alone = SERVERS.create(name + "-" + flavour, List.of(flavour), settings)) {
+        try (EnsembleProcess alone = SERVERS.create(name + "-" + flavor, List.of(flavor), settings)) {
             alone.startAll();
             alone.awaitServing(Clients.SERVING_BOUND);
             List<String> outcomes = new ArrayList<>();
@@ -64,14 +64,14 @@ class KazooLoginTest {
     @Test
     void withUsers() throws Exception {
         UnaryOperator<EnsembleOptions> known = options -> Passwords.knownTo(options, FILES);
-        List<String> expected = play("users", Flavour.APACHE, known);
+        List<String> expected = play("users", Flavor.APACHE, known);
         assertThat(expected).first().asString().contains("ann");
-        assertThat(play("users", Servers.ours(), known)).isEqualTo(expected);
+        assertThat(play("users", Servers.underTest(), known)).isEqualTo(expected);
     }
 
     @Test
     void withoutUsers() throws Exception {
-        List<String> expected = play("nobody", Flavour.APACHE, options -> options);
-        assertThat(play("nobody", Servers.ours(), options -> options)).isEqualTo(expected);
+        List<String> expected = play("nobody", Flavor.APACHE, options -> options);
+        assertThat(play("nobody", Servers.underTest(), options -> options)).isEqualTo(expected);
     }
 }

@@ -3,12 +3,12 @@ package io.matriarch.compat.login;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.matriarch.bench.ensemble.EnsembleOptions;
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
 import io.matriarch.compat.Clients;
 import io.matriarch.compat.KerberosRealm;
 import io.matriarch.compat.Servers;
+import io.matriarch.harness.ensemble.EnsembleOptions;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.client.Request;
@@ -80,24 +80,24 @@ class KerberosLoginTest {
     }
 
     private static void assertAlike(String name, UnaryOperator<EnsembleOptions> settings) throws Exception {
-        List<String> expected = play(name + "-apache", Flavour.APACHE, settings);
+        List<String> expected = play(name + "-apache", Flavor.APACHE, settings);
         Files.write(FILES.resolve(name + ".txt"), expected);
         assertThat(expected.get(0)).contains("scheme=sasl");
-        assertThat(LoginScript.differences(expected, play(name + "-ours", Servers.ours(), settings)))
+        assertThat(LoginScript.differences(expected, play(name + "-ours", Servers.underTest(), settings)))
                 .isEmpty();
     }
 
-    private static List<String> play(String name, Flavour flavour, UnaryOperator<EnsembleOptions> settings)
+    private static List<String> play(String name, Flavor flavor, UnaryOperator<EnsembleOptions> settings)
             throws Exception {
-        try (EnsembleProcess alone = start(name, flavour, settings)) {
+        try (EnsembleProcess alone = start(name, flavor, settings)) {
             return script().play(alone.server(1).clientAddress());
         }
     }
 
-    private static EnsembleProcess start(String name, Flavour flavour, UnaryOperator<EnsembleOptions> settings) {
+    private static EnsembleProcess start(String name, Flavor flavor, UnaryOperator<EnsembleOptions> settings) {
         EnsembleProcess alone = SERVERS.create(
                 name,
-                List.of(flavour),
+                List.of(flavor),
                 options -> settings.apply(
                         realm.knownTo(options, "jaas.conf").withSetting("authProvider.sasl", Passwords.SASL)));
         alone.startAll();
@@ -110,7 +110,7 @@ class KerberosLoginTest {
     void refusalsAreNamed() throws Exception {
         Subject ann = realm.login("ann");
         LoginScript wrong = LoginScript.empty().step("another service", c -> login(c, ann, "other"));
-        try (EnsembleProcess ours = start("refusals", Servers.ours(), options -> options)) {
+        try (EnsembleProcess ours = start("refusals", Servers.underTest(), options -> options)) {
             wrong.play(ours.server(1).clientAddress());
             wrong.play(ours.server(1).clientAddress());
             await().atMost(Duration.ofSeconds(20)).untilAsserted(() -> assertThat(
@@ -140,7 +140,7 @@ class KerberosLoginTest {
         System.setProperty(CONFIG, lost.krb5Conf().toString());
         Subject ann = lost.login("ann");
         LoginScript first = LoginScript.empty().step("ann", c -> login(c, ann, "zookeeper"));
-        try (EnsembleProcess ours = start("lost", Servers.ours(), options -> lost.knownTo(options, "jaas.conf"))) {
+        try (EnsembleProcess ours = start("lost", Servers.underTest(), options -> lost.knownTo(options, "jaas.conf"))) {
             List<String> before = first.play(ours.server(1).clientAddress());
             assertThat(before).first().asString().endsWith("complete");
             lost.close();

@@ -2,12 +2,12 @@ package io.matriarch.compat.login;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.bench.ensemble.EnsembleOptions;
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.ServerProcess;
 import io.matriarch.compat.Clients;
 import io.matriarch.compat.Servers;
+import io.matriarch.harness.ensemble.EnsembleOptions;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -68,20 +68,20 @@ class LoginTest {
     @ParameterizedTest
     @EnumSource
     void bothServersAnswerAlike(Setup setup) throws Exception {
-        List<String> expected = play(setup.name(), setup, Flavour.APACHE);
+        List<String> expected = play(setup.name(), setup, Flavor.APACHE);
         Files.write(Files.createDirectories(FILES).resolve(setup + ".txt"), expected);
-        assertThat(LoginScript.differences(expected, play(setup.name(), setup, Servers.ours())))
+        assertThat(LoginScript.differences(expected, play(setup.name(), setup, Servers.underTest())))
                 .isEmpty();
     }
 
     /** Who a client is goes with its writes to the leader, and is judged there, whichever kind leads. */
     @Test
     void mixedEnsemblesAnswerAlike() throws Exception {
-        List<String> expected = play("alone", Setup.PASSWORDS, Flavour.APACHE);
-        List<Flavour> apacheLeads = List.of(Servers.ours(), Servers.ours(), Flavour.APACHE);
-        List<Flavour> oursLeads = List.of(Flavour.APACHE, Flavour.APACHE, Servers.ours());
-        for (List<Flavour> flavours : List.of(apacheLeads, oursLeads)) {
-            try (EnsembleProcess mixed = SERVERS.create(flavours.get(2) + "-leads", flavours, Setup.PASSWORDS::of)) {
+        List<String> expected = play("alone", Setup.PASSWORDS, Flavor.APACHE);
+        List<Flavor> apacheLeads = List.of(Servers.underTest(), Servers.underTest(), Flavor.APACHE);
+        List<Flavor> oursLeads = List.of(Flavor.APACHE, Flavor.APACHE, Servers.underTest());
+        for (List<Flavor> flavors : List.of(apacheLeads, oursLeads)) {
+            try (EnsembleProcess mixed = SERVERS.create(flavors.get(2) + "-leads", flavors, Setup.PASSWORDS::of)) {
                 mixed.startAll();
                 mixed.awaitServing(Clients.SERVING_BOUND);
                 ServerProcess follower = mixed.server(1).equals(mixed.leader()) ? mixed.server(2) : mixed.server(1);
@@ -94,8 +94,8 @@ class LoginTest {
     }
 
     /** @param name of the server's directory, which must be new: the script begins with an empty tree */
-    private static List<String> play(String name, Setup setup, Flavour flavour) throws Exception {
-        EnsembleProcess alone = SERVERS.create(name + "-" + flavour, List.of(flavour), setup::of);
+    private static List<String> play(String name, Setup setup, Flavor flavor) throws Exception {
+        EnsembleProcess alone = SERVERS.create(name + "-" + flavor, List.of(flavor), setup::of);
         alone.startAll();
         alone.awaitServing(Clients.SERVING_BOUND);
         try {

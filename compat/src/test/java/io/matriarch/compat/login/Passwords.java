@@ -1,6 +1,6 @@
 package io.matriarch.compat.login;
 
-import io.matriarch.bench.ensemble.EnsembleOptions;
+import io.matriarch.harness.ensemble.EnsembleOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,10 +2,10 @@ package io.matriarch.compat.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.ServerProcess;
 import io.matriarch.compat.Servers;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -53,15 +53,15 @@ class DifferentialTest {
         tables.put("access for the world", AclSteps.world());
         tables.put("access by identity", AclSteps.digest());
 
-        apache = SERVERS.start("apache", List.of(Flavour.APACHE)).server(1);
+        apache = SERVERS.start("apache", List.of(Flavor.APACHE)).server(1);
         Path transcripts = Files.createDirectories(Path.of("target", "transcripts"));
         for (Map.Entry<String, List<Step>> table : tables.entrySet()) {
             List<String> transcript = Stage.play(table.getValue(), connectString(apache));
             Files.write(transcripts.resolve(table.getKey() + ".txt"), transcript);
             expected.put(table.getKey(), transcript);
         }
-        standalone = SERVERS.start("standalone", List.of(Servers.ours())).server(1);
-        EnsembleProcess ensemble = SERVERS.start("ensemble", Collections.nCopies(3, Servers.ours()));
+        standalone = SERVERS.start("standalone", List.of(Servers.underTest())).server(1);
+        EnsembleProcess ensemble = SERVERS.start("ensemble", Collections.nCopies(3, Servers.underTest()));
         follower = ensemble.follower();
         // Before anything else: some steps ask for a server that has served nobody.
         for (ServerProcess server : List.of(standalone, follower)) {

@@ -2,13 +2,13 @@ package io.matriarch.compat.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.FourLetterWord;
-import io.matriarch.bench.ensemble.ServerProcess;
 import io.matriarch.compat.Clients;
 import io.matriarch.compat.RecordingWatcher;
 import io.matriarch.compat.Servers;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.FourLetterWord;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,8 +39,8 @@ class FourLetterWordsTest {
 
     @BeforeAll
     void start() {
-        apache = start("apache", Collections.nCopies(3, Flavour.APACHE));
-        ours = start("ours", Collections.nCopies(3, Servers.ours()));
+        apache = start("apache", Collections.nCopies(3, Flavor.APACHE));
+        ours = start("ours", Collections.nCopies(3, Servers.underTest()));
     }
 
     @Test
@@ -130,7 +130,7 @@ class FourLetterWordsTest {
 
     @Test
     void hashIsTheSameToTheByteOnUnlikeServersOfOneEnsemble() throws Exception {
-        EnsembleProcess mixed = start("mixed", List.of(Flavour.APACHE, Servers.ours()));
+        EnsembleProcess mixed = start("mixed", List.of(Flavor.APACHE, Servers.underTest()));
         ZooKeeper client = Clients.connect(mixed.connectString());
         try {
             for (int i = 0; i < 300; i++) {
@@ -156,9 +156,9 @@ class FourLetterWordsTest {
         }
     }
 
-    private static EnsembleProcess start(String name, List<Flavour> flavours) {
+    private static EnsembleProcess start(String name, List<Flavor> flavors) {
         EnsembleProcess ensemble =
-                SERVERS.create(name, flavours, options -> options.withSetting("4lw.commands.whitelist", WHITELIST));
+                SERVERS.create(name, flavors, options -> options.withSetting("4lw.commands.whitelist", WHITELIST));
         ensemble.startAll();
         ensemble.awaitServing(Clients.SERVING_BOUND);
         return ensemble;

@@ -2,10 +2,10 @@ package io.matriarch.compat.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
 import io.matriarch.compat.Clients;
 import io.matriarch.compat.Servers;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -22,15 +22,14 @@ class SkippedAclTest {
     void nobodyIsKeptOutAndListsAreStillKept() throws Exception {
         List<Step> steps = new ArrayList<>(AclSteps.world());
         steps.addAll(AclSteps.digest());
-        List<String> expected = Stage.play(steps, start("apache", Flavour.APACHE));
+        List<String> expected = Stage.play(steps, start("apache", Flavor.APACHE));
         assertThat(expected).as("the oracle skips").noneMatch(line -> line.contains("NoAuth"));
 
-        assertThat(Stage.play(steps, start("ours", Servers.ours()))).isEqualTo(expected);
+        assertThat(Stage.play(steps, start("ours", Servers.underTest()))).isEqualTo(expected);
     }
 
-    private static String start(String name, Flavour flavour) {
-        EnsembleProcess alone =
-                SERVERS.create(name, List.of(flavour), options -> options.withSetting("skipACL", "yes"));
+    private static String start(String name, Flavor flavor) {
+        EnsembleProcess alone = SERVERS.create(name, List.of(flavor), options -> options.withSetting("skipACL", "yes"));
         alone.startAll();
         alone.awaitServing(Clients.SERVING_BOUND);
         return DifferentialTest.connectString(alone.server(1));

@@ -1,7 +1,7 @@
 package io.matriarch.compat.session;
 
-import io.matriarch.bench.ensemble.ServerProcess;
 import io.matriarch.compat.RawConnection;
+import io.matriarch.harness.ensemble.ServerProcess;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.client.ClientRequest;

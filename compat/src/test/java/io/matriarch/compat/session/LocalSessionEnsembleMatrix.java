@@ -2,11 +2,11 @@ package io.matriarch.compat.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.ServerProcess;
 import io.matriarch.compat.Clients;
 import io.matriarch.compat.Servers;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -24,7 +24,7 @@ class LocalSessionEnsembleMatrix {
     @RegisterExtension
     static final Servers SERVERS = Servers.onDemand();
 
-    private static final List<Flavour> APACHES = Collections.nCopies(3, Flavour.APACHE);
+    private static final List<Flavor> APACHES = Collections.nCopies(3, Flavor.APACHE);
     private static final List<List<String>> ORACLE = new ArrayList<>();
 
     @BeforeAll
@@ -42,8 +42,8 @@ class LocalSessionEnsembleMatrix {
     }
 
     static Stream<Arguments> ensembles() {
-        Flavour ours = Servers.ours();
-        Flavour apache = Flavour.APACHE;
+        Flavor ours = Servers.underTest();
+        Flavor apache = Flavor.APACHE;
         return Stream.of(
                 Arguments.of("three of ours", List.of(ours, ours, ours), true),
                 Arguments.of("three of ours that never upgrade", List.of(ours, ours, ours), false),
@@ -54,8 +54,8 @@ class LocalSessionEnsembleMatrix {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("ensembles")
-    void everyServerGrantsThemAsApacheDoes(String name, List<Flavour> flavours, boolean isUpgrading) throws Exception {
-        try (EnsembleProcess ensemble = start(name.replaceAll("[^a-zA-Z]+", "-"), flavours, isUpgrading)) {
+    void everyServerGrantsThemAsApacheDoes(String name, List<Flavor> flavors, boolean isUpgrading) throws Exception {
+        try (EnsembleProcess ensemble = start(name.replaceAll("[^a-zA-Z]+", "-"), flavors, isUpgrading)) {
             assertThat(ensemble.leader().sid()).isEqualTo(3);
             for (ServerProcess home : ensemble.servers()) {
                 ServerProcess other = ensemble.server(home.sid() % 3 + 1);
@@ -66,9 +66,9 @@ class LocalSessionEnsembleMatrix {
         }
     }
 
-    private static EnsembleProcess start(String name, List<Flavour> flavours, boolean isUpgrading) {
+    private static EnsembleProcess start(String name, List<Flavor> flavors, boolean isUpgrading) {
         EnsembleProcess ensemble =
-                SERVERS.create(name, flavours, options -> options.withSetting("localSessionsEnabled", "true")
+                SERVERS.create(name, flavors, options -> options.withSetting("localSessionsEnabled", "true")
                         .withSetting("localSessionsUpgradingEnabled", String.valueOf(isUpgrading)));
         // Two can only decide together, and so for the higher id.
         ensemble.server(3).start();

@@ -3,13 +3,13 @@ package io.matriarch.compat.session;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.matriarch.bench.ensemble.EnsembleProcess;
-import io.matriarch.bench.ensemble.Flavour;
-import io.matriarch.bench.ensemble.FourLetterWord;
-import io.matriarch.bench.ensemble.ServerProcess;
 import io.matriarch.compat.Clients;
 import io.matriarch.compat.RecordingWatcher;
 import io.matriarch.compat.Servers;
+import io.matriarch.harness.ensemble.EnsembleProcess;
+import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.FourLetterWord;
+import io.matriarch.harness.ensemble.ServerProcess;
 import io.matriarch.wire.client.Request;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -33,19 +33,19 @@ class ReadOnlyEnsembleMatrix {
 
     @Test
     void oursServesReadersAsApacheDoesAndLetsThemGoWhenTheQuorumReturns() throws Exception {
-        List<String> apaches = story("apache", List.of(Flavour.APACHE, Flavour.APACHE, Flavour.APACHE), 3);
+        List<String> apaches = story("apache", List.of(Flavor.APACHE, Flavor.APACHE, Flavor.APACHE), 3);
         assertThat(apaches)
                 .contains("isro -> ro", "Mode: read-only", "create -> NOTREADONLY", "getData -> quorum")
                 .endsWith("states -> [ConnectedReadOnly, Disconnected, SyncConnected]", "create -> ok");
-        Flavour ours = Servers.ours();
+        Flavor ours = Servers.underTest();
         assertThat(story("ours", List.of(ours, ours, ours), 3)).isEqualTo(apaches);
-        assertThat(story("ours-beside-apaches", List.of(Flavour.APACHE, ours, Flavour.APACHE), 2))
+        assertThat(story("ours-beside-apaches", List.of(Flavor.APACHE, ours, Flavor.APACHE), 2))
                 .isEqualTo(apaches);
     }
 
     @Test
     void anObserverServesReadersToo() throws Exception {
-        Flavour ours = Servers.ours();
+        Flavor ours = Servers.underTest();
         EnsembleProcess ensemble =
                 SERVERS.create("observer", List.of(ours, ours, ours), options -> options.withObservers(Set.of(3))
                         .withJvmFlag("-Dreadonlymode.enabled=true"));
@@ -56,9 +56,9 @@ class ReadOnlyEnsembleMatrix {
         ensemble.close();
     }
 
-    private static List<String> story(String name, List<Flavour> flavours, int survivor) throws Exception {
+    private static List<String> story(String name, List<Flavor> flavors, int survivor) throws Exception {
         EnsembleProcess ensemble =
-                SERVERS.create(name, flavours, options -> options.withSetting("localSessionsEnabled", "true")
+                SERVERS.create(name, flavors, options -> options.withSetting("localSessionsEnabled", "true")
                         .withJvmFlag("-Dreadonlymode.enabled=true"));
         ensemble.startAll();
         ensemble.awaitServing(Clients.SERVING_BOUND);

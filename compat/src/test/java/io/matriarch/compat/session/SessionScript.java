@@ -2,9 +2,9 @@ package io.matriarch.compat.session;
 
 import static org.awaitility.Awaitility.await;
 
-import io.matriarch.bench.ensemble.FourLetterWord;
-import io.matriarch.bench.ensemble.ServerProcess;
 import io.matriarch.compat.Clients;
+import io.matriarch.harness.ensemble.FourLetterWord;
+import io.matriarch.harness.ensemble.ServerProcess;
 import io.matriarch.wire.client.Request;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,0 +1,100 @@
+package io.matriarch.harness.ensemble;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The layout and settings of an ensemble, for servers of either implementation.
+ * @param directory contains one directory per server; created if missing
+ * @param flavors the implementation of servers 1, 2, 3…; a single entry means a standalone server
+ * @param observers the server ids of the observers
+ * @param heapMegabytes minimum and maximum heap size per server
+ * @param settings zoo.cfg entries that extend or override the defaults
+ * @param jvmFlags additional flags for each server's JVM
+ * @param apacheLogLevel log level of ZooKeeper servers: WARN for low overhead, INFO for diagnosis
+ * @param apacheLibraries by server id, the directory with the jars of a ZooKeeper release; the default is the release that the build copied
+ */
+public record EnsembleOptions(
+        Path directory,
+        List<Flavor> flavors,
+        Set<Integer> observers,
+        int heapMegabytes,
+        Map<String, String> settings,
+        List<String> jvmFlags,
+        String apacheLogLevel,
+        Map<Integer, Path> apacheLibraries) {
+
+    /** Returns options for {@code count} servers of one implementation, with small heaps, two-second ticks and log level INFO. */
+    public static EnsembleOptions of(Path directory, Flavor flavor, int count) {
+        return of(directory, Collections.nCopies(count, flavor));
+    }
+
+    /** Returns options for servers 1, 2, 3… of these implementations, with the defaults of {@link #of(Path, Flavor, int)}. */
+    public static EnsembleOptions of(Path directory, List<Flavor> flavors) {
+        return new EnsembleOptions(
+                directory, List.copyOf(flavors), Set.of(), 256, Map.of(), List.of(), "INFO", Map.of());
+    }
+
+    /** Returns a copy in which these servers are observers. */
+    public EnsembleOptions withObservers(Set<Integer> sids) {
+        return new EnsembleOptions(
+                directory,
+                flavors,
+                Set.copyOf(sids),
+                heapMegabytes,
+                settings,
+                jvmFlags,
+                apacheLogLevel,
+                apacheLibraries);
+    }
+
+    /** Returns a copy with another heap size. */
+    public EnsembleOptions withHeapMegabytes(int megabytes) {
+        return new EnsembleOptions(
+                directory, flavors, observers, megabytes, settings, jvmFlags, apacheLogLevel, apacheLibraries);
+    }
+
+    /** Returns a copy with an additional zoo.cfg entry. */
+    public EnsembleOptions withSetting(String key, String value) {
+        Map<String, String> more = new LinkedHashMap<>(settings);
+        more.put(key, value);
+        return new EnsembleOptions(
+                directory, flavors, observers, heapMegabytes, more, jvmFlags, apacheLogLevel, apacheLibraries);
+    }
+
+    /** Returns a copy with an additional JVM flag for every server. */
+    public EnsembleOptions withJvmFlag(String flag) {
+        List<String> more = new ArrayList<>(jvmFlags);
+        more.add(flag);
+        return new EnsembleOptions(
+                directory, flavors, observers, heapMegabytes, settings, more, apacheLogLevel, apacheLibraries);
+    }
+
+    /** Returns a copy with another log level for ZooKeeper servers. */
+    public EnsembleOptions withApacheLogLevel(String level) {
+        return new EnsembleOptions(
+                directory, flavors, observers, heapMegabytes, settings, jvmFlags, level, apacheLibraries);
+    }
+
+    /** Returns a copy in which all ZooKeeper servers run the release in this directory of jars. */
+    public EnsembleOptions withApacheLibrary(Path library) {
+        EnsembleOptions options = this;
+        for (int sid = 1; sid <= flavors.size(); sid++) {
+            options = options.withApacheLibrary(sid, library);
+        }
+        return options;
+    }
+
+    /** Returns a copy in which one ZooKeeper server runs the release in this directory of jars. */
+    public EnsembleOptions withApacheLibrary(int sid, Path library) {
+        Map<Integer, Path> more = new LinkedHashMap<>(apacheLibraries);
+        more.put(sid, library.toAbsolutePath());
+        return new EnsembleOptions(
+                directory, flavors, observers, heapMegabytes, settings, jvmFlags, apacheLogLevel, more);
+    }
+}

@@ -1,0 +1,183 @@
+package io.matriarch.harness.ensemble;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The server processes of one ensemble, or one standalone server, on free loopback ports. They are killed by {@link #close()} or when this
+ * JVM exits. Not thread-safe.
+ */
+public final class EnsembleProcess implements AutoCloseable {
+    private final List<ServerProcess> servers;
+
+    private EnsembleProcess(List<ServerProcess> servers) {
+        this.servers = List.copyOf(servers);
+    }
+
+    /** Creates the directories, configuration files and myid files, but starts no server. */
+    public static EnsembleProcess create(EnsembleOptions options) {
+        int count = options.flavors().size();
+        Map<String, String> shared = new LinkedHashMap<>();
+        shared.put("clientPortAddress", "127.0.0.1");
+        shared.put("tickTime", "2000");
+        shared.put("initLimit", "10");
+        shared.put("syncLimit", "5");
+        shared.put("maxClientCnxns", "0");
+        shared.put("treeHeapPercent", "0"); // ZooKeeper, which gets the same heap, has no such limit
+        shared.put("admin.enableServer", "false");
+        shared.put("4lw.commands.whitelist", "*");
+        if (count > 1) {
+            for (int sid = 1; sid <= count; sid++) {
+                String role = options.observers().contains(sid) ? ":observer" : ":participant";
+                shared.put("server." + sid, "127.0.0.1:" + FreePorts.next() + ":" + FreePorts.next() + role);
+            }
+        }
+        shared.putAll(options.settings());
+        List<String> lines = shared.entrySet().stream()
+                .map(e -> e.getKey() + "=" + e.getValue())
+                .toList();
+        List<String> jvmFlags = new ArrayList<>();
+        jvmFlags.add("-Xms" + options.heapMegabytes() + "m");
+        jvmFlags.add("-Xmx" + options.heapMegabytes() + "m");
+        jvmFlags.addAll(options.jvmFlags());
+        List<ServerProcess> servers = new ArrayList<>();
+        try {
+            for (int sid = 1; sid <= count; sid++) {
+                Path directory = options.directory().toAbsolutePath().resolve("server" + sid);
+                Files.createDirectories(directory);
+                ServerProcess server =
+                        new ServerProcess(sid, directory, FreePorts.next(), options, List.copyOf(jvmFlags));
+                server.writeFiles(lines, options.apacheLogLevel());
+                servers.add(server);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot create the server directories under " + options.directory(), e);
+        }
+        return new EnsembleProcess(servers);
+    }
+
+    /** Creates and starts all servers, and waits until all are serving. */
+    public static EnsembleProcess start(EnsembleOptions options) {
+        EnsembleProcess ensemble = create(options);
+        try {
+            ensemble.startAll();
+            ensemble.awaitServing(Duration.ofSeconds(30));
+            return ensemble;
+        } catch (RuntimeException e) {
+            ensemble.close();
+            throw e;
+        }
+    }
+
+    /** Starts every server that is not running, without waiting. */
+    public void startAll() {
+        for (ServerProcess server : servers) {
+            if (!server.isAlive()) {
+                server.start();
+            }
+        }
+    }
+
+    /**
+     * Waits until all running servers are serving and, in an ensemble, one is the leader.
+     * @throws IllegalStateException on timeout or if a process exited unexpectedly; the message includes the log tails
+     */
+    public void awaitServing(Duration bound) {
+        boolean isDecided = Await.isTrueWithin(bound, () -> hasFailed() || isServing());
+        if (hasFailed()) {
+            throw new IllegalStateException("a server exited unexpectedly\n" + logTails());
+        }
+        if (!isDecided) {
+            throw new IllegalStateException("not all servers are serving after " + bound + "\n" + logTails());
+        }
+    }
+
+    private boolean hasFailed() {
+        return servers.stream().anyMatch(ServerProcess::hasExitedUnexpectedly);
+    }
+
+    private boolean isServing() {
+        List<ServerStatus> statuses = running().stream()
+                .map(ServerProcess::status)
+                .flatMap(Optional::stream)
+                .toList();
+        boolean isLed = servers.size() == 1 || statuses.stream().anyMatch(ServerStatus::isLeader);
+        return statuses.size() == running().size() && isLed;
+    }
+
+    /** Returns all servers, ordered by id. */
+    public List<ServerProcess> servers() {
+        return servers;
+    }
+
+    /** Returns the server with this id. */
+    public ServerProcess server(int sid) {
+        return servers.get(sid - 1);
+    }
+
+    /** Returns the servers whose process is running. */
+    public List<ServerProcess> running() {
+        return servers.stream().filter(ServerProcess::isAlive).toList();
+    }
+
+    /** Returns the server that reports being the leader, waiting up to ten seconds. */
+    public ServerProcess leader() {
+        return withStatus(ServerStatus::isLeader, "no server is the leader");
+    }
+
+    /** Returns the first server that reports being a follower, waiting up to ten seconds. */
+    public ServerProcess follower() {
+        return withStatus(ServerStatus::isFollower, "no server is a follower");
+    }
+
+    /** Returns the ZooKeeper connect string for all servers. */
+    public String connectString() {
+        return connectString(servers);
+    }
+
+    /** Returns the ZooKeeper connect string for the given servers. */
+    public static String connectString(List<ServerProcess> some) {
+        return some.stream()
+                .map(server -> "127.0.0.1:" + server.clientAddress().getPort())
+                .collect(Collectors.joining(","));
+    }
+
+    /** Returns the last lines of each server's log. */
+    public String logTails() {
+        return servers.stream().map(server -> server + ", " + server.logTail()).collect(Collectors.joining("\n"));
+    }
+
+    /** Kills every process that still runs. */
+    @Override
+    public void close() {
+        servers.forEach(ServerProcess::signalKill);
+        servers.forEach(ServerProcess::close);
+    }
+
+    private ServerProcess withStatus(Predicate<ServerStatus> wanted, String failure) {
+        List<ServerProcess> found = new ArrayList<>();
+        boolean isFound = Await.isTrueWithin(Duration.ofSeconds(10), () -> {
+            for (ServerProcess server : running()) {
+                if (server.status().filter(wanted).isPresent()) {
+                    found.add(server);
+                    return true;
+                }
+            }
+            return false;
+        });
+        if (!isFound) {
+            throw new IllegalStateException(failure + "\n" + logTails());
+        }
+        return found.get(0);
+    }
+}
