@@ -55,6 +55,13 @@ public final class EnsembleDiscovery {
                 .toList();
     }
 
+    /** Returns {@code servers}, followed by the addresses of the other members that are serving. */
+    static List<Address> withServingMembers(Network network, List<Address> servers) {
+        List<Address> all = new ArrayList<>(servers);
+        others(network, servers).stream().filter(ServerReport::isServing).forEach(server -> all.add(server.address()));
+        return all;
+    }
+
     private static List<ServerReport> others(Network network, List<Address> servers) {
         Map<Address, @Nullable Long> addresses = new LinkedHashMap<>();
         servers.forEach(server -> addresses.put(server, null));

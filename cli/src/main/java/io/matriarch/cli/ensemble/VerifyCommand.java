@@ -135,6 +135,8 @@ final class VerifyCommand implements Callable<Integer> {
                 configFile != null ? EnsembleMembers.read(configFile) : membersFrom(clientAddresses, network);
         if (clientAddresses.isEmpty()) {
             clientAddresses = List.copyOf(members.clientAddresses().values());
+        } else {
+            clientAddresses = EnsembleDiscovery.withServingMembers(network, clientAddresses);
         }
         long id = ownId != null ? ownId : members.unusedId();
         if (members.quorumAddresses().containsKey(id)) {
