@@ -85,6 +85,7 @@
     <archunit.version>1.4.2</archunit.version>
     <awaitility.version>4.3.0</awaitility.version>
     <errorprone.version>2.42.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <palantir.version>2.80.0</palantir.version>
   </properties>
 
@@ -259,6 +260,13 @@
             <version>3.12.0</version>
             <configuration>
               <doclint>all,-missing</doclint>
+              <!-- Only the supported API. The server packages listed here are implementation details that predate server.internal. -->
+              <excludePackageNames>
+                *.internal,*.internal.*,
+                *.server.admin,*.server.auth,*.server.client,*.server.election,*.server.history,*.server.http,*.server.jmx,
+                *.server.journal,*.server.json,*.server.link,*.server.metrics,*.server.quorum,*.server.rehearsal,*.server.sasl,
+                *.server.tls,*.server.waiting
+              </excludePackageNames>
               <notimestamp>true</notimestamp>
               <detectJavaApiLink>false</detectJavaApiLink>
               <quiet>true</quiet>
@@ -272,6 +280,26 @@
       <!-- Format and lint checks. The launcher's build skips them, because it must work with newer compilers that add warnings. -->
       <id>gates</id>
       <activation><property><name>!matriarch.quick</name></property></activation>
+      <properties>
+        <errorprone.options>
+          -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:UnusedVariable:ERROR
+          -Xep:StringSplitter:OFF -Xep:EnumOrdinal:OFF -Xep:NotJavadoc:OFF -Xep:StringConcatToTextBlock:OFF
+        </errorprone.options>
+        <!--
+          NullAway checks the main code of every package that is not listed here. Do not add to the lists. The suffix [A-Z]\w* matches
+          a class name, so that a new subpackage of a listed package is checked. NullAway treats each dot as a literal dot.
+        -->
+        <nullaway.options>
+          -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.matriarch -XepOpt:NullAway:AcknowledgeRestrictiveAnnotations=true
+          -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand
+          -XepOpt:NullAway:UnannotatedSubPackages=io.matriarch.(${unchecked.core}|${unchecked.server}|${unchecked.cli}|${unchecked.tests}|${unchecked.other}).[A-Z]\w*
+        </nullaway.options>
+        <unchecked.core>core.(database|election(.auth|.poll)?|peer|port|quorum|request|session|table|tree|watch|zab(.leader|.learner|.log|.role)?)</unchecked.core>
+        <unchecked.server>server(.(admin|auth|client|config|election|history|http|jmx|journal|json|link|metrics|quorum|rehearsal|sasl|tls|waiting))?</unchecked.server>
+        <unchecked.cli>cli(.(adopt|check|console|contact|demo|disk|elect|explain|option|shell|terminal|witness))?</unchecked.cli>
+        <unchecked.tests>sim(.(apache|check|client|disk|history|net|time|world))?|bench(.(candidates|etcd|report|soak))?|jmh</unchecked.tests>
+        <unchecked.other>wire(.(client|disk|election|quorum|txn))?|storage|candidate|testkit(.(curator|junit|network))?|spring|lambdas|debian</unchecked.other>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -329,10 +357,12 @@
                 <arg>-XDstringConcat=inline</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:StringSplitter:OFF -Xep:EnumOrdinal:OFF -Xep:NotJavadoc:OFF -Xep:StringConcatToTextBlock:OFF -Xep:UnusedVariable:ERROR</arg>
               </compilerArgs>
+              <compilerArgument>-Xplugin:ErrorProne ${errorprone.options} ${nullaway.options}</compilerArgument>
+              <testCompilerArgument>-Xplugin:ErrorProne ${errorprone.options} -Xep:NullAway:OFF</testCompilerArgument>
               <annotationProcessorPaths>
                 <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
+                <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
               </annotationProcessorPaths>
             </configuration>
           </plugin>
