@@ -9,7 +9,7 @@ import io.matriarch.cli.disk.SnapshotCommand;
 import io.matriarch.cli.elect.ElectCommand;
 import io.matriarch.cli.elect.LeaderCommand;
 import io.matriarch.cli.ensemble.EnsembleCommand;
-import io.matriarch.cli.ensemble.EnsembleDiscovery;
+import io.matriarch.cli.ensemble.discovery.EnsembleDiscovery;
 import io.matriarch.cli.explain.ExplainCommand;
 import io.matriarch.cli.shell.ShellCommand;
 import io.matriarch.cli.terminal.Columns;

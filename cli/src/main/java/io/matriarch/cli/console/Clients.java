@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.cli.contact.Address;
 import io.matriarch.cli.contact.Credentials;
-import io.matriarch.cli.ensemble.EnsembleOverview;
+import io.matriarch.cli.ensemble.status.EnsembleOverview;
 import io.matriarch.server.admin.PageServer;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.matriarch.cli.contact.Address;
 import io.matriarch.cli.contact.FourLetterWord;
 import io.matriarch.cli.contact.Network;
-import io.matriarch.cli.ensemble.EnsembleDiscovery;
-import io.matriarch.cli.ensemble.EnsembleOverview;
+import io.matriarch.cli.ensemble.discovery.EnsembleDiscovery;
+import io.matriarch.cli.ensemble.status.EnsembleOverview;
 import io.matriarch.cli.explain.ElectionHistory;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -49,7 +49,7 @@ final class EnsembleMonitor {
 
     /** Called by one thread at a time. */
     private EnsembleOverview look() {
-        EnsembleOverview now = discovery.overview();
+        EnsembleOverview now = EnsembleOverview.of(discovery);
         addresses = discovery.addresses();
         return now;
     }

@@ -1,9 +1,8 @@
 /**
- * {@code matriarch ensemble}: inspects and operates a running ensemble of Matriarch servers, ZooKeeper servers or both. {@code verify}
- * joins as an in-memory observer and compares trees. {@code status} and {@code safe-to-stop} query each server once.
+ * {@code matriarch ensemble}: inspects and operates a running ensemble of Matriarch servers, ZooKeeper servers or both. The subcommands
+ * are in the subpackages. They use blocking sockets, because only one command runs at a time.
  *
- * <p>Sources: SURFACE-3; ZAB-4, ZAB-7 to ZAB-9, ZAB-15; DISK-9; CLIENT-3 to CLIENT-6. Uses {@code wire} for all encoding and decoding, and
- * {@code core.tree} for the tree. Uses blocking sockets, because only one command runs at a time.
+ * <p>Source: SURFACE-3. May use: its subpackages.
  */
 @NullMarked
 package io.matriarch.cli.ensemble;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.matriarch.cli.contact.Address;
+import io.matriarch.cli.ensemble.discovery.EnsembleDiscovery;
 import io.matriarch.cli.explain.ExplainCommand;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.server.config.ServerConfig;

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.matriarch.cli.contact.Address;
 import io.matriarch.cli.contact.FourLetterWord;
 import io.matriarch.cli.contact.Network;
+import io.matriarch.cli.ensemble.discovery.EnsembleDiscovery;
+import io.matriarch.cli.ensemble.status.EnsembleOverview;
 import io.matriarch.core.database.MemoryBudget;
 import io.matriarch.testkit.TestEnsemble;
 import java.io.PrintWriter;
@@ -67,7 +69,7 @@ class FullTreeTest {
     }
 
     private static String consoleWarnings(Network network, Address address) {
-        return EnsembleOverview.of(network, Map.of(address, 1L))
+        return EnsembleOverview.of(new EnsembleDiscovery(network, Map.of(address, 1L)))
                 .json(List.of())
                 .path("warnings")
                 .toString();

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.cli.contact.Address;
 import io.matriarch.cli.contact.Network;
+import io.matriarch.cli.ensemble.discovery.EnsembleDiscovery;
+import io.matriarch.cli.ensemble.status.EnsembleOverview;
 import io.matriarch.testkit.TestEnsemble;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -44,7 +46,8 @@ class LowDiskSpaceTest {
                     .contains("low disk space", ensemble.server(1).dataDir().toString());
 
             Address address = Address.parse(ensemble.server(1).connectString());
-            EnsembleOverview outlook = EnsembleOverview.of(new Network(null, 10_000), Map.of(address, 1L));
+            EnsembleOverview outlook =
+                    EnsembleOverview.of(new EnsembleDiscovery(new Network(null, 10_000), Map.of(address, 1L)));
             assertThat(outlook.json(List.of()).path("warnings").toString()).contains("low disk space");
         }
     }

@@ -2,7 +2,7 @@ package io.matriarch.cli.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.cli.ensemble.EnsembleDiscovery;
+import io.matriarch.cli.ensemble.discovery.EnsembleDiscovery;
 import io.matriarch.testkit.TestEnsemble;
 import io.matriarch.testkit.TestServer;
 import java.io.PrintWriter;

@@ -1,0 +1,150 @@
+package io.matriarch.cli.ensemble.discovery;
+
+import io.matriarch.cli.contact.Address;
+import io.matriarch.storage.TextFileDecoder;
+import java.io.IOException;
+import java.io.Reader;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.TreeMap;
+
+/**
+ * The members of an ensemble, read from a zoo.cfg or from the znode {@code /zookeeper/config} (ELECTION-5, ZAB-14). Only the addresses are
+ * parsed.
+ *
+ * @param quorumAddresses the quorum addresses by ascending server id; a server may have several
+ * @param clientAddresses the known client addresses by server id
+ */
+public record EnsembleMembers(Map<Long, List<Address>> quorumAddresses, Map<Long, Address> clientAddresses) {
+    private static final String SERVER = "server.";
+    private static final String ANY_HOST = "0.0.0.0";
+
+    /**
+     * Reads a configuration file and the dynamic configuration file that it references.
+     *
+     * @throws CannotVerifyException if the file is unreadable or has no server.N lines
+     */
+    public static EnsembleMembers read(Path zooCfg) throws CannotVerifyException {
+        return of(settings(zooCfg), zooCfg.toString());
+    }
+
+    /**
+     * Returns the client addresses in a configuration file, by server id.
+     *
+     * @throws CannotVerifyException if the file is unreadable or has no server.N lines
+     */
+    static Map<Long, Address> readClients(Path zooCfg) throws CannotVerifyException {
+        return of(settings(zooCfg), zooCfg.toString()).clientAddresses();
+    }
+
+    private static Properties settings(Path zooCfg) throws CannotVerifyException {
+        Properties settings = load(zooCfg);
+        String dynamicFile = settings.getProperty("dynamicConfigFile");
+        if (dynamicFile != null) {
+            // Compat: ZooKeeper resolves a relative path against the working directory. If a configuration was copied,
+            // the dynamic file is next to zoo.cfg instead.
+            Path named = Path.of(dynamicFile.strip());
+            Path beside = zooCfg.resolveSibling(named.getFileName());
+            settings.putAll(load(Files.exists(named) ? named : beside));
+        }
+        return settings;
+    }
+
+    /**
+     * Parses the content of the configuration znode.
+     *
+     * @throws CannotVerifyException if it lists no server
+     */
+    public static EnsembleMembers parse(String text, String where) throws CannotVerifyException {
+        return of(load(new StringReader(text), where), where);
+    }
+
+    /** Returns a server id that no member uses, for the temporary observer. */
+    public long unusedId() {
+        // With TTL znodes enabled, the highest valid server id is 254 (ZAB-6.5).
+        long id = 254;
+        while (id > 1 && quorumAddresses.containsKey(id)) {
+            id--;
+        }
+        return id;
+    }
+
+    private static Properties load(Path file) throws CannotVerifyException {
+        // Compat: ZooKeeper loads the file as a byte stream, that is, as Latin-1 with Unicode escapes.
+        try {
+            String text = TextFileDecoder.decode(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
+            return load(new StringReader(text), file.toString());
+        } catch (IOException e) {
+            throw new CannotVerifyException("cannot read " + file + ": " + TextFileDecoder.describeReadError(e));
+        }
+    }
+
+    private static Properties load(Reader reader, String where) throws CannotVerifyException {
+        Properties settings = new Properties();
+        try {
+            settings.load(reader);
+            return settings;
+        } catch (IOException | IllegalArgumentException e) {
+            throw new CannotVerifyException(where + " is not a valid configuration: " + e.getMessage());
+        }
+    }
+
+    private static EnsembleMembers of(Properties settings, String where) throws CannotVerifyException {
+        Map<Long, List<Address>> quorum = new TreeMap<>();
+        Map<Long, Address> clients = new LinkedHashMap<>();
+        String commonPort = settings.getProperty("clientPort");
+        for (String key :
+                new TreeMap<>(settings).keySet().stream().map(Object::toString).toList()) {
+            if (!key.startsWith(SERVER)) {
+                continue;
+            }
+            String value = settings.getProperty(key);
+            try {
+                long sid = Long.parseLong(key.substring(SERVER.length()).strip());
+                String[] halves = value.split(";", 2);
+                quorum.put(sid, quorumAddresses(halves[0]));
+                String host = quorum.get(sid).get(0).host();
+                if (halves.length == 2) {
+                    clients.put(sid, clientAddress(halves[1], host));
+                } else if (commonPort != null) {
+                    clients.put(sid, new Address(host, Address.port(commonPort)));
+                }
+            } catch (IllegalArgumentException e) {
+                throw new CannotVerifyException(where + ": " + key + "=" + value + " is invalid: " + e.getMessage());
+            }
+        }
+        if (quorum.isEmpty()) {
+            throw new CannotVerifyException(
+                    where + " has no server.N lines: this command requires an ensemble, not a" + " standalone server");
+        }
+        return new EnsembleMembers(quorum, clients);
+    }
+
+    /** Parses {@code host:quorumPort:electionPort[:role]}, or several of these separated by {@code |}. */
+    private static List<Address> quorumAddresses(String value) {
+        List<Address> addresses = new ArrayList<>();
+        for (String one : value.split("\\|")) {
+            int afterHost = one.strip().startsWith("[") ? one.indexOf(']') + 1 : one.indexOf(':');
+            if (afterHost <= 0 || afterHost >= one.length()) {
+                throw new IllegalArgumentException("expected host:quorumPort:electionPort");
+            }
+            String port = one.substring(afterHost + 1).split(":", 2)[0];
+            addresses.add(new Address(Address.unbracketed(one.substring(0, afterHost)), Address.port(port)));
+        }
+        return addresses;
+    }
+
+    /** Parses {@code [host:]port} and ignores a secure client port after it. */
+    private static Address clientAddress(String value, String memberHost) {
+        String plain = value.split(";", 2)[0].strip();
+        Address address = plain.contains(":") ? Address.parse(plain) : new Address(memberHost, Address.port(plain));
+        return address.host().equals(ANY_HOST) ? new Address(memberHost, address.port()) : address;
+    }
+}

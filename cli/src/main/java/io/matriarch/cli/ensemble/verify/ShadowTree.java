@@ -1,0 +1,95 @@
+package io.matriarch.cli.ensemble.verify;
+
+import io.matriarch.core.tree.DataTree;
+import io.matriarch.core.tree.TreeListener;
+import io.matriarch.wire.Zxid;
+import io.matriarch.wire.txn.Txn;
+import io.matriarch.wire.txn.TxnDigest;
+import org.jspecify.annotations.Nullable;
+
+/** The observer's copy of the leader's tree. Compares its digest with the leader's after each transaction (ZAB-6.2). */
+final class ShadowTree {
+    private final DataTree tree;
+    private boolean isExact;
+    private int appliedBefore;
+    private long comparedCount;
+    private long withoutDigestCount;
+    private @Nullable Zxid lastEqual;
+    private @Nullable Mismatch mismatch;
+
+    /** Starts from the leader's snapshot or from an empty tree. */
+    ShadowTree(DataTree tree) {
+        this.tree = tree;
+    }
+
+    /** A digest mismatch after {@code zxid}: {@code local} was computed locally, and {@code leaders} was sent by the leader. */
+    record Mismatch(Zxid zxid, long local, long leaders) {}
+
+    DataTree tree() {
+        return tree;
+    }
+
+    /**
+     * Starts comparing digests after NEWLEADER. A ZooKeeper leader sends a fuzzy snapshot, so digests are meaningless until the
+     * transactions that were committed during the snapshot have been applied (DISK-7).
+     */
+    void becomeExact() {
+        tree.requireResolvedAcls();
+        isExact = true;
+    }
+
+    /** Returns whether a mismatch could come from a fuzzy snapshot, which a ZooKeeper leader does not always produce correctly. */
+    boolean isDoubtful() {
+        return mismatch != null && appliedBefore > 0;
+    }
+
+    void apply(UnappliedTransactions.Entry entry) {
+        Txn txn = entry.txn();
+        if (txn == null) {
+            tree.advanceTo(entry.zxid());
+            return;
+        }
+        tree.apply(txn, TreeListener.NONE);
+        if (isExact) {
+            compare(txn);
+        } else {
+            appliedBefore++;
+        }
+    }
+
+    private void compare(Txn txn) {
+        TxnDigest digest = txn.digest();
+        if (digest == null || digest.version() != TxnDigest.VERSION) {
+            withoutDigestCount++;
+            return;
+        }
+        comparedCount++;
+        if (digest.value() == tree.digest()) {
+            lastEqual = txn.header().zxid();
+        } else if (mismatch == null) {
+            mismatch = new Mismatch(txn.header().zxid(), tree.digest(), digest.value());
+        }
+    }
+
+    /** Returns the number of digests compared. */
+    long comparedCount() {
+        return comparedCount;
+    }
+
+    /** Returns the number of transactions that had no usable digest. */
+    long withoutDigestCount() {
+        return withoutDigestCount;
+    }
+
+    /** Returns the last zxid at which the digests matched, or null. */
+    @Nullable
+    Zxid lastEqual() {
+        return lastEqual;
+    }
+
+    /** Returns the first mismatch, or null. */
+    @Nullable
+    Mismatch mismatch() {
+        return mismatch;
+    }
+}

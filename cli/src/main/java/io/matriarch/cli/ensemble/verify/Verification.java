@@ -1,0 +1,106 @@
+package io.matriarch.cli.ensemble.verify;
+
+import io.matriarch.cli.contact.Address;
+import io.matriarch.cli.contact.Network;
+import io.matriarch.cli.ensemble.discovery.CannotVerifyException;
+import io.matriarch.cli.ensemble.discovery.ReadingSession;
+import java.util.Collection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the comparisons of one {@code verify} run and combines their results. */
+final class Verification {
+    /** The maximum time to block on the next transaction before updating the progress and checking the deadline. */
+    private static final long LOOK_EVERY_NANOS = 200_000_000L;
+
+    private final MemoryObserver observer;
+    private final List<Address> clientAddresses;
+    private final Network network;
+    private final VerifyReport report;
+    private final Progress progress;
+    private boolean isDifferent;
+    private boolean isIncomplete;
+    private int serversCompared;
+
+    Verification(
+            MemoryObserver observer,
+            List<Address> clientAddresses,
+            Network network,
+            VerifyReport report,
+            Progress progress) {
+        this.observer = observer;
+        this.clientAddresses = clientAddresses;
+        this.network = network;
+        this.report = report;
+        this.progress = progress;
+    }
+
+    /**
+     * Applies the leader's transactions for at least {@code seconds}, and until one transaction has shown whether the leader sends digests.
+     * Opens and closes a session first, so that an idle ensemble also produces a transaction.
+     */
+    void followLeader(int seconds) throws CannotVerifyException, InterruptedException {
+        long endNanos = System.nanoTime() + seconds * 1_000_000_000L;
+        openAndCloseSession();
+        long timeoutNanos = clientAddresses.isEmpty() ? endNanos : observer.deadlineNanos();
+        ShadowTree shadow = observer.shadow();
+        while (System.nanoTime() - endNanos < 0
+                || (shadow.comparedCount() + shadow.withoutDigestCount() == 0
+                        && System.nanoTime() - timeoutNanos < 0)) {
+            observer.applyNext(System.nanoTime() + LOOK_EVERY_NANOS);
+            progress.show(() -> "followed to %s, %,d digests compared"
+                    .formatted(shadow.tree().lastApplied(), shadow.comparedCount()));
+        }
+        isDifferent |= shadow.mismatch() != null;
+    }
+
+    private void openAndCloseSession() {
+        for (Address address : clientAddresses) {
+            try {
+                new ReadingSession(address, network).close();
+                return;
+            } catch (CannotVerifyException e) {
+                progress.show(() -> String.valueOf(e.getMessage()));
+            }
+        }
+    }
+
+    /** Compares the full tree of every server with the leader's. */
+    void compareServers() throws CannotVerifyException, InterruptedException {
+        for (Address address : clientAddresses) {
+            ReadingSession session;
+            try {
+                session = new ReadingSession(address, network);
+            } catch (CannotVerifyException e) {
+                report.notCompared(String.valueOf(e.getMessage()));
+                isIncomplete = true;
+                continue;
+            }
+            try (session) {
+                ServerComparison comparison = new ServerComparison(observer, session, progress);
+                Collection<Difference> differences = comparison.run();
+                isDifferent |= !differences.isEmpty();
+                serversCompared++;
+                String zxid = observer.shadow().tree().lastApplied().toString();
+                report.server(address, comparison, differences, zxid);
+            }
+        }
+        if (clientAddresses.isEmpty()) {
+            report.notCompared("no client address is known: list the servers with --servers");
+        }
+        isDifferent |= observer.shadow().mismatch() != null;
+    }
+
+    /** Returns whether everything compared was equal, or null if the comparison was incomplete. */
+    @Nullable
+    Boolean isEqual() {
+        if (isDifferent) {
+            return false;
+        }
+        boolean isAnythingCompared = observer.shadow().comparedCount() > 0 || serversCompared > 0;
+        if (isIncomplete || !isAnythingCompared) {
+            return null;
+        }
+        return true;
+    }
+}

@@ -1,0 +1,195 @@
+package io.matriarch.cli.ensemble.verify;
+
+import io.matriarch.cli.contact.Address;
+import io.matriarch.cli.contact.ClientAccess;
+import io.matriarch.cli.contact.ClientOption;
+import io.matriarch.cli.contact.Network;
+import io.matriarch.cli.contact.ServersOption;
+import io.matriarch.cli.ensemble.discovery.CannotVerifyException;
+import io.matriarch.cli.ensemble.discovery.EnsembleDiscovery;
+import io.matriarch.cli.ensemble.discovery.EnsembleMembers;
+import io.matriarch.cli.ensemble.discovery.ReadingSession;
+import io.matriarch.core.tree.DataTree;
+import io.matriarch.wire.client.ErrorCode;
+import io.matriarch.wire.client.Reply;
+import io.matriarch.wire.client.Request;
+import io.matriarch.wire.client.Response;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code matriarch ensemble verify}: joins as an in-memory observer and compares its tree with the servers' trees. */
+@Command(
+        name = "verify",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Verify that all servers of a running ensemble have the same data tree.%n",
+            "The command joins the ensemble as an in-memory observer and receives the leader's tree and transactions."
+                    + " After each transaction, it compares its own digest with the leader's. With --full, or if the"
+                    + " leader sends no digests (before ZooKeeper 3.6), it also reads every znode from every server"
+                    + " and compares it with the leader's tree. Clients can keep writing during the check.%n",
+            "The observer does not vote, does not count toward a quorum and writes nothing to disk. The command opens"
+                    + " and closes client sessions but does not write any znode.%n",
+            "Exit code: 0 if equal, 1 if not equal, 2 if verification was not possible."
+        },
+        optionListHeading = "%nOptions:%n",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  matriarch ensemble verify --servers zk1:2181,zk2:2181,zk3:2181",
+            "  matriarch ensemble verify --config conf/zoo.cfg --full",
+            "  matriarch ensemble verify --servers zk1:2181 --for 60      follow the leader for a minute",
+        })
+public final class VerifyCommand implements Callable<Integer> {
+    private static final int DEFAULT_TIMEOUT_SECONDS = 10;
+
+    /**
+     * Replaying transactions does not always repair a fuzzy snapshot (DISK-7). Another snapshot may be consistent, so the join is retried.
+     */
+    private static final int MAX_JOINS = 3;
+
+    @Spec
+    private CommandSpec spec;
+
+    /** Without --config, the membership is read from the first server that responds. */
+    @Mixin
+    private ServersOption servers = new ServersOption(DEFAULT_TIMEOUT_SECONDS) {
+        /** Accepts literal secrets, for compatibility with releases that had no secret sources. */
+        @Override
+        protected ClientAccess access(ClientOption options) {
+            return options.access(true);
+        }
+    };
+
+    @Option(
+            names = "--config",
+            paramLabel = "ZOO.CFG",
+            description = "A configuration file of the ensemble, with server.N lines or the name of a dynamic file."
+                    + " Required if the servers use TLS or SASL on their quorum ports.")
+    private @Nullable Path configFile;
+
+    @Option(
+            names = "--full",
+            description = "Also read every znode from every server, even if the leader sends" + " digests.")
+    private boolean isFull;
+
+    @Option(
+            names = "--for",
+            paramLabel = "SECONDS",
+            defaultValue = "0",
+            description = "Follow the leader for this long before reporting. Default: until one digest has been"
+                    + " compared.")
+    private int followSeconds;
+
+    @Option(
+            names = "--bind",
+            paramLabel = "ADDRESS",
+            description = "The local address for all connections. Default: chosen by the operating system.")
+    private @Nullable InetAddress bindAddress;
+
+    @Option(
+            names = "--id",
+            paramLabel = "N",
+            description = "Server id of the observer; must not belong to a member. Default: the highest unused id up"
+                    + " to 254.")
+    private @Nullable Long ownId;
+
+    @Option(names = "--json", description = "Print one JSON object per line.")
+    private boolean isJson;
+
+    @Override
+    public Integer call() {
+        checkArguments();
+        Progress progress =
+                new Progress(spec.commandLine().getErr(), Boolean.getBoolean("matriarch.terminal") && !isJson);
+        VerifyReport report = new VerifyReport(spec.commandLine().getOut(), progress, isJson);
+        try {
+            return verify(servers.network(bindAddress), report, progress);
+        } catch (CannotVerifyException e) {
+            report.notCompared(String.valueOf(e.getMessage()));
+        } catch (InterruptedException e) {
+            report.notCompared("interrupted");
+        }
+        return ExitCode.USAGE;
+    }
+
+    private void checkArguments() {
+        if (!servers.isGiven() && configFile == null) {
+            throw new ParameterException(spec.commandLine(), "--servers or --config is missing");
+        }
+        if (followSeconds < 0) {
+            throw new ParameterException(
+                    spec.commandLine(), "Invalid --for " + followSeconds + ": expected 0 or" + " more.");
+        }
+    }
+
+    private int verify(Network network, VerifyReport report, Progress progress)
+            throws CannotVerifyException, InterruptedException {
+        List<Address> clientAddresses = servers.named();
+        EnsembleMembers members =
+                configFile != null ? EnsembleMembers.read(configFile) : membersFrom(clientAddresses, network);
+        if (clientAddresses.isEmpty()) {
+            clientAddresses = List.copyOf(members.clientAddresses().values());
+        } else {
+            clientAddresses = EnsembleDiscovery.withServingMembers(network, clientAddresses);
+        }
+        long id = ownId != null ? ownId : members.unusedId();
+        if (members.quorumAddresses().containsKey(id)) {
+            throw new CannotVerifyException("server " + id + " is a member of the ensemble: choose an unused --id");
+        }
+        QuorumConnector connector = QuorumConnector.of(configFile, network);
+        for (int joins = 1; ; joins++) {
+            try (MemoryObserver observer = MemoryObserver.join(members, id, connector, progress)) {
+                report.joined(observer, id);
+                Verification verification = new Verification(observer, clientAddresses, network, report, progress);
+                verification.followLeader(followSeconds);
+                if (observer.shadow().isDoubtful() && joins < MAX_JOINS) {
+                    report.doubtful(observer.shadow());
+                } else {
+                    return verdict(observer.shadow(), verification, report);
+                }
+            }
+        }
+    }
+
+    private int verdict(ShadowTree shadow, Verification verification, VerifyReport report)
+            throws CannotVerifyException, InterruptedException {
+        report.digest(shadow);
+        if (isFull || shadow.comparedCount() == 0) {
+            verification.compareServers();
+        }
+        Boolean isEqual = verification.isEqual();
+        report.result(isEqual, shadow);
+        if (isEqual == null) {
+            return ExitCode.USAGE;
+        }
+        return isEqual ? ExitCode.OK : ExitCode.SOFTWARE;
+    }
+
+    /** Reads the membership from the configuration znode (ZAB-14). */
+    private EnsembleMembers membersFrom(List<Address> clientAddresses, Network network) throws CannotVerifyException {
+        List<String> refusals = new ArrayList<>();
+        for (Address address : clientAddresses) {
+            try (ReadingSession session = new ReadingSession(address, network)) {
+                Reply reply = session.ask(new Request.GetData(DataTree.CONFIG, false));
+                if (reply.body() instanceof Response.Data data && data.data() != null) {
+                    return EnsembleMembers.parse(data.data().asUtf8(), DataTree.CONFIG + " of " + address);
+                }
+                refusals.add(address + " did not return the member list (" + ErrorCode.name(reply.err())
+                        + "): specify a zoo.cfg with --config");
+            } catch (CannotVerifyException e) {
+                refusals.add(String.valueOf(e.getMessage()));
+            }
+        }
+        throw new CannotVerifyException("no server returned the member list:\n  " + String.join("\n  ", refusals));
+    }
+}
