@@ -17,7 +17,7 @@ class BrokenSessionsTest {
         DefectAssertions.withinSeeds(20)
                 .by(Invariant.SESSION_ONCE)
                 .isCaught(
-                        Defect.answers("request.EphemeralCreation.isIn", false)
+                        Defect.answers("request.RequestPipeline.createsEphemeral", false)
                                 .and(Defect.answers("request.ZnodeChanges.isKnown", true)),
                         Bias.SESSIONS);
     }
@@ -27,7 +27,7 @@ class BrokenSessionsTest {
     void anEphemeralWithoutUpgradeIsCaught() {
         DefectAssertions.withinSeeds(20)
                 .by(Invariant.SESSION_ANSWER)
-                .isCaught(Defect.answers("request.EphemeralCreation.isIn", false), Bias.SESSIONS);
+                .isCaught(Defect.answers("request.RequestPipeline.createsEphemeral", false), Bias.SESSIONS);
     }
 
     /** Two servers would answer for it. */

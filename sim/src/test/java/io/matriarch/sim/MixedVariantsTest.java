@@ -58,7 +58,7 @@ class MixedVariantsTest {
     void anEphemeralWithoutUpgradeUnderAnApacheLeaderIsCaught() {
         DefectAssertions.withinSeeds(20)
                 .by(Invariant.SESSION_ANSWER)
-                .isCaught(Defect.answers("request.EphemeralCreation.isIn", false), Bias.MIXED_SESSIONS);
+                .isCaught(Defect.answers("request.RequestPipeline.createsEphemeral", false), Bias.MIXED_SESSIONS);
     }
 
     /** ZAB-D17: a follower of Apache's passes on whatever its client asks for. */

@@ -150,7 +150,7 @@ public final class Peer {
             integrity.dispute().serves(roles.role().leader());
         }
         history.memory().check(history.tree().heapBytes(), out);
-        Invariants.check(epochs, history);
+        checkInvariants();
         return effectsView;
     }
 
@@ -225,6 +225,22 @@ public final class Peer {
                         ? new Effect.SendNotification(
                                 send.to(), send.notification().with(IntegrityChecks.claimOf(history)))
                         : effect);
+    }
+
+    /** Checks the invariants on epochs and the log that are cheap enough for every step (ZAB-18.12, ELECTION-8.9). */
+    private void checkInvariants() {
+        if (epochs.current() > epochs.accepted()) {
+            throw new IllegalStateException(
+                    "currentEpoch " + epochs.current() + " is above acceptedEpoch " + epochs.accepted());
+        }
+        if (history.lastLogged().epoch() > epochs.accepted()) {
+            throw new IllegalStateException(
+                    "logged " + history.lastLogged() + ", but acceptedEpoch is only " + epochs.accepted());
+        }
+        if (history.lastCommitted().isAfter(history.lastLogged())) {
+            throw new IllegalStateException(
+                    "committed " + history.lastCommitted() + ", but the log ends at " + history.lastLogged());
+        }
     }
 
     private void stop() {

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Processes a request from frame to reply: decodes it, forwards or queues it, and answers it in order (CLIENT-4, CLIENT-16). */
 final class RequestPipeline {
+    private static final int EPHEMERAL = 1;
+    private static final int EPHEMERAL_SEQUENTIAL = 3;
+
     private static final int OPCODE_AT = 4;
     private static final int REQUEST_HEADER_BYTES = 8;
 
@@ -238,7 +241,7 @@ final class RequestPipeline {
             serving.upstream().sync(link.sessionId, request.xid, body);
             return;
         }
-        if (sessions.isLocal(link.sessionId) && EphemeralCreation.isIn(request.request)) {
+        if (sessions.isLocal(link.sessionId) && createsEphemeral(request.request)) {
             request.isBehindUpgrade = true;
             makeGlobal(request);
         }
@@ -388,5 +391,18 @@ final class RequestPipeline {
 
     private long lastApplied() {
         return database.tree().lastApplied().value();
+    }
+
+    /**
+     * Whether the request creates an ephemeral znode and therefore needs a global session (ZAB-12). Compat: only create, create2 and multi
+     * count.
+     */
+    private static boolean createsEphemeral(Request request) {
+        if (request instanceof Request.Multi multi) {
+            return multi.ops().stream().anyMatch(RequestPipeline::createsEphemeral);
+        }
+        return request instanceof Request.Create create
+                && (create.opcode() == OpCode.CREATE || create.opcode() == OpCode.CREATE2)
+                && (create.flags() == EPHEMERAL || create.flags() == EPHEMERAL_SEQUENTIAL);
     }
 }

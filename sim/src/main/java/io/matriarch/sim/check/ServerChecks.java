@@ -10,6 +10,7 @@ import io.matriarch.core.port.Recovered;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.tree.DataTree;
+import io.matriarch.core.tree.Znode;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.JuteReader;
 import io.matriarch.wire.client.ConnectResponse;
@@ -18,7 +19,9 @@ import io.matriarch.wire.election.PeerState;
 import io.matriarch.wire.quorum.LearnerInfo;
 import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** All invariant checks for one server, across restarts. */
@@ -474,11 +477,39 @@ public final class ServerChecks {
 
     /** Checks /zookeeper/config at the end of a run in which the configuration never changed. */
     public void showsConfiguration(DataTree tree, String configuration) {
-        new FinalTree(sid, tree).showsConfiguration(configuration);
+        Znode node = tree.find(DataTree.CONFIG);
+        Bytes shown = node == null ? null : node.data();
+        require(
+                shown != null && shown.asUtf8().equals(configuration),
+                Invariant.OWN_CONFIGURATION,
+                () -> "server " + sid + " shows " + (shown == null ? "nothing" : shown.asUtf8()) + " instead of "
+                        + configuration);
     }
 
     /** Compares the tree with the reference model at the end of a run, when all servers are at the same zxid. */
     public void compareInFull(DataTree tree) {
-        new FinalTree(sid, tree).isThatOf(history.tree());
+        ReferenceTree expected = history.tree();
+        require(
+                tree.sessions().keySet().equals(expected.openSessions()),
+                Invariant.SESSION_ONCE,
+                () -> "server " + sid + " has sessions " + tree.sessions().keySet() + " instead of "
+                        + expected.openSessions());
+        for (long session : expected.openSessions()) {
+            require(
+                    Set.copyOf(tree.ephemerals(session)).equals(Set.copyOf(expected.ephemerals(session))),
+                    Invariant.SESSION_EPHEMERALS,
+                    () -> "server " + sid + " has " + tree.ephemerals(session) + " of session 0x"
+                            + Long.toHexString(session) + " instead of " + expected.ephemerals(session));
+        }
+        Map<String, NodeState> present = expected.present();
+        for (String path : present.keySet()) {
+            require(tree.find(path) != null, Invariant.EQUAL_TREES, () -> "server " + sid + " has no " + path);
+        }
+        int reserved = 3;
+        require(
+                tree.nodeCount() == present.size() + reserved,
+                Invariant.EQUAL_TREES,
+                () -> "server " + sid + " has " + tree.nodeCount() + " znodes instead of "
+                        + (present.size() + reserved));
     }
 }

@@ -66,7 +66,13 @@ public final class World {
      * @param isHashing whether to compute {@link WorldResult#traceHash}
      */
     public World(long seed, Set<Fault> faults, WorldParts parts, @Nullable Consumer<String> sink, boolean isHashing) {
-        this(seed, DatagramPlan.drawn(new RandomSource(seed).fork("plan"), faults, parts), parts, sink, isHashing);
+        this(
+                seed,
+                WorldPlan.draw(new RandomSource(seed).fork("plan"), faults, parts.bias())
+                        .fittedTo(parts.algorithm()),
+                parts,
+                sink,
+                isHashing);
     }
 
     /** Creates a run with a given plan. {@code seed} determines everything else. */

@@ -1,12 +1,15 @@
 package io.matriarch.sim.world;
 
+import io.matriarch.core.election.ElectionAlgorithm;
 import io.matriarch.core.peer.PeerConfig;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.quorum.Member;
 import io.matriarch.core.quorum.MemberAddress;
 import io.matriarch.core.quorum.QuorumGroups;
 import io.matriarch.core.quorum.ReconfigRules;
+import io.matriarch.core.request.ClientQueueLimits;
 import io.matriarch.core.request.ClientServiceConfig;
+import io.matriarch.core.request.ThrottleRules;
 import io.matriarch.core.request.ZnodeConfig;
 import io.matriarch.core.session.LocalSessions;
 import io.matriarch.core.session.SessionRules;
@@ -545,7 +548,7 @@ record WorldPlan(
         ClientServiceConfig clients = ClientServiceConfig.of(
                         new ServerId(sid), tickMillis, 2 * tickMillis, 20 * tickMillis)
                 .withAccess(isReconfigurable ? Operator.DIGEST : null, znodes)
-                .withBounds(LowBounds.of(this))
+                .withBounds(clientQueueLimits())
                 .withSessions(servers() == 1 ? SessionRules.DEFAULT : sessionRules, LocalSessions.MAX_SESSIONS);
         return new PeerConfig(new ServerId(sid), committed, lastSeen, limits)
                 .clients(clients)
@@ -555,5 +558,55 @@ record WorldPlan(
                 .observers(observing)
                 .replication(replicationOf(sid))
                 .standing(standings.get(sid - 1));
+    }
+
+    /**
+     * Returns the limits for client queues. With slow readers they are so low that a few requests or responses reach them. Only a third of
+     * those runs also throttle writes. With few writes in flight, no log falls far behind the others, and most runs are meant to test that
+     * case.
+     */
+    private ClientQueueLimits clientQueueLimits() {
+        if (!hasSlowReaders()) {
+            return ClientQueueLimits.DEFAULT;
+        }
+        ClientQueueLimits low = new ClientQueueLimits(4, 1_000, 12, 2_000, 300, 900, 1 << 20);
+        return sessionTimeoutMillis / tickMillis % 3 == 0
+                ? low.withThrottle(12, new ThrottleRules(3, 0, false, -1, 0))
+                : low;
+    }
+
+    /** Removes the features that the algorithm does not support. UDP elections need a fixed set of Matriarch voters. */
+    WorldPlan fittedTo(ElectionAlgorithm algorithm) {
+        if (!algorithm.isOverDatagrams()) {
+            return this;
+        }
+        return new WorldPlan(
+                voters,
+                0,
+                false,
+                List.of(),
+                false,
+                observing,
+                clients,
+                tickMillis,
+                initLimit,
+                syncLimit,
+                snapCount,
+                snapSizeBytes,
+                storageOptions,
+                sessionTimeoutMillis,
+                sessionGrainMillis,
+                sessionRules,
+                isCoded,
+                forceNanos,
+                meanFaultNanos,
+                new TreeMap<>(),
+                faults,
+                replication,
+                heartbeat,
+                standings,
+                znodes,
+                isUnlike,
+                Course.USUAL);
     }
 }
