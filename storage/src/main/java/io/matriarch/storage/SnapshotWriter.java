@@ -47,10 +47,6 @@ final class SnapshotWriter {
         return path;
     }
 
-    Zxid zxid() {
-        return zxid;
-    }
-
     /** Whether the last piece was written. */
     boolean isComplete() {
         return isComplete;

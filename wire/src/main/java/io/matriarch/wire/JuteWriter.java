@@ -40,14 +40,6 @@ public final class JuteWriter {
         length = 0;
     }
 
-    /** Discards everything after the first {@code newLength} bytes. */
-    public void truncate(int newLength) {
-        if (newLength < 0 || newLength > length) {
-            throw new IndexOutOfBoundsException("truncate to " + newLength + " of " + length);
-        }
-        length = newLength;
-    }
-
     /**
      * Returns the content and resets the writer. A nearly full array is handed over; otherwise the content is copied. Later writes never
      * affect the result.

@@ -150,10 +150,6 @@ final class CandidateProcessHandle implements AutoCloseable {
         return running().exitValue();
     }
 
-    long pid() {
-        return running().pid();
-    }
-
     @Override
     public void close() {
         if (isAlive()) {

@@ -38,11 +38,6 @@ public final class LeadershipPeriod {
         return fromNanos;
     }
 
-    /** Returns the last time at which the candidate is known to have been leader. */
-    long untilNanos() {
-        return untilNanos;
-    }
-
     /**
      * Returns the end of this leadership. A paused process learns late that its lease expired, so the reported end is exact only after a
      * resignation or a kill. Otherwise this is the last time at which the candidate reported being leader.

@@ -2,8 +2,6 @@ package io.matriarch.cli.demo;
 
 import io.matriarch.candidate.CandidacyEvent;
 import io.matriarch.core.port.TraceEvent;
-import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
@@ -101,10 +99,6 @@ final class DemoState implements AutoCloseable {
         return candidates.computeIfAbsent(name, key -> new CandidateView());
     }
 
-    synchronized Collection<CandidateView> candidates() {
-        return List.copyOf(candidates.values());
-    }
-
     /** Returns the established leader with the highest epoch, or null if there is none. */
     synchronized @Nullable Long leader() {
         Long best = null;
@@ -115,16 +109,6 @@ final class DemoState implements AutoCloseable {
             }
         }
         return best;
-    }
-
-    /** Returns the name of the candidate that owns {@code path}, or null. */
-    synchronized @Nullable String candidateAt(String path) {
-        for (Map.Entry<String, CandidateView> entry : candidates.entrySet()) {
-            if (path.equals(entry.getValue().path)) {
-                return entry.getKey();
-            }
-        }
-        return null;
     }
 
     /**

@@ -271,11 +271,6 @@ public final class ClientService {
         }
     }
 
-    /** Whether this server is serving clients as part of a quorum. */
-    public boolean isServing() {
-        return serving.hasQuorum();
-    }
-
     /** Whether this server is in read-only mode. */
     public boolean isReadOnly() {
         return serving.isReadOnly();

@@ -189,10 +189,6 @@ public final class Znode {
         return details.isShared ? ctime : details.mtime;
     }
 
-    public boolean isEphemeral() {
-        return NodeOwner.isSession(details.owner);
-    }
-
     public boolean isContainer() {
         return details.owner == NodeOwner.CONTAINER;
     }

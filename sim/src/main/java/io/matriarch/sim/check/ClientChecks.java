@@ -119,11 +119,6 @@ public final class ClientChecks {
                 () -> "session 0x" + Long.toHexString(sessionId) + " is rejected although it was not closed");
     }
 
-    /** Returns whether the session is open in the delivered history. */
-    public boolean isOpen(long sessionId) {
-        return history.tree().isOpen(sessionId);
-    }
-
     /** Runs the checks that need the complete client history. */
     public void atEnd() {
         HistoryReport report = new HistoryChecker(seen).check();

@@ -172,10 +172,6 @@ public final class SimClient {
         return id;
     }
 
-    public long sessionId() {
-        return sessionId;
-    }
-
     /** Returns the last session that expired without a close request, or 0 if there is none. */
     public long lostSessionId() {
         return lostSessionId;

@@ -61,10 +61,6 @@ public final class Stream {
         return sides[side].node;
     }
 
-    public boolean isOpen(int side) {
-        return sides[side].isOpen;
-    }
-
     /** Returns whether both sides are closed. */
     boolean isOver() {
         return !sides[0].isOpen && !sides[1].isOpen;

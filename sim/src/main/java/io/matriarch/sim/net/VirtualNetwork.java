@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Simulates connection attempts, streams and their failures. */
@@ -112,11 +111,6 @@ public final class VirtualNetwork {
         for (int i = 0; i < count && !candidates.isEmpty(); i++) {
             candidates.remove(randomSource.below(candidates.size())).reset("connection broken by the network");
         }
-    }
-
-    /** Visits all open streams, for tests and faults. */
-    public void forEach(Consumer<Stream> visitor) {
-        List.copyOf(streams).forEach(visitor);
     }
 
     void forgetIfOver(Stream stream) {

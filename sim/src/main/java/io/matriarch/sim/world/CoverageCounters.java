@@ -48,11 +48,6 @@ public final class CoverageCounters {
         return groups.getOrDefault(group, Collections.emptySortedMap()).getOrDefault(name, 0L);
     }
 
-    /** Returns all counters by group and name. */
-    public SortedMap<String, SortedMap<String, Long>> groups() {
-        return Collections.unmodifiableSortedMap(groups);
-    }
-
     private void add(String group, String name, long count) {
         groups.computeIfAbsent(group, key -> new TreeMap<>()).merge(name, count, Long::sum);
     }

@@ -67,10 +67,6 @@ final class SimProcess implements HostedServer {
         return peer;
     }
 
-    HostLinks links() {
-        return links;
-    }
-
     /** Returns whether an event would be processed immediately. */
     boolean isIdle() {
         return !isPaused && !isStepping && inbox.isEmpty() && !host.cpuLoad().isLoaded();

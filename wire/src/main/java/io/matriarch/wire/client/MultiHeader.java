@@ -8,8 +8,6 @@ import java.util.List;
  * The 9-byte header that precedes each operation or result of a multi and also terminates it (CLIENT-12): type int, done boolean, err int.
  */
 record MultiHeader(int type, boolean done, int err) {
-    static final int SIZE_BYTES = 9;
-
     static MultiHeader decode(JuteReader in) {
         int type = in.readInt();
         boolean done = in.readBoolean();

@@ -38,9 +38,6 @@ public final class LogFormat {
     /** The maximum payload size of a record from any source. ZooKeeper's limit depends on jute.maxbuffer. */
     public static final int MAX_PAYLOAD_BYTES = 64 << 20;
 
-    /** ZooKeeper's default preallocation size: 64 MiB. */
-    public static final long DEFAULT_PREALLOCATION_BYTES = 65_536L * 1024;
-
     private LogFormat() {}
 
     /** Writes the 16 bytes of a file header. */

@@ -31,9 +31,6 @@ public sealed interface RepairMessage {
     /** The longest frame of a response. */
     int MAX_BYTES = LogFormat.MAX_PAYLOAD_BYTES + 64;
 
-    /** The zxid that follows the requested records. */
-    Zxid before();
-
     /** The body of one frame. */
     Bytes encode();
 

@@ -3,9 +3,6 @@ package io.matriarch.core.zab.role;
 /** A callback for the result of a leadership transfer request. */
 @FunctionalInterface
 public interface TransferRequester {
-    /** Ignores the result. */
-    TransferRequester NOBODY = (isDone, text) -> {};
-
     /**
      * Called exactly once, at the latest when the leader steps down.
      *
