@@ -1,10 +1,10 @@
 package io.matriarch.bench;
 
-import io.matriarch.harness.ensemble.Certificates;
 import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.TlsSetup;
 import io.matriarch.harness.load.HandshakeLoad;
 import io.matriarch.harness.load.LoadClient;
 import java.io.IOException;
@@ -28,9 +28,9 @@ final class TlsRun {
     }
 
     void round(Flavor flavor, EnsembleOptions options) throws IOException {
-        Certificates certificates = new Certificates(options.directory().resolve("keys"));
-        Path key = certificates.issue("server", Certificates.LOOPBACK);
-        Supplier<SSLContext> contexts = certificates.contexts(certificates.issue("client", null));
+        TlsSetup certificates = new TlsSetup(options.directory().resolve("keys"));
+        Path key = certificates.issue("server", TlsSetup.LOOPBACK);
+        Supplier<SSLContext> contexts = certificates.contexts(certificates.issue("client"));
         EnsembleOptions both = certificates.withKey(options, key).withSetting("client.portUnification", "true");
         try (EnsembleProcess ensemble = EnsembleProcess.start(both)) {
             List<InetSocketAddress> servers = ensemble.servers().stream()

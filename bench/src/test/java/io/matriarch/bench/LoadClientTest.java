@@ -2,12 +2,12 @@ package io.matriarch.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.harness.ensemble.Certificates;
 import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.FourLetterWord;
 import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.TlsSetup;
 import io.matriarch.harness.load.HandshakeLoad;
 import io.matriarch.harness.load.Load;
 import io.matriarch.harness.load.LoadClient;
@@ -60,12 +60,12 @@ class LoadClientTest {
     /** On one port with clear text, which is how the price of TLS is measured. */
     @Test
     void overTlsEveryAnswerIsCountedToo() throws IOException {
-        Certificates certificates = new Certificates(directory.resolve("keys"));
-        Supplier<SSLContext> contexts = certificates.contexts(certificates.issue("client", null));
+        TlsSetup certificates = new TlsSetup(directory.resolve("keys"));
+        Supplier<SSLContext> contexts = certificates.contexts(certificates.issue("client"));
         EnsembleOptions options = certificates
                 .withKey(
                         EnsembleOptions.of(directory, Flavor.APACHE, 1),
-                        certificates.issue("server", Certificates.LOOPBACK))
+                        certificates.issue("server", TlsSetup.LOOPBACK))
                 .withSetting("client.portUnification", "true");
         try (EnsembleProcess ensemble = EnsembleProcess.start(options);
                 LoadClient client = new LoadClient(addresses(ensemble), 3, 8, 1024, contexts.get())) {

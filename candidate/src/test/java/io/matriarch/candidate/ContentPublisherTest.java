@@ -2,6 +2,7 @@ package io.matriarch.candidate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.proxy.ClientProxy;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -26,7 +27,7 @@ class ContentPublisherTest {
     private Path directory;
 
     private ApacheServer server;
-    private FaultProxy cable;
+    private ClientProxy proxy;
     private ElectionSession one;
     private ElectionSession two;
     private final BlockingQueue<List<String>> seen = new LinkedBlockingQueue<>();
@@ -34,8 +35,8 @@ class ContentPublisherTest {
     @BeforeEach
     void start() throws Exception {
         server = ApacheServer.start(directory);
-        cable = new FaultProxy(server.port());
-        one = ElectionSession.builder(cable.address()).start();
+        proxy = new ClientProxy(server.port());
+        one = ElectionSession.builder(proxy.connectString()).start();
         two = ElectionSession.builder(server.address()).start();
         two.group(GROUP)
                 .watch(members -> seen.add(members.stream()
@@ -47,7 +48,7 @@ class ContentPublisherTest {
     void stop() throws Exception {
         one.close();
         two.close();
-        cable.close();
+        proxy.close();
         server.close();
     }
 
@@ -69,10 +70,10 @@ class ContentPublisherTest {
         await("a");
         member.publish(bytes("b"));
         await("b");
-        cable.cutAt(ZooDefs.OpCode.setData);
+        proxy.dropRequest(ZooDefs.OpCode.setData);
         member.publish(bytes("c"));
         await("c");
-        assertThat(cable.isWhole()).isFalse();
+        assertThat(proxy.isDropPending()).isFalse();
         member.close();
         await();
     }

@@ -42,12 +42,12 @@ class CounterTest extends TwoSessions {
         assertThat(counter.get()).isZero();
         for (int i = 1; i <= 4; i++) {
             if (i % 2 == 0) {
-                cable.cutAt(ZooDefs.OpCode.multi);
+                proxy.dropRequest(ZooDefs.OpCode.multi);
             } else {
-                cable.cutBehind(ZooDefs.OpCode.multi);
+                proxy.dropReply(ZooDefs.OpCode.multi);
             }
             assertThat(counter.add(1)).isEqualTo(i);
-            assertThat(cable.isWhole()).isFalse();
+            assertThat(proxy.isDropPending()).isFalse();
         }
     }
 }

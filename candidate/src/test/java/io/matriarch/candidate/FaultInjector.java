@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import io.matriarch.harness.proxy.ClientProxy;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -9,7 +10,7 @@ import org.apache.zookeeper.ZooDefs.OpCode;
 import org.jspecify.annotations.Nullable;
 
 /** Counts the requests and callbacks of the victim in a {@link FaultTrial}, and injects the planned faults. */
-final class FaultInjector implements FaultProxy.Interceptor {
+final class FaultInjector implements ClientProxy.Interceptor {
     private final ApacheServer server;
     private final String root;
     private final List<Fault> plan;
@@ -53,16 +54,16 @@ final class FaultInjector implements FaultProxy.Interceptor {
     }
 
     @Override
-    public FaultProxy.Cut on(FaultProxy.Request request) {
+    public ClientProxy.Cut on(ClientProxy.Request request) {
         // Losing the client's own re-registration of watches is the same as losing the request before it again.
         if (!request.text().contains(root)
                 || request.operation() == OpCode.setWatches
                 || request.operation() == OpCode.setWatches2) {
-            return FaultProxy.Cut.NONE;
+            return ClientProxy.Cut.NONE;
         }
         Fault fault = planned(requests.incrementAndGet(), false);
         if (fault == null || (fault.kind() == Fault.Kind.INTERRUPT && !interruptCaller())) {
-            return FaultProxy.Cut.NONE;
+            return ClientProxy.Cut.NONE;
         }
         injected.add(fault);
         if (fault.kind() == Fault.Kind.EXPIRE_BEFORE || fault.kind() == Fault.Kind.EXPIRE_AFTER) {
@@ -70,9 +71,9 @@ final class FaultInjector implements FaultProxy.Interceptor {
             expiring.add(request.sessionId());
         }
         return switch (fault.kind()) {
-            case LOSE_REQUEST, EXPIRE_BEFORE -> FaultProxy.Cut.REQUEST;
-            case LOSE_REPLY, EXPIRE_AFTER -> FaultProxy.Cut.REPLY;
-            default -> FaultProxy.Cut.NONE;
+            case LOSE_REQUEST, EXPIRE_BEFORE -> ClientProxy.Cut.REQUEST;
+            case LOSE_REPLY, EXPIRE_AFTER -> ClientProxy.Cut.REPLY;
+            default -> ClientProxy.Cut.NONE;
         };
     }
 

@@ -2,6 +2,7 @@ package io.matriarch.candidate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.proxy.ClientProxy;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -46,7 +47,7 @@ final class FaultTrial {
 
     private final String unrelated = root.replace("-root", "-unrelated");
     private final ApacheServer server;
-    private final FaultProxy cable;
+    private final ClientProxy proxy;
     private final AtomicReference<InspectedClient> client = new AtomicReference<>();
     private final List<Throwable> violations = new CopyOnWriteArrayList<>();
     private final List<String> troubles = new CopyOnWriteArrayList<>();
@@ -58,12 +59,12 @@ final class FaultTrial {
         this.server = server;
         this.observer = observer;
         faults = new FaultInjector(server, root, plan);
-        cable = new FaultProxy(server.port());
-        cable.intercept(faults);
+        proxy = new ClientProxy(server.port());
+        proxy.intercept(faults);
         // The names of a session's threads contain its connect string.
         victim = ElectionSession.builder("victim" + root.replace('/', '-') + ":1")
                 .clientFactory((ignored, timeout, watcher) -> {
-                    InspectedClient made = new InspectedClient(cable.address(), timeout, watcher);
+                    InspectedClient made = new InspectedClient(proxy.connectString(), timeout, watcher);
                     client.set(made);
                     return made;
                 })
@@ -76,7 +77,7 @@ final class FaultTrial {
 
     /** Throws AssertionError if an invariant is violated or something is left behind. */
     void run(RecipeScenario scenario) throws Exception {
-        try (cable;
+        try (proxy;
                 victim;
                 rival) {
             Candidacy bystander = victim.candidacy(unrelated).start();

@@ -3,6 +3,7 @@ package io.matriarch.candidate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.matriarch.harness.proxy.ClientProxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,7 +33,7 @@ class KeptZnodeTest {
     private Path directory;
 
     private ApacheServer server;
-    private FaultProxy cable;
+    private ClientProxy proxy;
     private ElectionSession keeping;
     private ElectionSession looking;
     private ZooKeeper other;
@@ -42,8 +43,8 @@ class KeptZnodeTest {
     @BeforeEach
     void start() throws Exception {
         server = ApacheServer.start(directory);
-        cable = new FaultProxy(server.port());
-        keeping = ElectionSession.builder(cable.address())
+        proxy = new ClientProxy(server.port());
+        keeping = ElectionSession.builder(proxy.connectString())
                 .onWarning(troubles::add)
                 .start();
         looking = ElectionSession.builder(server.address()).start();
@@ -57,7 +58,7 @@ class KeptZnodeTest {
         keeping.close();
         looking.close();
         other.close();
-        cable.close();
+        proxy.close();
         server.close();
     }
 
@@ -107,13 +108,13 @@ class KeptZnodeTest {
 
     @Test
     void lostAnswers_changeNothing() throws Exception {
-        cable.cutBehind(ZooDefs.OpCode.create);
+        proxy.dropReply(ZooDefs.OpCode.create);
         KeptZnode znode = keeping.keep(PATH, bytes("1"));
         await("1");
-        cable.cutAt(ZooDefs.OpCode.multi);
+        proxy.dropRequest(ZooDefs.OpCode.multi);
         znode.publish(bytes("2"));
         await("2");
-        cable.cutAt(ZooDefs.OpCode.delete);
+        proxy.dropRequest(ZooDefs.OpCode.delete);
         znode.close();
         await("(none)");
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.matriarch.harness.proxy.ClientProxy;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -39,9 +40,9 @@ class LargeDataTest extends TwoSessions {
     private final AtomicInteger requests = new AtomicInteger();
 
     private void countRequests() {
-        cable.intercept(request -> {
+        proxy.intercept(request -> {
             requests.addAndGet(request.operation() == OpCode.ping ? 0 : 1);
-            return FaultProxy.Cut.NONE;
+            return ClientProxy.Cut.NONE;
         });
     }
 
@@ -113,12 +114,12 @@ class LargeDataTest extends TwoSessions {
     void allLeasesOfASession_areRenewedInOneTransaction() throws Exception {
         List<String> parts = IntStream.range(0, 100).mapToObj(i -> "p" + i).toList();
         CompletableFuture<Void> renewedTogether = new CompletableFuture<>();
-        cable.intercept(request -> {
+        proxy.intercept(request -> {
             if (request.operation() == OpCode.multi
                     && parts.stream().allMatch(part -> request.text().contains("/s/parts/" + part + "/"))) {
                 renewedTogether.complete(null);
             }
-            return FaultProxy.Cut.NONE;
+            return ClientProxy.Cut.NONE;
         });
         Shares shares = one.share("/s", parts, (part, leadership) -> new CountDownLatch(1).await());
         await().atMost(TIMEOUT).until(() -> shares.parts().size() == parts.size());
@@ -261,10 +262,10 @@ class LargeDataTest extends TwoSessions {
         TreeWatch tree = one.watchTree("/t", event -> {});
         assertThat(tree.awaitComplete(TIMEOUT)).isTrue();
         AtomicInteger dataWatches = new AtomicInteger();
-        cable.intercept(request -> {
+        proxy.intercept(request -> {
             dataWatches.addAndGet(
                     request.operation() == OpCode.getData && request.text().endsWith("\1") ? 1 : 0);
-            return FaultProxy.Cut.NONE;
+            return ClientProxy.Cut.NONE;
         });
         one.watchContent("/t", content -> lengths.add(content.orElseThrow().length));
         assertThat(lengths.take()).isZero();

@@ -54,14 +54,14 @@ class LockTest extends TwoSessions {
 
     @Test
     void whenReleased_completesWithTheLease_whileTheServersAreUnreachable() throws Exception {
-        try (ElectionSession session = ElectionSession.builder(cable.address())
+        try (ElectionSession session = ElectionSession.builder(proxy.connectString())
                 .sessionTimeout(Duration.ofSeconds(4))
                 .start()) {
             HeldLock held = session.lock("/lock").acquire();
             ZooKeeper client = session.keeper().client();
             CompletableFuture<Boolean> wasSessionAlive =
                     held.whenReleased().thenApply(nothing -> client.getState().isAlive());
-            cable.close();
+            proxy.close();
             assertThat(wasSessionAlive.get()).isTrue();
             assertThat(held.isHeld()).isFalse();
         }

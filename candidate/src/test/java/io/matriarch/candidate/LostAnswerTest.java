@@ -2,6 +2,7 @@ package io.matriarch.candidate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.proxy.ClientProxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -25,23 +26,23 @@ class LostAnswerTest {
     private Path directory;
 
     private ApacheServer server;
-    private FaultProxy cable;
+    private ClientProxy proxy;
     private ElectionSession near;
     private ElectionSession far;
 
     @BeforeEach
     void start() throws Exception {
         server = ApacheServer.start(directory);
-        cable = new FaultProxy(server.port());
+        proxy = new ClientProxy(server.port());
         near = session(server.address());
-        far = session(cable.address());
+        far = session(proxy.connectString());
     }
 
     @AfterEach
     void stop() throws Exception {
         far.close();
         near.close();
-        cable.close();
+        proxy.close();
         server.close();
     }
 
@@ -66,10 +67,10 @@ class LostAnswerTest {
         while (size < 1) {
             size = next(sizes);
         }
-        cable.cutAt(ZooDefs.OpCode.getChildren);
+        proxy.dropRequest(ZooDefs.OpCode.getChildren);
         near.group("/group").join(new byte[0]);
         assertThat(next(sizes)).as("members, one having come").isEqualTo(2);
-        assertThat(cable.isWhole()).as("the cut is still to come").isFalse();
+        assertThat(proxy.isDropPending()).as("the cut is still to come").isFalse();
     }
 
     @Test
@@ -79,11 +80,11 @@ class LostAnswerTest {
         CompletableFuture<Boolean> other = CompletableFuture.supplyAsync(() -> enter(staying));
         assertThat(going.enter(TIMEOUT)).isTrue();
         assertThat(other).succeedsWithin(TIMEOUT).isEqualTo(true);
-        cable.cutAt(ZooDefs.OpCode.getChildren);
+        proxy.dropRequest(ZooDefs.OpCode.getChildren);
         assertThat(going.leave(Duration.ofSeconds(4)))
                 .as("the other one is still there")
                 .isFalse();
-        assertThat(cable.isWhole()).as("the cut is still to come").isFalse();
+        assertThat(proxy.isDropPending()).as("the cut is still to come").isFalse();
         staying.close();
     }
 

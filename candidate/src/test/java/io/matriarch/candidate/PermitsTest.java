@@ -44,11 +44,11 @@ class PermitsTest extends TwoSessions {
             })
     void semaphoreWhoseConnectionIsCutAtARequest_givesOutExactlyItsPermits(int operation) throws Exception {
         Semaphore mine = one.semaphore("/pool", 1);
-        cable.cutAt(operation);
+        proxy.dropRequest(operation);
         HeldLock held = mine.tryAcquire(TIMEOUT).orElseThrow();
         assertThat(two.semaphore("/pool", 1).tryAcquire(SHORT)).isEmpty();
         held.close();
-        assertThat(cable.isWhole()).as("nothing was cut").isFalse();
+        assertThat(proxy.isDropPending()).as("nothing was cut").isFalse();
         two.semaphore("/pool", 1).tryAcquire(TIMEOUT).orElseThrow().close();
     }
 

@@ -3,6 +3,7 @@ package io.matriarch.candidate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.matriarch.harness.proxy.ClientProxy;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -33,7 +34,7 @@ class ScheduledJobTest {
     private Path directory;
 
     private ApacheServer server;
-    private FaultProxy cable;
+    private ClientProxy proxy;
     private ElectionSession one;
     private ElectionSession two;
     private final BlockingQueue<Instant> runs = new LinkedBlockingQueue<>();
@@ -41,8 +42,8 @@ class ScheduledJobTest {
     @BeforeEach
     void start() throws Exception {
         server = ApacheServer.start(directory);
-        cable = new FaultProxy(server.port());
-        one = ElectionSession.builder(cable.address()).start();
+        proxy = new ClientProxy(server.port());
+        one = ElectionSession.builder(proxy.connectString()).start();
         two = ElectionSession.builder(server.address()).start();
     }
 
@@ -50,7 +51,7 @@ class ScheduledJobTest {
     void stop() throws Exception {
         one.close();
         two.close();
-        cable.close();
+        proxy.close();
         server.close();
     }
 
@@ -83,10 +84,10 @@ class ScheduledJobTest {
     @ParameterizedTest
     @ValueSource(ints = {ZooDefs.OpCode.multi, ZooDefs.OpCode.getData, ZooDefs.OpCode.create})
     void jobWhoseConnectionIsCutAtARequest_runsOnceForEachMoment(int operation) throws Exception {
-        cable.cutAt(operation);
+        proxy.dropRequest(operation);
         ScheduledJob job = one.job(PATH, SCHEDULE, runs::add);
         assertNoneMissedOrDoubled(10);
-        assertThat(cable.isWhole()).as("nothing was cut").isFalse();
+        assertThat(proxy.isDropPending()).as("nothing was cut").isFalse();
         job.close();
     }
 

@@ -2,13 +2,12 @@ package io.matriarch.candidate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
-import java.io.OutputStream;
+import io.matriarch.harness.tls.Extension;
+import io.matriarch.harness.tls.KeyStores;
+import io.matriarch.harness.tls.TestIdentity;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyStore;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -28,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** With nothing on the class path but what this library brings, its client speaks TLS. */
 @Timeout(120)
 class TlsTest {
-    private static final String PASSWORD = "changeit";
+    private static final String PASSWORD = KeyStores.PASSWORD;
 
     @TempDir
     private Path directory;
@@ -38,35 +37,11 @@ class TlsTest {
 
     @BeforeEach
     void start() throws Exception {
-        String store = directory.resolve("store.p12").toString();
-        Process keytool = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "keytool")
-                                .toString(),
-                        "-genkeypair",
-                        "-keyalg",
-                        "EC",
-                        "-dname",
-                        "CN=localhost",
-                        "-ext",
-                        "san=ip:127.0.0.1",
-                        "-keystore",
-                        store,
-                        "-storetype",
-                        "PKCS12",
-                        "-storepass",
-                        PASSWORD)
-                .inheritIO()
-                .start();
-        assertThat(keytool.waitFor(60, TimeUnit.SECONDS) && keytool.exitValue() == 0)
-                .isTrue();
-        String trusted = directory.resolve("trusted.p12").toString();
-        KeyStore keys = KeyStore.getInstance(new File(store), PASSWORD.toCharArray());
-        KeyStore certificates = KeyStore.getInstance("PKCS12");
-        certificates.load(null, null);
-        certificates.setCertificateEntry("server", keys.getCertificate("mykey"));
-        try (OutputStream out = Files.newOutputStream(Path.of(trusted))) {
-            certificates.store(out, PASSWORD.toCharArray());
-        }
+        TestIdentity identity = TestIdentity.selfSigned("localhost", Extension.LOOPBACK);
+        String store = KeyStores.writeKeyStore(directory.resolve("store.p12"), identity)
+                .toString();
+        String trusted = KeyStores.writeTrustStore(directory.resolve("trusted.p12"), identity.certificate())
+                .toString();
         serverProperties = Map.of(
                 ServerCnxnFactory.ZOOKEEPER_SERVER_CNXN_FACTORY,
                 "org.apache.zookeeper.server.NettyServerCnxnFactory",

@@ -2,6 +2,7 @@ package io.matriarch.candidate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.proxy.ClientProxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,7 +33,7 @@ class TreeWatchTest {
     private Path directory;
 
     private ApacheServer server;
-    private FaultProxy cable;
+    private ClientProxy proxy;
     private ElectionSession session;
     private ZooKeeper client;
     private final BlockingQueue<TreeEvent> told = new LinkedBlockingQueue<>();
@@ -43,8 +44,8 @@ class TreeWatchTest {
     @BeforeEach
     void start() throws Exception {
         server = ApacheServer.start(directory);
-        cable = new FaultProxy(server.port());
-        session = ElectionSession.builder(cable.address()).start();
+        proxy = new ClientProxy(server.port());
+        session = ElectionSession.builder(proxy.connectString()).start();
         client = server.client();
     }
 
@@ -52,7 +53,7 @@ class TreeWatchTest {
     void stop() throws Exception {
         client.close();
         session.close();
-        cable.close();
+        proxy.close();
         server.close();
     }
 
@@ -117,7 +118,7 @@ class TreeWatchTest {
         for (int i = 0; i < CHANGES; i++) {
             change(tree, random, Integer.toString(i));
             if (i % 50 == 10) {
-                cable.cutAt(random.nextBoolean() ? ZooDefs.OpCode.getData : ZooDefs.OpCode.getChildren);
+                proxy.dropRequest(random.nextBoolean() ? ZooDefs.OpCode.getData : ZooDefs.OpCode.getChildren);
             }
         }
         make(ROOT + "/last", "");

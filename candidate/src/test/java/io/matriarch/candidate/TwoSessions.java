@@ -1,25 +1,26 @@
 package io.matriarch.candidate;
 
+import io.matriarch.harness.proxy.ClientProxy;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** For tests of what two processes share: a session each on Apache's real server, the first over a cable that can be cut. */
+/** For tests of what two processes share: a session each on Apache's real server, the first over a proxy that can be cut. */
 abstract class TwoSessions {
     @TempDir
     private Path directory;
 
     ApacheServer server;
-    FaultProxy cable;
+    ClientProxy proxy;
     ElectionSession one;
     ElectionSession two;
 
     @BeforeEach
     final void start() throws Exception {
         server = ApacheServer.start(directory);
-        cable = new FaultProxy(server.port());
-        one = ElectionSession.builder(cable.address()).start();
+        proxy = new ClientProxy(server.port());
+        one = ElectionSession.builder(proxy.connectString()).start();
         two = ElectionSession.builder(server.address()).start();
     }
 
@@ -27,7 +28,7 @@ abstract class TwoSessions {
     final void stop() throws Exception {
         one.close();
         two.close();
-        cable.close();
+        proxy.close();
         server.close();
     }
 }

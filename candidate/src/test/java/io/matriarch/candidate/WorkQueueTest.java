@@ -103,10 +103,10 @@ class WorkQueueTest extends TwoSessions {
     @Test
     void firstThingThatAQueueIsGiven_isNotLostWithItsConnection() throws Exception {
         WorkQueue queue = one.queue("/orders");
-        cable.cutAt(OpCode.multi);
+        proxy.dropRequest(OpCode.multi);
         queue.add("a", bytes(""));
         assertThat(workOff(queue)).containsExactly("a");
-        assertThat(cable.isWhole()).isFalse();
+        assertThat(proxy.isDropPending()).isFalse();
     }
 
     @Test
@@ -152,7 +152,7 @@ class WorkQueueTest extends TwoSessions {
     void take_timesOutWithoutServers() throws Exception {
         WorkQueue queue = one.queue("/orders");
         queue.add("a", bytes(""));
-        cable.close();
+        proxy.close();
         assertThat(queue.take(Duration.ofMillis(100))).isEmpty();
     }
 

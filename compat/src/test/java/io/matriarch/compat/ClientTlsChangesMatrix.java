@@ -3,11 +3,12 @@ package io.matriarch.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.matriarch.harness.ensemble.Certificates;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.TlsSetup;
+import io.matriarch.harness.tls.Extension;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,13 +34,13 @@ class ClientTlsChangesMatrix {
     private static final Duration BOUND = Duration.ofSeconds(60);
     private static final Duration REST = Duration.ofMillis(5);
 
-    private static Certificates certificates;
+    private static TlsSetup certificates;
     private static ZKClientConfig alice;
 
     @BeforeAll
     static void makeCertificates() {
-        certificates = new Certificates(Path.of("target", "compat", "ClientTlsChangesMatrix-keys"));
-        alice = certificates.client(certificates.issue("alice", null));
+        certificates = new TlsSetup(Path.of("target", "compat", "ClientTlsChangesMatrix-keys"));
+        alice = certificates.client(certificates.issue("alice"));
     }
 
     /** The new certificate is shown to whoever comes next; whoever is connected notices nothing. */
@@ -47,7 +48,7 @@ class ClientTlsChangesMatrix {
     @EnumSource
     void certificateIsRenewedUnderLoad(Flavor flavor) throws Exception {
         int port = FreePorts.next();
-        Path key = certificates.issue("server-" + flavor, Certificates.LOOPBACK);
+        Path key = certificates.issue("server-" + flavor, TlsSetup.LOOPBACK);
         EnsembleProcess alone = SERVERS.create("renewed-" + flavor, List.of(flavor), options -> certificates
                 .serving(options, port, key)
                 .withSetting("client.certReload", "true"));
@@ -55,7 +56,7 @@ class ClientTlsChangesMatrix {
         alone.awaitServing(Clients.SERVING_BOUND);
         String before = shownOn(port);
         try (Writer writer = new Writer("127.0.0.1:" + port, alice, "/written", REST)) {
-            certificates.issue("server-" + flavor, Certificates.LOOPBACK);
+            certificates.issue("server-" + flavor, TlsSetup.LOOPBACK);
             await("another certificate").atMost(BOUND).until(() -> !shownOn(port)
                     .equals(before));
             int count = writer.count();
@@ -70,7 +71,7 @@ class ClientTlsChangesMatrix {
 
     private static void staysOutWhereTheNameIsWrong(Flavor flavor, int port) throws Exception {
         String before = shownOn(port);
-        certificates.issue("server-" + flavor, "san=dns:elsewhere.example");
+        certificates.issue("server-" + flavor, Extension.alternativeNames("dns:elsewhere.example"));
         await("a certificate for another name").atMost(BOUND).until(() -> !shownOn(port)
                 .equals(before));
         ZooKeeper client = new ZooKeeper("127.0.0.1:" + port, Clients.SESSION_TIMEOUT_MILLIS, event -> {}, alice);
@@ -98,7 +99,7 @@ class ClientTlsChangesMatrix {
     @ParameterizedTest
     @EnumSource
     void clientsMoveOverToTlsOneByOne(Flavor flavor) throws Exception {
-        Path key = certificates.issue("unified-" + flavor, Certificates.LOOPBACK);
+        Path key = certificates.issue("unified-" + flavor, TlsSetup.LOOPBACK);
         EnsembleProcess ensemble =
                 SERVERS.create("moved-" + flavor, List.of(flavor), options -> certificates.withKey(options, key));
         ServerProcess server = ensemble.server(1);

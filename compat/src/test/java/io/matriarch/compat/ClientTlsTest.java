@@ -2,10 +2,10 @@ package io.matriarch.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.matriarch.harness.ensemble.Certificates;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.FreePorts;
+import io.matriarch.harness.ensemble.TlsSetup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,23 +37,23 @@ class ClientTlsTest {
     /** Enough for several attempts of each client. */
     private static final Duration REFUSED = Duration.ofSeconds(4);
 
-    private static Certificates certificates;
+    private static TlsSetup certificates;
     private static Path server;
     private static Path alice;
     private static Path root;
     private static Path late;
-    private static Certificates strangers;
+    private static TlsSetup strangers;
     private static Path strangersAlice;
 
     @BeforeAll
     static void makeCertificates() {
-        certificates = new Certificates(Path.of("target", "compat", "ClientTlsTest-keys"));
-        server = certificates.issue("server", Certificates.LOOPBACK);
-        alice = certificates.issue("alice", null);
-        root = certificates.issue("root", null);
-        late = certificates.issue("late", null, "-startdate -9d -validity 3");
-        strangers = new Certificates(Path.of("target", "compat", "ClientTlsTest-strangers"));
-        strangersAlice = strangers.issue("alice", null);
+        certificates = new TlsSetup(Path.of("target", "compat", "ClientTlsTest-keys"));
+        server = certificates.issue("server", TlsSetup.LOOPBACK);
+        alice = certificates.issue("alice");
+        root = certificates.issue("root");
+        late = certificates.issue("late", -6);
+        strangers = new TlsSetup(Path.of("target", "compat", "ClientTlsTest-strangers"));
+        strangersAlice = strangers.issue("alice");
     }
 
     private static List<String> script(Flavor flavor) throws Exception {

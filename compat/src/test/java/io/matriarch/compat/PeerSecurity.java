@@ -3,40 +3,35 @@ package io.matriarch.compat;
 import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.ServerProcess;
+import io.matriarch.harness.ensemble.TlsSetup;
+import io.matriarch.harness.tls.KeyStores;
+import io.matriarch.harness.tls.TestIdentity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 
 /** Keys, certificates and passwords for the links between the servers of one test, made in a directory of its own. */
 final class PeerSecurity {
-    private static final String PASSWORD = "changeit-1";
+    private static final String PASSWORD = KeyStores.PASSWORD;
 
     private final Path directory;
     private final Path keys;
     private final Path trust;
     private final Path jaas;
 
-    /** Makes a key for 127.0.0.1 with the JDK's keytool, a store that trusts it, and a JAAS file. */
-    PeerSecurity(Path directory) throws IOException, InterruptedException {
+    /** Makes a key for 127.0.0.1, a store that trusts it, and a JAAS file. */
+    PeerSecurity(Path directory) throws IOException {
         this.directory = Files.createDirectories(directory.toAbsolutePath());
         this.keys = this.directory.resolve("keys.jks");
         this.trust = this.directory.resolve("trust.p12");
         this.jaas = this.directory.resolve("jaas.conf");
-        Path certificate = this.directory.resolve("certificate.pem");
-        for (Path old : List.of(keys, trust, certificate)) {
-            Files.deleteIfExists(old);
-        }
-        keytool("-genkeypair -alias zk -keyalg EC -groupname secp256r1 -dname CN=zk -ext san=ip:127.0.0.1,dns:localhost"
-                + " -storetype JKS -keystore " + keys + " -storepass " + PASSWORD + " -keypass " + PASSWORD);
-        keytool("-exportcert -rfc -alias zk -keystore " + keys + " -storepass " + PASSWORD + " -file " + certificate);
-        keytool("-importcert -noprompt -alias zk -storetype PKCS12 -keystore " + trust + " -storepass " + PASSWORD
-                + " -file " + certificate);
+        TestIdentity identity = TestIdentity.selfSigned("zk", TlsSetup.LOOPBACK);
+        KeyStores.writeKeyStore(keys, identity);
+        KeyStores.writeTrustStore(trust, identity.certificate());
         Files.writeString(jaas, """
                 QuorumServer {
                     org.apache.zookeeper.server.auth.DigestLoginModule required user_zk="between servers";
@@ -45,17 +40,6 @@ final class PeerSecurity {
                     org.apache.zookeeper.server.auth.DigestLoginModule required username="zk" password="between servers";
                 };
                 """);
-    }
-
-    private static void keytool(String arguments) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
-        command.addAll(List.of(arguments.split(" ")));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (process.waitFor() != 0) {
-            throw new IllegalStateException("keytool: " + said);
-        }
     }
 
     /** Where the stores are. */

@@ -1,22 +1,18 @@
 package io.matriarch.compat;
 
+import io.matriarch.harness.proxy.StreamInterceptor;
+import io.matriarch.harness.proxy.TcpProxy;
 import io.matriarch.wire.quorum.PacketType;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -31,8 +27,7 @@ final class QuorumGate implements AutoCloseable {
     /** How much of a snapshot passes before it is held midway: less than the least one that is sent here. */
     private static final int SNAPSHOT_BYTES = 4_000;
 
-    private final ServerSocket listening;
-    private final Set<Socket> sockets = Collections.synchronizedSet(new HashSet<>());
+    private final TcpProxy proxy;
     private final List<Method> begun = new CopyOnWriteArrayList<>();
     private volatile Hold hold = new Hold(Place.NOWHERE);
 
@@ -66,15 +61,19 @@ final class QuorumGate implements AutoCloseable {
     }
 
     /** A gate to the leader at this loopback port. */
-    QuorumGate(int leaderPort) throws IOException {
-        InetSocketAddress leader = new InetSocketAddress(InetAddress.getLoopbackAddress(), leaderPort);
-        listening = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-        daemon("gate-" + leaderPort, () -> accept(leader));
+    QuorumGate(int leaderPort) {
+        proxy = new TcpProxy(leaderPort, () -> new StreamInterceptor() {
+            @Override
+            public void copyToClient(InputStream leader, OutputStream learner)
+                    throws IOException, InterruptedException {
+                new Stream(leader, learner, hold, begun).pass();
+            }
+        });
     }
 
     /** The port that the learner has to dial. */
     int port() {
-        return listening.getLocalPort();
+        return proxy.port();
     }
 
     /** How each synchronization that came through here began, oldest first. */
@@ -98,79 +97,14 @@ final class QuorumGate implements AutoCloseable {
     void cut() {
         Hold last = hold;
         hold = new Hold(Place.NOWHERE);
-        Set.copyOf(sockets).forEach(QuorumGate::closeQuietly);
+        proxy.breakConnections();
         last.released.countDown();
     }
 
     @Override
-    public void close() throws IOException {
-        listening.close();
+    public void close() {
+        proxy.close();
         cut();
-    }
-
-    private void accept(InetSocketAddress leader) {
-        while (!listening.isClosed()) {
-            try {
-                connect(listening.accept(), leader);
-            } catch (IOException closed) {
-                return;
-            }
-        }
-    }
-
-    private void connect(Socket learner, InetSocketAddress leader) {
-        sockets.add(learner);
-        Socket onward = new Socket();
-        sockets.add(onward);
-        try {
-            onward.connect(leader);
-            onward.setTcpNoDelay(true);
-            learner.setTcpNoDelay(true);
-        } catch (IOException nobodyLeads) {
-            end(learner, onward);
-            return;
-        }
-        daemon("from-learner", () -> {
-            try (Socket from = learner) {
-                from.getInputStream().transferTo(onward.getOutputStream());
-            } catch (IOException broken) {
-                // as the learner or the leader ends it
-            } finally {
-                end(learner, onward);
-            }
-        });
-        daemon("from-leader", () -> {
-            try {
-                new Stream(onward, learner, hold, begun).pass();
-            } catch (IOException broken) {
-                // as the learner or the leader ends it
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            } finally {
-                end(learner, onward);
-            }
-        });
-    }
-
-    private void end(Socket learner, Socket onward) {
-        for (Socket socket : new Socket[] {learner, onward}) {
-            closeQuietly(socket);
-            sockets.remove(socket);
-        }
-    }
-
-    private static void closeQuietly(Socket socket) {
-        try {
-            socket.close();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static void daemon(String name, Runnable work) {
-        Thread thread = new Thread(work, name);
-        thread.setDaemon(true);
-        thread.start();
     }
 
     /** What a leader sends on one connection. */
@@ -182,9 +116,9 @@ final class QuorumGate implements AutoCloseable {
         private int proposals;
         private boolean isBegun;
 
-        Stream(Socket from, Socket to, Hold hold, List<Method> begun) throws IOException {
-            in = new DataInputStream(new BufferedInputStream(from.getInputStream()));
-            out = new DataOutputStream(new BufferedOutputStream(to.getOutputStream()));
+        Stream(InputStream from, OutputStream to, Hold hold, List<Method> begun) {
+            in = new DataInputStream(new BufferedInputStream(from));
+            out = new DataOutputStream(new BufferedOutputStream(to));
             this.hold = hold;
             this.begun = begun;
         }

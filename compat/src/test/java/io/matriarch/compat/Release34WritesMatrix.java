@@ -3,6 +3,7 @@ package io.matriarch.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.harness.client.RawConnection;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.ServerProcess;

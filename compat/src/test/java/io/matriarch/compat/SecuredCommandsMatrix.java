@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.candidate.LastWill;
-import io.matriarch.harness.ensemble.Certificates;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.harness.ensemble.Installation;
+import io.matriarch.harness.ensemble.TlsSetup;
+import io.matriarch.harness.tls.KeyStores;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -54,14 +55,14 @@ class SecuredCommandsMatrix {
         return Files.write(Files.createDirectories(FILES).resolve(name), List.of(lines));
     }
 
-    private static Path secured(String name, Certificates trusted, Path key) throws IOException {
+    private static Path secured(String name, TlsSetup trusted, Path key) throws IOException {
         return file(
                 name,
                 "zookeeper.client.secure=true",
                 "zookeeper.ssl.trustStore.location=" + trusted.trust(),
-                "zookeeper.ssl.trustStore.password=" + Certificates.PASSWORD,
+                "zookeeper.ssl.trustStore.password=" + KeyStores.PASSWORD,
                 "zookeeper.ssl.keyStore.location=" + key,
-                "zookeeper.ssl.keyStore.password=" + Certificates.PASSWORD);
+                "zookeeper.ssl.keyStore.password=" + KeyStores.PASSWORD);
     }
 
     private static Path login(String name, String password) throws IOException {
@@ -81,10 +82,10 @@ class SecuredCommandsMatrix {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void commandsReachSecuredServers(boolean isApache) throws Exception {
-        Certificates certificates = new Certificates(FILES.resolve("keys"));
-        Certificates strangers = new Certificates(FILES.resolve("strangers"));
-        Path key = certificates.issue("server", Certificates.LOOPBACK);
-        Path alice = certificates.issue("alice", null);
+        TlsSetup certificates = new TlsSetup(FILES.resolve("keys"));
+        TlsSetup strangers = new TlsSetup(FILES.resolve("strangers"));
+        Path key = certificates.issue("server", TlsSetup.LOOPBACK);
+        Path alice = certificates.issue("alice");
         Path users = file("server.jaas", "Server { " + MODULE + "user_ann=\"secret\"; };");
         int port = FreePorts.next();
         server = SERVERS.create(
@@ -153,12 +154,11 @@ class SecuredCommandsMatrix {
         }
     }
 
-    private static void withoutTrust(String secure, Certificates known, Certificates strangers, Path alice)
-            throws Exception {
+    private static void withoutTrust(String secure, TlsSetup known, TlsSetup strangers, Path alice) throws Exception {
         CommandRun doubting = run(secure, secured("doubting", strangers, alice), "shell whoami");
         assertThat(doubting.exit()).isEqualTo(1);
         assertThat(doubting.text()).contains("the server's certificate is not accepted");
-        Path unknown = secured("unknown", known, strangers.issue("alice", null));
+        Path unknown = secured("unknown", known, strangers.issue("alice"));
         CommandRun refused = run(secure, unknown, "leader --timeout 60s --path /race");
         assertThat(refused.exit()).isEqualTo(2);
         assertThat(refused.text()).contains("the server refuses TLS with this client");

@@ -1,5 +1,6 @@
 package io.matriarch.compat;
 
+import io.matriarch.harness.client.RawConnection;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;

@@ -7,15 +7,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.matriarch.candidate.Candidacy;
+import io.matriarch.harness.tls.Extension;
+import io.matriarch.harness.tls.KeyStores;
+import io.matriarch.harness.tls.TestIdentity;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.server.config.ServerConfig;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyStore;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,7 +35,7 @@ import org.springframework.core.env.StandardEnvironment;
 
 /** The {@code matriarch.candidate.*} properties, their metadata and their documentation. */
 class PropertiesTest extends ApplicationFixture {
-    private static final String PASSWORD = "changeit";
+    private static final String PASSWORD = KeyStores.PASSWORD;
 
     @TempDir
     private Path directory;
@@ -119,8 +119,9 @@ class PropertiesTest extends ApplicationFixture {
 
     @Test
     void leadsOverMutualTls() throws Exception {
-        Path keys = createKeyStore();
-        Path trusted = createTrustStore(keys);
+        TestIdentity identity = TestIdentity.selfSigned("localhost", Extension.LOOPBACK);
+        Path keys = KeyStores.writeKeyStore(directory.resolve("keys.p12"), identity);
+        Path trusted = KeyStores.writeTrustStore(directory.resolve("trusted.p12"), identity.certificate());
         Path config = Files.writeString(
                 directory.resolve("zoo.cfg"), """
                 dataDir=%s
@@ -142,31 +143,6 @@ class PropertiesTest extends ApplicationFixture {
                         "matriarch.candidate.ssl.key-store-password=" + PASSWORD,
                         "matriarch.candidate.ssl.trust-store=file:" + trusted,
                         "matriarch.candidate.ssl.trust-store-password=" + PASSWORD));
-    }
-
-    private Path createKeyStore() throws Exception {
-        Path store = directory.resolve("keys.p12");
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
-        command.addAll(List.of("-genkeypair -keyalg EC -dname CN=localhost -ext san=ip:127.0.0.1".split(" ")));
-        command.addAll(List.of("-keystore", store.toString(), "-storepass", PASSWORD));
-        Process keytool = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String output = new String(keytool.getInputStream().readAllBytes(), UTF_8);
-        assertThat(keytool.waitFor()).as(output).isZero();
-        return store;
-    }
-
-    private Path createTrustStore(Path keys) throws Exception {
-        KeyStore certificates = KeyStore.getInstance("PKCS12");
-        certificates.load(null, null);
-        certificates.setCertificateEntry(
-                "own",
-                KeyStore.getInstance(keys.toFile(), PASSWORD.toCharArray()).getCertificate("mykey"));
-        Path store = directory.resolve("trusted.p12");
-        try (OutputStream out = Files.newOutputStream(store)) {
-            certificates.store(out, PASSWORD.toCharArray());
-        }
-        return store;
     }
 
     @Test

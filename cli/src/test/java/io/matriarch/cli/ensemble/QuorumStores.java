@@ -1,39 +1,18 @@
 package io.matriarch.cli.ensemble;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import io.matriarch.harness.tls.Extension;
+import io.matriarch.harness.tls.KeyStores;
+import io.matriarch.harness.tls.TestIdentity;
 import java.nio.file.Path;
 
 /** A self-signed key for tests. Its store is also the trust store. */
 public record QuorumStores(Path file) {
-    private static final String PASSWORD = "changeit-1";
+    private static final String PASSWORD = KeyStores.PASSWORD;
 
-    /** Creates the store with keytool. {@code alternativeNames} has the form dns:zk1,ip:127.0.0.1. */
-    public static QuorumStores create(Path directory, String alternativeNames)
-            throws IOException, InterruptedException {
-        Path file = directory.resolve("keys.p12");
-        Process keytool = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "keytool")
-                                .toString(),
-                        "-J-XX:TieredStopAtLevel=1",
-                        "-genkeypair",
-                        "-keyalg",
-                        "EC",
-                        "-dname",
-                        "CN=test",
-                        "-ext",
-                        "san=" + alternativeNames,
-                        "-keystore",
-                        file.toString(),
-                        "-storepass",
-                        PASSWORD)
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(keytool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (keytool.waitFor() != 0) {
-            throw new IOException("keytool failed: " + output);
-        }
-        return new QuorumStores(file);
+    /** Creates the store. {@code alternativeNames} has the form dns:zk1,ip:127.0.0.1. */
+    public static QuorumStores create(Path directory, String alternativeNames) {
+        TestIdentity identity = TestIdentity.selfSigned("test", Extension.alternativeNames(alternativeNames));
+        return new QuorumStores(KeyStores.writeKeyStore(directory.resolve("keys.p12"), identity));
     }
 
     /** Returns the lines of zoo.cfg for both stores. */

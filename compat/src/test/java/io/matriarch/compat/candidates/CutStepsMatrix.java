@@ -6,6 +6,8 @@ import io.matriarch.candidate.ElectionSession;
 import io.matriarch.compat.Servers;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.proxy.ClientProxy;
+import io.matriarch.harness.proxy.ClientProxy.Cut;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -63,7 +65,7 @@ class CutStepsMatrix {
         int port = ENSEMBLES.get(flavor).server(1).clientAddress().getPort();
         List<CompletableFuture<Boolean>> uses = new ArrayList<>();
         for (int step = 1; step <= MOST_STEPS; step++) {
-            for (StepCable.Cut cut : StepCable.Cut.values()) {
+            for (Cut cut : List.of(Cut.REQUEST, Cut.REPLY)) {
                 int at = step;
                 uses.add(CompletableFuture.supplyAsync(() -> isCut(recipe, port, cut, at), THREADS));
             }
@@ -73,14 +75,16 @@ class CutStepsMatrix {
     }
 
     /** Says whether the recipe took so many steps. */
-    private static boolean isCut(Recipe recipe, int port, StepCable.Cut cut, int step) {
+    private static boolean isCut(Recipe recipe, int port, Cut cut, int step) {
         String path = "/steps/" + recipe + "-" + cut + "-" + step;
-        try (StepCable cable = new StepCable(port, cut, step);
-                ElectionSession mine = ElectionSession.builder(cable.address()).start();
+        CutAtStep interceptor = new CutAtStep(cut, step);
+        try (ClientProxy proxy = new ClientProxy(port, interceptor);
+                ElectionSession mine =
+                        ElectionSession.builder(proxy.connectString()).start();
                 ElectionSession other =
                         ElectionSession.builder("127.0.0.1:" + port).start()) {
             recipe.use(mine, other, path);
-            return cable.hasCut();
+            return interceptor.hasCut();
         } catch (Exception | AssertionError e) {
             throw new AssertionError(recipe + ", cut " + cut + " request " + step + ": " + e.getMessage(), e);
         }

@@ -2,7 +2,7 @@ package io.matriarch.compat.history;
 
 import static java.util.Objects.requireNonNull;
 
-import io.matriarch.compat.RawConnection;
+import io.matriarch.harness.client.RawConnection;
 import io.matriarch.sim.history.Call;
 import io.matriarch.sim.history.ClientHistory;
 import io.matriarch.wire.Acl;
@@ -130,13 +130,11 @@ final class RecordingClient implements Runnable {
 
     /** Goes on with the session, or takes a new one. */
     private boolean connects(RawConnection connection) throws IOException {
-        Bytes hello = new ConnectRequest(0, lastZxid, SESSION_MILLIS, sessionId, password, true, false).encode();
-        connection.send(fields -> fields.write(hello.toByteArray()));
-        byte[] frame = connection.receive();
-        if (frame == null) {
+        ConnectResponse answer =
+                connection.connect(new ConnectRequest(0, lastZxid, SESSION_MILLIS, sessionId, password, true, false));
+        if (answer == null) {
             return false;
         }
-        ConnectResponse answer = ConnectResponse.decode(Bytes.wrap(frame));
         if (answer.timeoutMillis() <= 0) {
             sessionId = 0;
             password = SessionPassword.of(0);
@@ -210,8 +208,7 @@ final class RecordingClient implements Runnable {
                     request instanceof Request.GetData get && !get.watch() ? sync : null);
             sync = isFresh && request instanceof Request.Sync ? call : null;
             open.add(call);
-            Bytes frame = new ClientRequest(xid, request.opcode(), request.encode()).encode();
-            connection.send(fields -> fields.write(frame.toByteArray()));
+            connection.send(new ClientRequest(xid, request.opcode(), request.encode()).encode());
         }
         while (!open.isEmpty()) {
             byte[] frame = connection.receive();

@@ -1,9 +1,8 @@
 package io.matriarch.compat.login;
 
-import io.matriarch.compat.RawConnection;
+import io.matriarch.harness.client.RawConnection;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
-import io.matriarch.wire.client.ClientRequest;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.client.Request;
@@ -21,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 /** One client with a session, whose every reply is seen, in short form: the error code, and what is worth knowing of the body. */
 final class LoginConnection implements AutoCloseable {
     private final RawConnection connection;
-    private int xid;
 
     LoginConnection(InetSocketAddress server) throws IOException {
         connection = new RawConnection(server);
@@ -39,10 +37,7 @@ final class LoginConnection implements AutoCloseable {
     }
 
     void send(Request request) throws IOException {
-        byte[] frame = new ClientRequest(++xid, request.opcode(), request.encode())
-                .encode()
-                .toByteArray();
-        connection.send(fields -> fields.write(frame));
+        connection.send(request);
     }
 
     /** The next reply; "closed" if there is none. */

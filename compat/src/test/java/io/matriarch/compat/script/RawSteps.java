@@ -1,6 +1,6 @@
 package io.matriarch.compat.script;
 
-import io.matriarch.compat.RawConnection;
+import io.matriarch.harness.client.RawConnection;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;

@@ -1,10 +1,9 @@
 package io.matriarch.compat.session;
 
-import io.matriarch.compat.RawConnection;
+import io.matriarch.harness.client.RawConnection;
 import io.matriarch.harness.ensemble.ServerProcess;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
-import io.matriarch.wire.client.ClientRequest;
 import io.matriarch.wire.client.ConnectRequest;
 import io.matriarch.wire.client.ConnectResponse;
 import io.matriarch.wire.client.OpCode;
@@ -21,7 +20,6 @@ public final class FrameClient implements AutoCloseable {
     private static final int ERR_AT = 12;
 
     private final RawConnection connection;
-    private int xid;
     private long sessionId;
 
     /** Connects, and says nothing yet. */
@@ -48,14 +46,11 @@ public final class FrameClient implements AutoCloseable {
     }
 
     private String connects(long session, boolean readOnly) throws IOException {
-        Bytes request =
-                new ConnectRequest(0, 0, TIMEOUT_MILLIS, session, SessionPassword.of(session), true, readOnly).encode();
-        connection.send(fields -> fields.write(request.toByteArray()));
-        byte[] answer = connection.receive();
-        if (answer == null) {
+        ConnectResponse response = connection.connect(
+                new ConnectRequest(0, 0, TIMEOUT_MILLIS, session, SessionPassword.of(session), true, readOnly));
+        if (response == null) {
             return "closed";
         }
-        ConnectResponse response = ConnectResponse.decode(Bytes.wrap(answer));
         sessionId = response.sessionId();
         String what = response.timeoutMillis() <= 0 ? "expired" : session == 0 ? "granted" : "resumed";
         return what + (response.readOnly() ? " read-only" : "");
@@ -64,8 +59,7 @@ public final class FrameClient implements AutoCloseable {
     /** Sends all at once, then takes as many replies: each xid with its error, the results of a multi, or the end. */
     public List<String> asks(Request... requests) throws IOException {
         for (Request request : requests) {
-            Bytes frame = new ClientRequest(++xid, request.opcode(), request.encode()).encode();
-            connection.send(fields -> fields.write(frame.toByteArray()));
+            connection.send(request);
         }
         List<String> replies = new ArrayList<>();
         for (int i = 0; i < requests.length; i++) {

@@ -10,44 +10,62 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
-/** A TCP proxy for a client. It can drop all traffic without closing any connection, to simulate a partition. */
+/**
+ * A TCP proxy that can close its connections, or drop all traffic without closing them to simulate a partition. Faults that depend on a
+ * protocol are implemented by a {@link StreamInterceptor}.
+ */
 public final class TcpProxy implements AutoCloseable {
     private static final int CONNECT_MILLIS = 5_000;
+    private static final int BACKLOG = 50;
 
-    private final ServerSocket entrance;
+    private final ServerSocket listener;
     private final InetSocketAddress target;
-    private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
-    private volatile boolean isSilent;
+    private final Supplier<StreamInterceptor> interceptors;
+    private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
+    private volatile boolean isDropping;
     private volatile long lastSentNanos;
 
-    /** Creates a proxy to a local port. */
-    public TcpProxy(int target) {
-        this(local(0), local(target));
+    /** Creates a proxy to a loopback port. */
+    public TcpProxy(int targetPort) {
+        this(loopback(0), loopback(targetPort));
     }
 
-    /** Creates a proxy that listens on {@code near} and forwards to {@code target}. */
-    public TcpProxy(InetSocketAddress near, InetSocketAddress target) {
+    /** Creates a proxy that listens on {@code address} and forwards to {@code target}. */
+    public TcpProxy(InetSocketAddress address, InetSocketAddress target) {
+        this(address, target, () -> new StreamInterceptor() {});
+    }
+
+    /** Creates a proxy to a loopback port. {@code interceptors} is called once for each connection. */
+    public TcpProxy(int targetPort, Supplier<StreamInterceptor> interceptors) {
+        this(loopback(0), loopback(targetPort), interceptors);
+    }
+
+    private TcpProxy(InetSocketAddress address, InetSocketAddress target, Supplier<StreamInterceptor> interceptors) {
         this.target = target;
+        this.interceptors = interceptors;
         try {
-            entrance = new ServerSocket(near.getPort(), 50, near.getAddress());
+            listener = new ServerSocket(address.getPort(), BACKLOG, address.getAddress());
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw new UncheckedIOException("cannot listen on " + address, e);
         }
         start(this::accept);
     }
 
-    private static InetSocketAddress local(int port) {
-        return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+    /** Returns the port that the proxy listens on. */
+    public int port() {
+        return listener.getLocalPort();
     }
 
+    /** Returns the proxy's loopback address for a ZooKeeper client. */
     public String connectString() {
-        return "127.0.0.1:" + entrance.getLocalPort();
+        return "127.0.0.1:" + port();
     }
 
     /** Starts dropping all traffic in both directions. */
     public void dropTraffic() {
-        isSilent = true;
+        isDropping = true;
     }
 
     /** Returns the {@link System#nanoTime} at which client data was last forwarded to the server, or 0 if never. */
@@ -58,86 +76,123 @@ public final class TcpProxy implements AutoCloseable {
     /** Closes the existing connections and forwards traffic on new ones. */
     public void heal() {
         breakConnections();
-        isSilent = false;
+        isDropping = false;
     }
 
     /** Closes all connections. New connections are still accepted. */
     public void breakConnections() {
-        sockets.forEach(this::end);
+        connections.forEach(Connection::close);
     }
 
+    /** Closes all connections and refuses new ones. */
     @Override
     public void close() {
         try {
-            entrance.close();
+            listener.close();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        sockets.forEach(this::end);
+        breakConnections();
     }
 
     private void accept() {
-        while (!entrance.isClosed()) {
+        while (!listener.isClosed()) {
             try {
-                Socket near = entrance.accept();
-                sockets.add(near);
-                start(() -> connect(near));
+                Connection connection = new Connection(listener.accept());
+                connections.add(connection);
+                start(connection::run);
             } catch (IOException e) {
                 // The listening socket was closed.
             }
         }
+        // A connection may have been accepted concurrently with close().
+        breakConnections();
     }
 
-    private void connect(Socket near) {
-        Socket far = new Socket();
-        sockets.add(far);
-        try {
-            far.connect(target, CONNECT_MILLIS);
-            start(() -> pump(far, near, false));
-            pump(near, far, true);
-        } catch (IOException e) {
-            // The server is unreachable. Close the connection so that the client retries.
-            end(near);
-            end(far);
-        }
+    private static InetSocketAddress loopback(int port) {
+        return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     }
 
-    private void pump(Socket from, Socket to, boolean isClients) {
-        byte[] buffer = new byte[8192];
-        try {
-            InputStream in = from.getInputStream();
-            OutputStream out = to.getOutputStream();
-            for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
-                if (!isSilent) {
-                    if (isClients) {
-                        lastSentNanos = System.nanoTime(); // set before the write, because the receiver may query it
-                        // immediately
-                    }
-                    out.write(buffer, 0, count);
-                    out.flush();
-                }
-            }
-        } catch (IOException e) {
-            // One side closed the connection; the other side is closed below.
-        }
-        if (!isSilent) {
-            end(from);
-            end(to);
-        }
-    }
-
-    private void end(Socket socket) {
-        sockets.remove(socket);
-        try {
-            socket.close();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static void start(Runnable work) {
-        Thread thread = new Thread(work, "cable");
+    private static void start(Runnable task) {
+        Thread thread = new Thread(task, "tcp-proxy");
         thread.setDaemon(true);
         thread.start();
+    }
+
+    private interface Copy {
+        void run() throws IOException, InterruptedException;
+    }
+
+    private final class Connection {
+        private final Socket client;
+        private final Socket server = new Socket();
+
+        Connection(Socket client) {
+            this.client = client;
+        }
+
+        void run() {
+            StreamInterceptor interceptor = interceptors.get();
+            try {
+                interceptor.configure(server);
+                client.setTcpNoDelay(true);
+                server.setTcpNoDelay(true);
+                server.connect(target, CONNECT_MILLIS);
+                InputStream fromServer = server.getInputStream();
+                OutputStream toClient = output(client);
+                start(() -> copy(() -> interceptor.copyToClient(fromServer, toClient)));
+            } catch (IOException e) {
+                // The server is unreachable. Close the connection so that the client retries.
+                close();
+                return;
+            }
+            copy(() -> interceptor.copyToServer(client.getInputStream(), output(server)));
+        }
+
+        private void copy(Copy copy) {
+            try {
+                copy.run();
+            } catch (IOException e) {
+                // One side closed the connection; the other side is closed below.
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            } finally {
+                // A partition also hides that one side has closed.
+                if (!isDropping) {
+                    close();
+                }
+            }
+        }
+
+        private OutputStream output(Socket socket) throws IOException {
+            OutputStream out = socket.getOutputStream();
+            return new OutputStream() {
+                @Override
+                public void write(int value) throws IOException {
+                    write(new byte[] {(byte) value}, 0, 1);
+                }
+
+                @Override
+                public void write(byte[] bytes, int offset, int length) throws IOException {
+                    if (isDropping) {
+                        return;
+                    }
+                    if (socket == server) {
+                        // Set before the write, because the receiver may query it immediately.
+                        lastSentNanos = System.nanoTime();
+                    }
+                    out.write(bytes, offset, length);
+                }
+            };
+        }
+
+        void close() {
+            connections.remove(this);
+            try (server) {
+                client.close();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
     }
 }

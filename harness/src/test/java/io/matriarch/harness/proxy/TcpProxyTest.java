@@ -17,7 +17,7 @@ class TcpProxyTest {
     void dropTraffic_forwardsAndClosesNothing_untilHealed() throws IOException {
         try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
                 TcpProxy proxy = new TcpProxy(server.getLocalPort())) {
-            int port = Integer.parseInt(proxy.connectString().split(":")[1]);
+            int port = proxy.port();
             try (Socket client = new Socket(InetAddress.getLoopbackAddress(), port);
                     Socket accepted = server.accept()) {
                 client.getOutputStream().write(1);

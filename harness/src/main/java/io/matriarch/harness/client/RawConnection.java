@@ -1,0 +1,188 @@
+package io.matriarch.harness.client;
+
+import io.matriarch.wire.Bytes;
+import io.matriarch.wire.client.ClientRequest;
+import io.matriarch.wire.client.ConnectRequest;
+import io.matriarch.wire.client.ConnectResponse;
+import io.matriarch.wire.client.Request;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketException;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client connection that sends only the frames that it is given: no pings, retries or reconnects (CLIENT-2 to CLIENT-6). Not
+ * thread-safe.
+ */
+public final class RawConnection implements AutoCloseable {
+    private static final int TIMEOUT_MILLIS = 10_000;
+
+    private final Socket socket;
+    private final DataOutputStream out;
+    private final DataInputStream in;
+    private int lastXid;
+
+    /** Connects without sending anything. Connecting and each read time out after ten seconds. */
+    public RawConnection(InetSocketAddress server) throws IOException {
+        this(server, TIMEOUT_MILLIS);
+    }
+
+    /** Connects without sending anything, with this timeout for connecting and for each read. */
+    public RawConnection(InetSocketAddress server, int timeoutMillis) throws IOException {
+        this(open(server, timeoutMillis));
+    }
+
+    /** Takes ownership of a connected socket, such as a TLS socket, and keeps its options. */
+    public RawConnection(Socket socket) throws IOException {
+        this.socket = socket;
+        out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
+        in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
+    }
+
+    private static Socket open(InetSocketAddress server, int timeoutMillis) throws IOException {
+        Socket socket = new Socket();
+        try {
+            socket.setTcpNoDelay(true);
+            socket.setSoTimeout(timeoutMillis);
+            socket.connect(server, timeoutMillis);
+            return socket;
+        } catch (IOException e) {
+            socket.close();
+            throw e;
+        }
+    }
+
+    /** The content of a frame, written field by field. */
+    public interface Content {
+        /** Writes the fields. */
+        void write(DataOutputStream fields) throws IOException;
+    }
+
+    /** Sends a frame with its length prefix. */
+    public void send(Content content) throws IOException {
+        send(Bytes.wrap(bytes(content)));
+    }
+
+    /** Sends a frame with its length prefix. */
+    public void send(Bytes frame) throws IOException {
+        write(frame);
+        flush();
+    }
+
+    /** Sends a request with the next xid, starting at 1. */
+    public void send(Request request) throws IOException {
+        enqueue(request);
+        flush();
+    }
+
+    /** Buffers a request with the next xid, so that several requests can leave in one packet. */
+    public void enqueue(Request request) throws IOException {
+        write(new ClientRequest(++lastXid, request.opcode(), request.encode()).encode());
+    }
+
+    /** Sends the buffered requests. */
+    public void flush() throws IOException {
+        out.flush();
+    }
+
+    /** Sends the content in one write, without a length prefix. */
+    public void sendRaw(Content content) throws IOException {
+        out.write(bytes(content));
+        flush();
+    }
+
+    /**
+     * Returns the content of the next frame.
+     * @throws IOException if the connection is closed
+     */
+    public byte[] read() throws IOException {
+        byte[] content = new byte[in.readInt()];
+        in.readFully(content);
+        return content;
+    }
+
+    /** Returns the content of the next frame, or null if the server closed the connection. */
+    public byte @Nullable [] receive() throws IOException {
+        try {
+            return read();
+        } catch (EOFException | SocketException closed) {
+            return null;
+        }
+    }
+
+    /** Discards input until the server closes the connection, and then returns true. Throws if a read times out. */
+    public boolean isClosedByServer() throws IOException {
+        try {
+            in.transferTo(OutputStream.nullOutputStream());
+            return true;
+        } catch (SocketException reset) {
+            return true;
+        }
+    }
+
+    /** Performs the handshake. Returns null if the server closed the connection. */
+    public @Nullable ConnectResponse connect(ConnectRequest request) throws IOException {
+        send(request.encode());
+        byte[] response = receive();
+        return response == null ? null : ConnectResponse.decode(Bytes.wrap(response));
+    }
+
+    /** Sends a ConnectRequest; with or without the trailing readOnly byte that old clients leave out. */
+    public void sendConnect(long lastZxidSeen, int timeoutMillis, long sessionId, byte[] password, boolean hasReadOnly)
+            throws IOException {
+        send(fields -> {
+            fields.writeInt(0);
+            fields.writeLong(lastZxidSeen);
+            fields.writeInt(timeoutMillis);
+            fields.writeLong(sessionId);
+            fields.writeInt(password.length);
+            fields.write(password);
+            if (hasReadOnly) {
+                fields.writeByte(0);
+            }
+        });
+    }
+
+    /** Opens a new session and returns the encoded ConnectResponse, or null if the server closed the connection. */
+    public byte @Nullable [] openSession(int timeoutMillis) throws IOException {
+        sendConnect(0, timeoutMillis, 0, new byte[16], true);
+        return receive();
+    }
+
+    /** Writes a ustring. */
+    public static void writeString(DataOutputStream fields, String text) throws IOException {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        fields.writeInt(bytes.length);
+        fields.write(bytes);
+    }
+
+    @Override
+    public void close() throws IOException {
+        socket.close();
+    }
+
+    @Override
+    public String toString() {
+        return "raw connection to " + socket.getRemoteSocketAddress();
+    }
+
+    private void write(Bytes frame) throws IOException {
+        out.writeInt(frame.length());
+        out.write(frame.array(), frame.offset(), frame.length());
+    }
+
+    private static byte[] bytes(Content content) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        content.write(new DataOutputStream(bytes));
+        return bytes.toByteArray();
+    }
+}

@@ -1,0 +1,5 @@
+/** Test keys and certificates, generated in process with the JDK only, because keytool takes a JVM start for each. */
+@NullMarked
+package io.matriarch.harness.tls;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,92 @@
+package io.matriarch.harness.proxy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.matriarch.harness.client.RawConnection;
+import io.matriarch.wire.Bytes;
+import io.matriarch.wire.client.ConnectRequest;
+import io.matriarch.wire.client.OpCode;
+import io.matriarch.wire.client.Request;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.ByteBuffer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(30)
+class ClientProxyTest {
+    private static final ConnectRequest CONNECT = new ConnectRequest(0, 0, 1000, 0, null, true, false);
+    private static final Request SYNC = new Request.Sync("/");
+
+    private ServerSocket listener;
+    private ClientProxy proxy;
+    private RawConnection client;
+    private RawConnection server;
+
+    @BeforeEach
+    void connect() throws IOException {
+        listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        proxy = new ClientProxy(listener.getLocalPort());
+        int port = Integer.parseInt(proxy.connectString().split(":")[1]);
+        client = new RawConnection(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+        server = new RawConnection(listener.accept());
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        client.close();
+        server.close();
+        proxy.close();
+        listener.close();
+    }
+
+    private void handshake() throws IOException {
+        client.send(CONNECT.encode());
+        server.send(Bytes.wrap(server.read()));
+        assertThat(client.read()).isEqualTo(CONNECT.encode().toByteArray());
+    }
+
+    @Test
+    void droppedRequest_neverReachesTheServer() throws IOException {
+        handshake();
+        proxy.dropRequest(OpCode.SYNC);
+        client.send(SYNC);
+        assertThat(server.receive()).isNull();
+        assertThat(client.receive()).isNull();
+        assertThat(proxy.isDropPending()).isFalse();
+    }
+
+    @Test
+    void droppedReply_followsTheRepliesToEarlierRequests() throws IOException {
+        handshake();
+        proxy.dropReply(OpCode.SYNC);
+        client.send(new Request.Exists("/", false));
+        client.send(SYNC);
+        server.send(Bytes.wrap(server.read()));
+        server.send(Bytes.wrap(server.read()));
+        assertThat(ByteBuffer.wrap(client.read()).getInt()).isEqualTo(1);
+        assertThat(client.receive()).isNull();
+    }
+
+    @Test
+    void droppedConnectResponse_closesTheConnectionAfterTheServerResponded() throws IOException {
+        proxy.intercept(new ClientProxy.Interceptor() {
+            @Override
+            public ClientProxy.Cut on(ClientProxy.Request request) {
+                return ClientProxy.Cut.NONE;
+            }
+
+            @Override
+            public ClientProxy.Cut onConnect() {
+                return ClientProxy.Cut.REPLY;
+            }
+        });
+        client.send(CONNECT.encode());
+        server.send(Bytes.wrap(server.read()));
+        assertThat(client.receive()).isNull();
+    }
+}
