@@ -109,6 +109,7 @@ class ModuleArrowsTest {
                 "harness",
                 "javax.security..",
                 "io.matriarch.wire..",
+                "com.sun.management..",
                 "org.HdrHistogram..",
                 "org.apache.zookeeper.client..");
         noClasses()
@@ -122,7 +123,7 @@ class ModuleArrowsTest {
 
     @Test
     void loadGenerator_sharesNoCodeWithTheServersThatItMeasures() {
-        mayUse("harness.load", "org.HdrHistogram..");
+        mayUse("harness.load", "com.sun.management..", "org.HdrHistogram..");
     }
 
     @Test
