@@ -1,5 +1,6 @@
 package io.matriarch.server;
 
+import io.matriarch.server.internal.host.StopReason;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -46,7 +47,7 @@ public final class DirectoryLocks implements AutoCloseable {
             throw new ServerStartException(
                     "another server uses " + busy + " (it holds " + FILE_NAME
                             + "); stop that server, or configure a different directory",
-                    HaltReason.EXIT_DATA_DIRECTORY);
+                    StopReason.EXIT_DATA_DIRECTORY);
         }
         return locks;
     }
@@ -105,7 +106,7 @@ public final class DirectoryLocks implements AutoCloseable {
             throw new ServerStartException(
                     "an Apache ZooKeeper server (process " + text + ", according to " + file + ") uses " + dataDir
                             + "; stop it and wait for it to exit",
-                    HaltReason.EXIT_DATA_DIRECTORY);
+                    StopReason.EXIT_DATA_DIRECTORY);
         }
     }
 
@@ -123,7 +124,7 @@ public final class DirectoryLocks implements AutoCloseable {
         } catch (IOException e) {
             throw new ServerStartException(
                     "cannot lock " + file + ": " + e + "; the server needs write access to its data directory",
-                    HaltReason.EXIT_DATA_DIRECTORY,
+                    StopReason.EXIT_DATA_DIRECTORY,
                     e);
         }
     }

@@ -3,6 +3,12 @@ package io.matriarch.server;
 import io.matriarch.core.database.DatabaseLoader;
 import io.matriarch.core.port.Recovered;
 import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.internal.disk.StorageSetup;
+import io.matriarch.server.internal.host.MisplacedData;
+import io.matriarch.server.internal.host.StartupException;
+import io.matriarch.server.internal.host.StopReason;
+import io.matriarch.server.internal.host.TlsKeys;
+import io.matriarch.server.internal.host.TlsMonitor;
 import io.matriarch.storage.ConfigurationFiles;
 import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.OverlayFileSystem;
@@ -58,7 +64,9 @@ public record DryStart(
             lane.close();
             return new DryStart(null, 0, notices, summary(loader.recovered()));
         } catch (StorageException e) {
-            return new DryStart(String.valueOf(e.getMessage()), HaltReason.EXIT_STORAGE, List.of(), null);
+            return new DryStart(String.valueOf(e.getMessage()), StopReason.EXIT_STORAGE, List.of(), null);
+        } catch (StartupException e) {
+            return new DryStart(String.valueOf(e.getMessage()), e.exitCode(), List.of(), null);
         } catch (ServerStartException e) {
             return new DryStart(String.valueOf(e.getMessage()), e.exitCode(), List.of(), null);
         }

@@ -5,9 +5,26 @@ import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.core.port.Recovered;
 import io.matriarch.core.port.RecoverySink;
 import io.matriarch.core.quorum.Configuration;
-import io.matriarch.server.client.ServerVersion;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.internal.disk.NoFsyncFileSystem;
+import io.matriarch.server.internal.disk.ParallelLoader;
+import io.matriarch.server.internal.disk.SlowFsyncReporter;
+import io.matriarch.server.internal.disk.StorageSetup;
+import io.matriarch.server.internal.host.ClientPorts;
+import io.matriarch.server.internal.host.CoreSetup;
+import io.matriarch.server.internal.host.EventLoopPauser;
+import io.matriarch.server.internal.host.HttpPorts;
+import io.matriarch.server.internal.host.MisplacedData;
+import io.matriarch.server.internal.host.ServerHost;
+import io.matriarch.server.internal.host.StartupException;
+import io.matriarch.server.internal.host.StopReason;
+import io.matriarch.server.internal.host.TlsKeys;
+import io.matriarch.server.internal.host.TlsMonitor;
+import io.matriarch.server.internal.log.AuditLog;
+import io.matriarch.server.internal.log.TraceLog;
+import io.matriarch.server.internal.monitoring.ProcessInfo;
+import io.matriarch.server.internal.monitoring.StartupMetrics;
 import io.matriarch.server.link.Route;
 import io.matriarch.storage.ConfigurationFiles;
 import io.matriarch.storage.FileSystem;
@@ -18,7 +35,6 @@ import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.HostPort;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -44,10 +60,6 @@ import org.slf4j.LoggerFactory;
  * TraceListener}.
  */
 public final class MatriarchServer implements AutoCloseable {
-    /** The storage backlog, in bytes, at which a learner stops reading from its leader. */
-    static final long STORAGE_HIGH_BYTES = 64L << 20;
-    /** The storage backlog, in bytes, at which reading resumes. */
-    static final long STORAGE_LOW_BYTES = 16L << 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(MatriarchServer.class);
     private static final int STOP_SECONDS = 10;
@@ -57,7 +69,7 @@ public final class MatriarchServer implements AutoCloseable {
     private final ServerConfig config;
     private final TraceLog traces;
     private final ServerHost host;
-    private final EventLoopPauser standstill;
+    private final EventLoopPauser pauser;
     private final HttpPorts ports;
     /** Completes when the server has stopped completely. */
     private final CompletableFuture<HaltReason> halted;
@@ -68,11 +80,11 @@ public final class MatriarchServer implements AutoCloseable {
         this.config = config;
         this.host = host;
         this.traces = traces;
-        this.standstill = new EventLoopPauser(host);
+        this.pauser = new EventLoopPauser(host);
         this.ports = ports;
         this.halted = host.halted().thenApply(reason -> {
             ports.close();
-            return reason;
+            return new HaltReason(reason.text(), reason.isClean(), reason.exitCode());
         });
     }
 
@@ -105,12 +117,13 @@ public final class MatriarchServer implements AutoCloseable {
             FileSystem disk, @Nullable Route route, ServerConfig config, TraceListener... listeners) {
         long began = System.nanoTime();
         config.warnings().forEach(LOG::warn);
-        MisplacedData.check(config).forEach(warning -> LOG.warn("server {}: {}", config.self(), warning));
-        TlsKeys keys = TlsKeys.read(config);
+        TlsKeys keys = checkFilesAndReadKeys(config);
         TlsMonitor certificates = new TlsMonitor(config.self(), keys);
         certificates.logStartupWarnings();
         TraceLog traces = new TraceLog(config.self());
-        List.of(listeners).forEach(traces::addListener);
+        for (TraceListener listener : listeners) {
+            traces.addListener(listener::traced);
+        }
         DirectoryLocks locks = DirectoryLocks.take(config.dataDir(), config.dataLogDir());
         AuditLog audit = new AuditLog(config.isAudited(), traces);
         HttpPorts ports = HttpPorts.open(config, keys.admin());
@@ -118,16 +131,16 @@ public final class MatriarchServer implements AutoCloseable {
             DatabaseLoader loader = new DatabaseLoader(config.replication().isDigesting());
             SlowFsyncReporter files =
                     new SlowFsyncReporter(config.fsyncsLog() ? disk : new NoFsyncFileSystem(disk), System::nanoTime);
-            LoadTimes times = new LoadTimes(loader);
+            StartupMetrics times = new StartupMetrics(loader);
             StorageLane lane;
             try (ParallelLoader beside = new ParallelLoader(times)) {
                 lane = openLane(config, files, beside, locks);
             }
             lane.notices().forEach(notice -> LOG.warn("server {}: {}", config.self(), notice));
             Members members = keepConfiguration(config, files, lane, locks);
-            ServerHost host = new ServerHost(config, lane, locks, traces, keys, route);
+            ServerHost host = new ServerHost(config, lane, locks::close, traces, keys, route);
             files.reportTo(host::diskProgressed);
-            times.publish(host.admin().measured().metrics());
+            times.publish(host.metrics().registry());
             certificates.begin(host);
             MatriarchServer server = new MatriarchServer(config, host, traces, ports);
             server.begin(loader.recovered(), members);
@@ -152,13 +165,18 @@ public final class MatriarchServer implements AutoCloseable {
                 bound.completeExceptionally(e);
             }
         });
-        AdminServerAdapter admin = host.admin();
-        traces.addListener(admin::traced);
-        ports.attach(admin);
+        ports.attach(host.admin());
         clientPorts = await(bound);
-        AutoPurge.begin(config, host);
-        Scrubber.begin(config, host);
-        JmxRegistration.begin(config, host, traces);
+        host.startBackgroundTasks();
+    }
+
+    private static TlsKeys checkFilesAndReadKeys(ServerConfig config) {
+        try {
+            MisplacedData.check(config).forEach(warning -> LOG.warn("server {}: {}", config.self(), warning));
+            return TlsKeys.read(config);
+        } catch (StartupException e) {
+            throw new ServerStartException(e);
+        }
     }
 
     private static StorageLane openLane(
@@ -176,7 +194,7 @@ public final class MatriarchServer implements AutoCloseable {
             if (!(e instanceof StorageException)) {
                 throw e;
             }
-            throw new ServerStartException(String.valueOf(e.getMessage()), HaltReason.EXIT_STORAGE, e);
+            throw new ServerStartException(String.valueOf(e.getMessage()), StopReason.EXIT_STORAGE, e);
         }
     }
 
@@ -186,7 +204,7 @@ public final class MatriarchServer implements AutoCloseable {
             throw new ServerStartException(
                     "there is no database in " + config.dataDir() + ", and db.autocreate=false; restore a backup, or"
                             + " create a file named initialize there if this server is new",
-                    HaltReason.EXIT_DATA_DIRECTORY);
+                    StopReason.EXIT_DATA_DIRECTORY);
         }
     }
 
@@ -215,43 +233,43 @@ public final class MatriarchServer implements AutoCloseable {
         } catch (StorageException e) {
             lane.close();
             locks.close();
-            throw new ServerStartException(String.valueOf(e.getMessage()), HaltReason.EXIT_STORAGE, e);
+            throw new ServerStartException(String.valueOf(e.getMessage()), StopReason.EXIT_STORAGE, e);
         }
     }
 
     private ClientPorts await(CompletableFuture<ClientPorts> bound) {
         try {
             Object first = CompletableFuture.anyOf(bound, host.halted()).get(START_SECONDS, TimeUnit.SECONDS);
-            if (first instanceof HaltReason halted) {
+            if (first instanceof StopReason halted) {
                 throw new ServerStartException(halted.text(), halted.exitCode());
             }
             return bound.join();
         } catch (ExecutionException e) {
             abortStart();
-            if (e.getCause() instanceof ServerStartException refused) {
-                throw refused;
+            if (e.getCause() instanceof StartupException failure) {
+                throw new ServerStartException(failure);
             }
             throw new ServerStartException(
-                    "the server failed during startup: " + e.getCause(), HaltReason.EXIT_UNEXPECTED, e.getCause());
+                    "the server failed during startup: " + e.getCause(), StopReason.EXIT_UNEXPECTED, e.getCause());
         } catch (TimeoutException e) {
             abortStart();
             throw new ServerStartException(
-                    "the client port could not be bound within " + START_SECONDS + " s", HaltReason.EXIT_UNEXPECTED, e);
+                    "the client port could not be bound within " + START_SECONDS + " s", StopReason.EXIT_UNEXPECTED, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             abortStart();
-            throw new ServerStartException("interrupted while starting", HaltReason.EXIT_UNEXPECTED, e);
+            throw new ServerStartException("interrupted while starting", StopReason.EXIT_UNEXPECTED, e);
         }
     }
 
     private void abortStart() {
-        host.post(() -> host.halt(HaltReason.stopped("startup failed")));
+        host.post(() -> host.halt(StopReason.stopped("startup failed")));
         host.halted().join();
     }
 
     private void printBanner(long millis, String lastZxid) {
         StringBuilder text =
-                new StringBuilder("Matriarch ").append(ServerVersion.text()).append("; ");
+                new StringBuilder("Matriarch ").append(ProcessInfo.version()).append("; ");
         MemberConfig own = config.ownEntry().orElse(null);
         if (own == null) {
             text.append("standalone");
@@ -346,7 +364,7 @@ public final class MatriarchServer implements AutoCloseable {
 
     /** Adds a listener that receives all later trace events. */
     public void addTraceListener(TraceListener listener) {
-        traces.addListener(listener);
+        traces.addListener(listener::traced);
     }
 
     /**
@@ -380,12 +398,12 @@ public final class MatriarchServer implements AutoCloseable {
      * until it resumes.
      */
     public void pause() {
-        standstill.begin();
+        pauser.begin();
     }
 
     /** Resumes the server after {@link #pause}. Does nothing if it is not paused. */
     public void resume() {
-        standstill.end(() -> {});
+        pauser.end(() -> {});
     }
 
     /**
@@ -399,7 +417,7 @@ public final class MatriarchServer implements AutoCloseable {
         try {
             halted.get(STOP_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException | ExecutionException e) {
-            host.post(() -> host.halt(HaltReason.stopped("the core did not stop in time")));
+            host.post(() -> host.halt(StopReason.stopped("the core did not stop in time")));
             halted.join();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -413,7 +431,7 @@ public final class MatriarchServer implements AutoCloseable {
      */
     public void kill() {
         // Input that arrived during a pause is never processed.
-        standstill.end(host::kill);
+        pauser.end(host::kill);
         host.post(host::kill);
         halted.join();
     }

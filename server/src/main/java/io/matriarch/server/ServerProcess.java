@@ -2,7 +2,7 @@ package io.matriarch.server;
 
 import io.matriarch.server.config.ConfigException;
 import io.matriarch.server.config.ServerConfig;
-import io.matriarch.server.rehearsal.ElectionRehearsal;
+import io.matriarch.server.internal.warmup.ElectionWarmUp;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +47,7 @@ public final class ServerProcess {
         closeWithProcess(server);
         createStartedFile(System.getenv(STARTED_FILE));
         if (!server.config().isStandalone()) {
-            ElectionRehearsal.begin();
+            ElectionWarmUp.begin();
         }
         return server.awaitHalt().exitCode();
     }

@@ -1,9 +1,8 @@
 /**
- * The server, which hosts the core. {@link io.matriarch.server.MatriarchServer} embeds a server in an application, and {@link
- * io.matriarch.server.ServerProcess} runs one from a zoo.cfg. One thread ({@link io.matriarch.server.CoreLoop}) owns all sockets and the
- * core. Another ({@link io.matriarch.server.StorageThread}) owns the disk.
+ * The embedding API. {@link io.matriarch.server.MatriarchServer} embeds a server in an application, and {@link
+ * io.matriarch.server.ServerProcess} runs one from a zoo.cfg.
  *
- * <p>The embedding API is this package and {@code server.config}. The other subpackages are implementation details and may change.
+ * <p>The configuration API is in {@code server.config}. The other subpackages are implementation details and may change.
  *
  * <p>Source: docs/architecture.md, SURFACE-1. May use: its subpackages, wire, core, storage, Netty, SLF4J.
  */

@@ -6,35 +6,35 @@ import java.io.IOException;
 import java.util.concurrent.Semaphore;
 
 /** Real files whose forces wait, take their time, or fail. */
-final class BlockingFileSystem extends ForwardingFileSystem {
+public final class BlockingFileSystem extends ForwardingFileSystem {
     private final Semaphore arrived = new Semaphore(0);
     private final Semaphore allowed = new Semaphore(0);
     private volatile boolean isHolding;
     private volatile boolean isFailing;
-    volatile int forces;
+    public volatile int forces;
 
-    BlockingFileSystem() {
+    public BlockingFileSystem() {
         super(new RealFileSystem());
     }
 
     /** From now on forces hang. */
-    void hold() {
+    public void hold() {
         forces = 0;
         isHolding = true;
     }
 
-    void letGo() {
+    public void letGo() {
         isHolding = false;
         allowed.release(1000);
     }
 
     /** From now on they fail. */
-    void failNext() {
+    public void failNext() {
         isFailing = true;
     }
 
     /** Waits until one hangs. */
-    void awaitForce() {
+    public void awaitForce() {
         arrived.acquireUninterruptibly();
     }
 

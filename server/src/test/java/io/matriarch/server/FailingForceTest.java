@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.internal.host.StopReason;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.ServerId;
@@ -108,7 +109,7 @@ class FailingForceTest {
             HaltReason reason = server(old).awaitHalt();
 
             assertThat(reason.isClean()).isFalse();
-            assertThat(reason.exitCode()).isEqualTo(HaltReason.EXIT_STORAGE);
+            assertThat(reason.exitCode()).isEqualTo(StopReason.EXIT_STORAGE);
             assertThat(reason.text()).contains("disk gone", "version-2", "check the disk", "restart");
             // The two other disks are a quorum: they may have acknowledged it before the leader stopped.
             boolean isAcknowledged =

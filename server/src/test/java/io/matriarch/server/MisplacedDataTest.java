@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.internal.host.StopReason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +38,7 @@ class MisplacedDataTest {
         ServerConfig config = config(data, log);
         DryStart dry = DryStart.of(config);
         assertThat(dry.refusal()).contains(dir.resolve(file).toString(), fix.replace("DIR", dir.toString()));
-        assertThat(dry.exitCode()).isEqualTo(HaltReason.EXIT_DATA_DIRECTORY);
+        assertThat(dry.exitCode()).isEqualTo(StopReason.EXIT_DATA_DIRECTORY);
         assertThatExceptionOfType(ServerStartException.class)
                 .isThrownBy(() -> MatriarchServer.start(config).close())
                 .withMessage(dry.refusal())

@@ -3,6 +3,7 @@ package io.matriarch.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.internal.host.CoreSetup;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;

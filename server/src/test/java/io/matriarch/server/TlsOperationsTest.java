@@ -43,7 +43,7 @@ class TlsOperationsTest {
     @TempDir
     Path dir;
 
-    private final Logger log = (Logger) LoggerFactory.getLogger("io.matriarch.server.TlsMonitor");
+    private final Logger log = (Logger) LoggerFactory.getLogger("io.matriarch.server.internal.host.TlsMonitor");
     private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
     private final AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
         @Override

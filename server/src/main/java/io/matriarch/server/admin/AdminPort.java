@@ -5,7 +5,7 @@ import io.matriarch.server.http.BlockingWork;
 import io.matriarch.server.http.HttpAnswer;
 import io.matriarch.server.http.HttpHandler;
 import io.matriarch.server.http.HttpRequest;
-import io.matriarch.server.metrics.PrometheusText;
+import io.matriarch.server.internal.monitoring.MetricsCollector;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -52,9 +52,9 @@ public final class AdminPort implements HttpHandler {
     }
 
     /** Attaches the running server and registers this port's metrics with it. */
-    public void tellOf(AskedServer asked) {
-        databaseCommands.measureIn(asked.measured().metrics());
-        server = asked;
+    public void tellOf(AskedServer running) {
+        databaseCommands.measureIn(running.measured().metrics());
+        server = running;
     }
 
     /** Closes the console, if it was opened. */
@@ -64,26 +64,17 @@ public final class AdminPort implements HttpHandler {
 
     @Override
     public CompletableFuture<HttpAnswer> answer(HttpRequest request) {
-        AskedServer asked = server;
+        AskedServer running = server;
         return switch (request.path()) {
-            case "/livez" -> health.live(asked);
-            case "/readyz" -> health.ready(asked);
-            case "/leader" -> health.leading(asked);
-            case "/metrics" -> metrics(asked);
-            default -> ConsolePage.isAt(request.path()) ? console.answer(request, asked) : command(request, asked);
+            case "/livez" -> health.live(running);
+            case "/readyz" -> health.ready(running);
+            case "/leader" -> health.leading(running);
+            case "/metrics" -> MetricsCollector.scrape(running == null ? null : running.measured());
+            default -> ConsolePage.isAt(request.path()) ? console.answer(request, running) : command(request, running);
         };
     }
 
-    private static CompletableFuture<HttpAnswer> metrics(@Nullable AskedServer asked) {
-        return asked == null
-                ? done(HttpAnswer.text(503, "this server is starting\n"))
-                : asked.measured()
-                        .readings()
-                        .thenApply(
-                                readings -> HttpAnswer.of(200, PrometheusText.CONTENT_TYPE, readings.prometheusPage()));
-    }
-
-    private CompletableFuture<HttpAnswer> command(HttpRequest request, @Nullable AskedServer asked) {
+    private CompletableFuture<HttpAnswer> command(HttpRequest request, @Nullable AskedServer running) {
         String url = settings.commandUrl();
         if (request.path().equals(url) || request.path().equals(url + "/")) {
             return done(HttpAnswer.of(200, "text/html;charset=utf-8", links()));
@@ -97,35 +88,36 @@ public final class AdminPort implements HttpHandler {
             // Compat: errors have status 200, here and below.
             return done(json(200, Command.page(name, Map.of(Command.ERROR, "Unknown command: " + name))));
         }
-        if (asked == null) {
+        if (running == null) {
             return done(json(200, Command.notServing(name)));
         }
         if (command == null) {
-            return databaseCommands.answer(name, request, asked);
+            return databaseCommands.answer(name, request, running);
         }
         if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
             return done(HttpAnswer.text(405, "the command " + name + " requires the GET method\n")
                     .with("Allow", "GET, HEAD"));
         }
         return LISTINGS.contains(command.names().get(0))
-                ? listings.submit(() -> answer(command, name, request, asked))
-                : answer(command, name, request, asked);
+                ? listings.submit(() -> answer(command, name, request, running))
+                : answer(command, name, request, running);
     }
 
-    private CompletableFuture<HttpAnswer> answer(Command command, String name, HttpRequest request, AskedServer asked) {
+    private CompletableFuture<HttpAnswer> answer(
+            Command command, String name, HttpRequest request, AskedServer running) {
         if (name.equals(HEALTH_CHECK)) {
-            return health.isAnswering(asked)
+            return health.isAnswering(running)
                     .thenApply(isAnswering ->
                             json(200, isAnswering ? Command.page(name, Map.of()) : Command.notServing(name)));
         }
         Command.Guard guard = command.guard();
         CompletableFuture<Optional<HttpAnswer>> checked = guard == null || !settings.enforcesClientAccess()
                 ? CompletableFuture.completedFuture(Optional.empty())
-                : Command.ask(asked, now -> refusal(guard, name, request, now));
+                : Command.ask(running, now -> refusal(guard, name, request, now));
         Map<String, Object> tooLate = Command.page(
                 name, Map.of(Command.ERROR, "the server is busy and did not respond within " + TIMEOUT_SECONDS + " s"));
         return checked.thenCompose(
-                        refusal -> refusal.map(AdminPort::done).orElseGet(() -> command.answer(name, asked, request)
+                        refusal -> refusal.map(AdminPort::done).orElseGet(() -> command.answer(name, running, request)
                                 .thenApplyAsync(page -> json(200, page), BlockingWork.WRITER)))
                 .completeOnTimeout(json(200, tooLate), TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }

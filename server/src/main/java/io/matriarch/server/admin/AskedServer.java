@@ -6,27 +6,38 @@ import io.matriarch.core.tree.DataTree;
 import io.matriarch.server.client.ConnectionLine;
 import io.matriarch.server.client.ServerFigures;
 import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.internal.monitoring.ConnectionStatus;
+import io.matriarch.server.internal.monitoring.MonitoredServer;
+import io.matriarch.server.internal.monitoring.StatusSnapshot;
 import io.matriarch.server.metrics.MeasuredServer;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.HostPort;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The server as the admin port sees it. */
-public interface AskedServer {
+public interface AskedServer extends MonitoredServer {
     /** Runs {@code task} on the server's event loop, where it may call the methods of {@link Now}. May be called from any thread. */
     void ask(Asking task);
 
     /** Returns the server's metrics. May be called from any thread. */
+    @Override
     MeasuredServer measured();
 
     /** Returns the configuration that the server was started with. */
+    @Override
     ServerConfig config();
 
     /** Returns the text of the configuration file at startup, with passwords masked, or null if there was no file. */
     @Nullable
     String initialConfiguration();
+
+    @Override
+    default <T> CompletableFuture<T> query(Function<View, T> reader) {
+        return Command.ask(this, reader::apply);
+    }
 
     /** A task that queries the server. */
     @FunctionalInterface
@@ -36,19 +47,46 @@ public interface AskedServer {
     }
 
     /** The server's current state. Valid only on the event loop. */
-    interface Now {
+    interface Now extends View {
         /** Returns the core's status, or null during startup. */
         @Nullable
         PeerStatus status();
 
-        /** Returns the statistics that four-letter words report. */
-        ServerFigures figures();
+        @Override
+        @SuppressWarnings("deprecation") // adapts implementations that provide only the deprecated method
+        default StatusSnapshot statusSnapshot() {
+            return figures().toSnapshot(status());
+        }
+
+        /**
+         * Returns the statistics that four-letter words report.
+         *
+         * @deprecated implement and call {@link #statusSnapshot}
+         */
+        @Deprecated
+        default ServerFigures figures() {
+            throw new UnsupportedOperationException("use statusSnapshot()");
+        }
 
         /** Returns a detailed view of the core. Must not be called before the core has started. */
+        @Override
         PeerInspection inspection();
 
-        /** Returns the client connections. */
-        List<ConnectionLine> connections();
+        @Override
+        @SuppressWarnings("deprecation") // adapts implementations that provide only the deprecated method
+        default List<ConnectionStatus> clientConnections() {
+            return connections().stream().map(ConnectionLine::toStatus).toList();
+        }
+
+        /**
+         * Returns the client connections.
+         *
+         * @deprecated implement and call {@link #clientConnections}
+         */
+        @Deprecated
+        default List<ConnectionLine> connections() {
+            throw new UnsupportedOperationException("use clientConnections()");
+        }
 
         /** Returns the observers that replicate from this server. */
         List<ObserverLine> observers();
@@ -57,10 +95,12 @@ public interface AskedServer {
         void resetObservers();
 
         /** Returns the plaintext client address with its bound port, or null if there is none. */
+        @Override
         @Nullable
         HostPort clientAddress();
 
         /** Returns the configuration that the server was started with. */
+        @Override
         ServerConfig config();
 
         /** Returns one line that explains why the server is not serving. Meaningful only while it is not. */

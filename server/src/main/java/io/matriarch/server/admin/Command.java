@@ -2,6 +2,7 @@ package io.matriarch.server.admin;
 
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.server.http.HttpRequest;
+import io.matriarch.server.internal.monitoring.ServerReports;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,7 @@ record Command(
     static final String NOT_SERVING = "This ZooKeeper instance is not currently serving requests";
 
     /** The response field that holds the error message. */
-    static final String ERROR = "error";
+    static final String ERROR = ServerReports.ERROR;
 
     /** Produces the fields of a response. */
     @FunctionalInterface
@@ -99,22 +100,22 @@ record Command(
     /**
      * Runs the command and returns the complete response.
      *
-     * @param asked the name in the request. Compat: the "not serving" response repeats it instead of the primary name
+     * @param requestedName the name in the request. Compat: the "not serving" response repeats it instead of the primary name
      */
-    CompletableFuture<Map<String, Object>> answer(String asked, AskedServer server, HttpRequest request) {
+    CompletableFuture<Map<String, Object>> answer(String requestedName, AskedServer server, HttpRequest request) {
         CompletableFuture<Boolean> isAnswered =
                 needsService ? ask(server, Command::isServing) : CompletableFuture.completedFuture(true);
         return isAnswered.thenCompose(isServing -> isServing
                 ? answerer.answer(server, request).thenApply(found -> page(names.get(0), found))
-                : CompletableFuture.completedFuture(notServing(asked)));
+                : CompletableFuture.completedFuture(notServing(requestedName)));
     }
 
-    static Map<String, Object> notServing(String asked) {
-        return page(asked, Map.of(ERROR, NOT_SERVING));
+    static Map<String, Object> notServing(String requestedName) {
+        return page(requestedName, Map.of(ERROR, NOT_SERVING));
     }
 
     static boolean isServing(AskedServer.Now now) {
-        return now.figures().isServing() || now.figures().isReadOnly();
+        return now.statusSnapshot().isAvailable();
     }
 
     /** Runs {@code look} on the server's event loop and returns its result. */

@@ -1,11 +1,18 @@
 package io.matriarch.server.admin;
 
 import io.matriarch.server.http.BlockingWork;
+import io.matriarch.server.http.HttpRequest;
+import io.matriarch.server.internal.monitoring.ClientReports;
+import io.matriarch.server.internal.monitoring.ClientReports.ConnectionDetail;
+import io.matriarch.server.internal.monitoring.EnsembleReports;
+import io.matriarch.server.internal.monitoring.ServerReports;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -14,23 +21,23 @@ final class Commands {
     private static final String TRACE_MASK = "tracemask";
 
     private static final List<Command> ALL = List.of(
-            Command.ofService("configuration conf config", ServerFacts::configuration),
+            Command.ofService("configuration conf config", ServerReports::configuration),
             Command.ofService("connection_stat_reset crst", now -> {
                         now.inspection().clients().reset(true);
                         return Map.of();
                     })
                     .forOperators("crst"),
             Command.ofService(
-                    "connections cons",
-                    (server, request) -> Command.ask(server, now -> ConnectionFacts.connections(now, request))),
-            Command.ofService("dirs", (server, request) -> DirectoryFacts.sizes(server.config())),
-            Command.ofPaths("dump", "dump", SessionFacts::dump),
-            Command.always("environment env envi", (server, request) -> ProcessFacts.environment())
+                    "connections cons", (server, request) -> Command.ask(server, now -> connections(now, request))),
+            Command.ofService(
+                    "dirs", (server, request) -> blocking(() -> ServerReports.directorySizes(server.config()))),
+            Command.ofPaths("dump", "dump", ClientReports::dump),
+            Command.always("environment env envi", (server, request) -> blocking(ServerReports::environment))
                     .forOperators("envi"),
             Command.always(
                     "get_trace_mask gtmk",
                     (server, request) -> Command.ask(server, now -> Map.of(TRACE_MASK, now.traceMask()))),
-            Command.ofService("hash", ServerFacts::digests),
+            Command.ofService("hash", ServerReports::digests),
             Command.ofService(
                             "initial_configuration icfg",
                             (server, request) -> done(
@@ -38,9 +45,11 @@ final class Commands {
                     .forOperators(null),
             Command.ofService(
                     "is_read_only isro",
-                    now -> Map.of("read_only", now.figures().isReadOnly())),
-            Command.ofService("last_snapshot lsnp", (server, request) -> DirectoryFacts.lastSnapshot(server.config())),
-            Command.ofService("leader lead", EnsembleFacts::leader),
+                    now -> Map.of("read_only", now.statusSnapshot().isReadOnly())),
+            Command.ofService(
+                    "last_snapshot lsnp",
+                    (server, request) -> blocking(() -> ServerReports.lastSnapshot(server.config()))),
+            Command.ofService("leader lead", (server, request) -> EnsembleReports.leader(server)),
             Command.always(
                     "monitor mntr",
                     (server, request) -> server.measured().readings().thenApply(readings -> readings.monitorFields())),
@@ -49,9 +58,9 @@ final class Commands {
                         return Map.of();
                     })
                     .forOperators(null),
-            Command.ofService("observers obsr", EnsembleFacts::observers),
+            Command.ofService("observers obsr", Commands::observers),
             Command.ofService("ruok", now -> Map.of()),
-            Command.ofService("server_stats srvr", (server, request) -> ServerStats.of(server, false)),
+            Command.ofService("server_stats srvr", (server, request) -> ServerReports.statistics(server, false)),
             Command.always(
                             "set_trace_mask stmk",
                             (server, request) -> setTraceMask(server, request.parameter("traceMask")))
@@ -61,17 +70,17 @@ final class Commands {
                         return Map.of();
                     })
                     .forOperators("srst"),
-            Command.ofService("stats stat", (server, request) -> ServerStats.of(server, true)),
+            Command.ofService("stats stat", (server, request) -> ServerReports.statistics(server, true)),
             Command.always(
                             "system_properties sysp",
                             (server, request) ->
-                                    CompletableFuture.supplyAsync(ProcessFacts::systemProperties, BlockingWork.WRITER))
+                                    CompletableFuture.supplyAsync(ServerReports::systemProperties, BlockingWork.WRITER))
                     .forOperators(null),
-            Command.ofService("voting_view", EnsembleFacts::votingView),
-            Command.ofService("watch_summary wchs", SessionFacts::watchSummary),
-            Command.ofPaths("watches wchc", "wchc", SessionFacts::watches),
-            Command.ofPaths("watches_by_path wchp", "wchp", SessionFacts::watchesByPath),
-            Command.always("zabstate", (server, request) -> Command.ask(server, EnsembleFacts::zabState)));
+            Command.ofService("voting_view", EnsembleReports::votingView),
+            Command.ofService("watch_summary wchs", ClientReports::watchSummary),
+            Command.ofPaths("watches wchc", "wchc", ClientReports::watches),
+            Command.ofPaths("watches_by_path wchp", "wchp", ClientReports::watchesByPath),
+            Command.always("zabstate", (server, request) -> Command.ask(server, EnsembleReports::zabState)));
 
     private static final Map<String, Command> BY_NAME = new HashMap<>();
 
@@ -110,5 +119,39 @@ final class Commands {
             now.traceMask(mask);
             return Map.of(TRACE_MASK, mask);
         });
+    }
+
+    /** Omits the session ids for a caller that could not open a session, because an id is enough to take over a session. */
+    private static Map<String, Object> connections(AskedServer.Now now, HttpRequest request) {
+        AdminCaller caller = AdminCaller.asClient(now.config(), request);
+        boolean showsIds = caller.whyNotAdmitted() == null
+                || caller.isExempt(now.inspection().tree(), "cons");
+        return ClientReports.connections(
+                now.clientConnections(), showsIds ? ConnectionDetail.FULL : ConnectionDetail.WITHOUT_SESSION_ID);
+    }
+
+    private static Map<String, Object> observers(AskedServer.Now now) {
+        List<ObserverLine> observers = now.observers();
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("synced_observers", observers.size());
+        fields.put("observers", observers.stream().map(Commands::fields).toList());
+        return fields;
+    }
+
+    private static Map<String, Object> fields(ObserverLine observer) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("remote_socket_address", "/" + observer.address());
+        fields.put("sid", observer.sid().value());
+        fields.put("established", observer.establishedMillis());
+        fields.put("queued_packets_size", observer.waitingBytes());
+        fields.put("packets_received", observer.received());
+        fields.put("packets_sent", observer.sent());
+        fields.put("requests", observer.requests());
+        fields.put("last_zxid", observer.lastZxid());
+        return fields;
+    }
+
+    private static CompletableFuture<Map<String, Object>> blocking(Supplier<Map<String, Object>> report) {
+        return CompletableFuture.supplyAsync(report, BlockingWork.THREADS);
     }
 }

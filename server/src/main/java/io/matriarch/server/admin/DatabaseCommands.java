@@ -6,6 +6,8 @@ import io.matriarch.server.config.AdminSettings;
 import io.matriarch.server.http.BlockingWork;
 import io.matriarch.server.http.HttpAnswer;
 import io.matriarch.server.http.HttpRequest;
+import io.matriarch.server.internal.monitoring.BackupMetrics;
+import io.matriarch.server.internal.monitoring.DataDirectories;
 import io.matriarch.server.metrics.Metrics;
 import io.matriarch.wire.Zxid;
 import java.io.IOException;
@@ -40,7 +42,7 @@ final class DatabaseCommands {
     private final AdminSettings settings;
     private final RateLimiter snapshots;
     private final RestoreCommand restore;
-    private volatile @Nullable SnapshotRestoreMeter meter;
+    private volatile @Nullable BackupMetrics backupMetrics;
 
     DatabaseCommands(AdminSettings settings) {
         this.settings = settings;
@@ -52,7 +54,7 @@ final class DatabaseCommands {
 
     /** Registers the metrics of both commands. */
     void measureIn(Metrics metrics) {
-        meter = new SnapshotRestoreMeter(metrics);
+        backupMetrics = new BackupMetrics(metrics);
     }
 
     /** Returns the primary name for {@code name}, or null if it is neither snapshot nor restore. */
@@ -136,7 +138,8 @@ final class DatabaseCommands {
                     return zxid;
                 }))
                 .thenApplyAsync(
-                        zxid -> answerOf(DirectoryFacts.snapshotAt(server.config(), zxid), zxid, isSent),
+                        zxid -> answerOf(
+                                DataDirectories.snapshotAt(server.config().dataDir(), zxid), zxid, isSent),
                         BlockingWork.THREADS)
                 .exceptionally(failure -> {
                     if (failure.getCause() instanceof AdminCaller.DeniedException denied) {
@@ -161,8 +164,8 @@ final class DatabaseCommands {
         return later -> later.aclRestrictions().equals(restrictions) && restrictions.confidentialAdded() == before;
     }
 
-    private void updateMetrics(Consumer<SnapshotRestoreMeter> counts) {
-        SnapshotRestoreMeter known = meter;
+    private void updateMetrics(Consumer<BackupMetrics> counts) {
+        BackupMetrics known = backupMetrics;
         if (known != null) {
             counts.accept(known);
         }

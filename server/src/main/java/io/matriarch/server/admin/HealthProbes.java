@@ -78,8 +78,8 @@ final class HealthProbes {
             openSinceNanos = Math.max(1, System.nanoTime());
         }
         CompletableFuture<State> now = new CompletableFuture<>();
-        server.ask(asked -> {
-            last = stateOf(asked);
+        server.ask(view -> {
+            last = stateOf(view);
             openSinceNanos = 0;
             now.complete(last);
         });

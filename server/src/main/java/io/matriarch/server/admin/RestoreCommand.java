@@ -10,6 +10,8 @@ import io.matriarch.server.http.BlockingWork;
 import io.matriarch.server.http.HttpAnswer;
 import io.matriarch.server.http.HttpRequest;
 import io.matriarch.server.http.internal.DiskReserve;
+import io.matriarch.server.internal.monitoring.BackupMetrics;
+import io.matriarch.server.internal.monitoring.DataDirectories;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.PeerState;
@@ -41,13 +43,13 @@ final class RestoreCommand {
 
     private final AtomicBoolean isBusy = new AtomicBoolean();
     private final DatabaseCommands.RateLimiter rateLimit;
-    private final Consumer<Consumer<SnapshotRestoreMeter>> metrics;
+    private final Consumer<Consumer<BackupMetrics>> metrics;
 
     /**
      * @param rateLimit used only by a restore that happened or may have happened
      * @param metrics applies an update to the metrics, once they exist
      */
-    RestoreCommand(DatabaseCommands.RateLimiter rateLimit, Consumer<Consumer<SnapshotRestoreMeter>> metrics) {
+    RestoreCommand(DatabaseCommands.RateLimiter rateLimit, Consumer<Consumer<BackupMetrics>> metrics) {
         this.rateLimit = rateLimit;
         this.metrics = metrics;
     }
@@ -156,7 +158,7 @@ final class RestoreCommand {
     }
 
     private static Path fileOf(ServerConfig config) {
-        return DirectoryFacts.versioned(config.dataDir()).resolve(FILE);
+        return DataDirectories.versioned(config.dataDir()).resolve(FILE);
     }
 
     private static HttpAnswer done(Zxid zxid) {

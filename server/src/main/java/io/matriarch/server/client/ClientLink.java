@@ -4,6 +4,7 @@ import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.request.ClientStats;
+import io.matriarch.server.internal.monitoring.ConnectionStatus;
 import io.matriarch.server.link.ChannelConduit;
 import io.matriarch.server.link.Conduit;
 import io.matriarch.server.link.DirectSocket;
@@ -11,6 +12,7 @@ import io.matriarch.server.link.Link;
 import io.matriarch.server.link.Outbox;
 import io.matriarch.server.link.PlainSocket;
 import io.matriarch.server.link.ReceiveBuffer;
+import io.matriarch.server.link.RemoteAddress;
 import io.matriarch.server.tls.ClientTls;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.JuteWriter;
@@ -78,7 +80,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     private long sinceNanos;
 
     /** 0 until a session is established. */
-    long sessionId;
+    private long sessionId;
 
     private long framesReceived;
     private long framesSent;
@@ -127,12 +129,12 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         reply.encodeFramed(scratch);
         append(scratch);
         if (reply.body() instanceof WatchEvent event) {
-            port.meter().watchEventSent(reply.zxid(), event, scratch.length());
+            port.metrics().watchEventSent(reply.zxid(), event, scratch.length());
         } else {
             // If SASL is required, a failed login has a different error code.
             if (reply.err() == ErrorCode.AUTH_FAILED
                     || (reply.err() != ErrorCode.OK && reply.body() instanceof Response.SaslToken)) {
-                port.meter().security.authenticationFailed();
+                port.metrics().security.authenticationFailed();
             }
             answered(scratch, reply.err() != ErrorCode.OK);
         }
@@ -174,7 +176,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         if (phase == Phase.FRAMES && stalledMillis > timeoutMillis / 2) {
             // A client that stops reading usually stops sending too, so its session expires before the stall check
             // runs.
-            port.complaints().unread(this, stalledMillis, timeoutMillis, outbox, ": " + reason);
+            warnNotReading(stalledMillis, ": " + reason);
         }
         forget();
         closeAfterFlush();
@@ -199,7 +201,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     }
 
     private RequestTimes times() {
-        times = times == null ? new RequestTimes(port.meter(), sessionId != 0 || framesReceived > 1) : times;
+        times = times == null ? new RequestTimes(port.metrics(), sessionId != 0 || framesReceived > 1) : times;
         return times;
     }
 
@@ -226,7 +228,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         if (phase != Phase.CLOSING
                 && framesReceived == 0
                 && nowNanos - sinceNanos >= TimeUnit.MILLISECONDS.toNanos(port.sessionlessTimeoutMillis())) {
-            port.meter().silent.increment();
+            port.metrics().silent.increment();
             fail("sent no handshake within " + port.sessionlessTimeoutMillis() + " ms");
         }
         long stalledMillis = outbox.stalledMillis(nowNanos);
@@ -236,7 +238,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
                 conduit.close();
             }
         } else if (isStalled) {
-            fail(port.complaints().unread(this, stalledMillis, timeoutMillis, outbox, ""));
+            fail(warnNotReading(stalledMillis, ""));
         } else if (memory != null
                 && memory.heldBytes() > 0
                 && port.requestMemory().hasWaiting()) {
@@ -334,7 +336,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     @Override
     public void take(ByteBuffer bytes) {
         if (phase != Phase.CLOSING) {
-            port.meter().receivedBytes.add(bytes.remaining());
+            port.metrics().receivedBytes.add(bytes.remaining());
             received = received == NOTHING ? new ReceiveBuffer() : received;
             received.append(bytes);
             decode();
@@ -352,7 +354,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         while (phase == Phase.FRAMES && received.length() >= 4) {
             int length = received.peekInt();
             if (length < 0 || length > port.maxFrameBytes()) {
-                fail(port.complaints().badLength(this, length));
+                fail(warnInvalidLength(length));
                 return;
             }
             if (!admit(length, nowNanos) || received.length() < 4 + length) {
@@ -375,7 +377,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     private void decodeFirst(int first) {
         String word = FirstBytes.word(first);
         if (word != null) {
-            phase = port.words().tryHandle(word, received.view(), isInputEnded, this) ? Phase.CLOSING : phase;
+            phase = port.tryHandleWord(word, received.view(), isInputEnded, this) ? Phase.CLOSING : phase;
             return;
         }
         String protocol = FirstBytes.foreignProtocol(first);
@@ -451,7 +453,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     /** Notifies the core, unless the core closed this link itself. */
     private void dropped(String reason) {
         if (forget()) {
-            port.meter().drops.increment();
+            port.metrics().drops.increment();
             port.events().add(new Event.LinkDown(requiredId(), reason));
         }
     }
@@ -480,14 +482,41 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
         });
     }
 
+    /** Warns that the client is disconnected because it does not read its responses. Returns the reason without {@code more}. */
+    private String warnNotReading(long stalledMillis, String more) {
+        String why = "has read nothing for " + stalledMillis + " ms (session timeout " + timeoutMillis + " ms), and "
+                + outbox.backlogBytes() + " bytes are queued for it";
+        port.warn(ClientWarnings.Kind.NOT_READING, describe() + " " + why + "; closing its connection" + more);
+        return why;
+    }
+
+    /** Warns that the client is disconnected because it sent an invalid frame length. Returns the reason. */
+    private String warnInvalidLength(int length) {
+        if (length > 0) {
+            port.warn(
+                    ClientWarnings.Kind.TOO_LARGE,
+                    describe() + " sent a request of " + length + " bytes, but jute.maxbuffer allows "
+                            + port.maxFrameBytes() + "; closing its connection. Send smaller requests, or raise"
+                            + " -Djute.maxbuffer on every server and client");
+        }
+        return "sent a frame of " + length + " bytes; the limit is jute.maxbuffer=" + port.maxFrameBytes();
+    }
+
+    private String describe() {
+        String address = RemoteAddress.of(conduit.remoteAddress());
+        return sessionId == 0
+                ? "a client at " + address
+                : "session 0x" + Long.toHexString(sessionId) + " at " + address;
+    }
+
     private LinkId requiredId() {
         return Objects.requireNonNull(id, "the core does not know this connection");
     }
 
-    ConnectionLine line(boolean isOwn, Map<LinkId, ClientStats.Link> known) {
+    ConnectionStatus status(boolean isOwn, Map<LinkId, ClientStats.Link> known) {
         ClientStats.Link core = id == null ? null : known.get(id);
         String address = String.valueOf(conduit.remoteAddress());
         boolean isSecure = conduit instanceof ChannelConduit netty && ClientTls.isSpokenOn(netty.channel());
-        return new ConnectionLine(address, isOwn, framesReceived, framesSent, core, isSecure);
+        return new ConnectionStatus(address, isOwn, framesReceived, framesSent, core, isSecure);
     }
 }

@@ -6,6 +6,12 @@ import io.matriarch.core.port.LinkId;
 import io.matriarch.core.request.ClientStats;
 import io.matriarch.server.config.ClientTlsSettings;
 import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.internal.monitoring.ClientMetrics;
+import io.matriarch.server.internal.monitoring.ConnectionStatus;
+import io.matriarch.server.internal.monitoring.StatusSnapshot;
+import io.matriarch.server.internal.words.FourLetterWordHandler;
+import io.matriarch.server.internal.words.WordCaller;
+import io.matriarch.server.internal.words.WordSource;
 import io.matriarch.server.link.ChannelConduit;
 import io.matriarch.server.link.Conduit;
 import io.matriarch.server.link.DirectSocket;
@@ -62,31 +68,44 @@ public final class ClientPort {
     private long framesSent;
 
     private final ClientWarnings warnings;
-    private final ClientDisconnectLog complaints = new ClientDisconnectLog(this);
-    private final ClientMeter meter;
+
+    private final ClientMetrics metrics;
     private final ClientProofs proofs;
     private final HandshakeThrottle throttle;
     private final RequestMemory requestMemory;
 
     /** The server state that four-letter words report. */
-    public interface Answers {
-        /** Returns the current statistics. */
-        ServerFigures figures();
+    public interface Answers extends WordSource {
+        @Override
+        @SuppressWarnings("deprecation") // adapts implementations that provide only the deprecated method
+        default StatusSnapshot statusSnapshot() {
+            return figures().toSnapshot(null);
+        }
 
-        /** Returns a detailed view of the core, or null before the core has started. */
+        /**
+         * Returns the current statistics.
+         *
+         * @deprecated implement and call {@link #statusSnapshot}
+         */
+        @Deprecated
+        default ServerFigures figures() {
+            throw new UnsupportedOperationException("use statusSnapshot()");
+        }
+
+        @Override
         @Nullable
         PeerInspection inspection();
 
-        /** Returns the newest election journal entries, one per line. The future may complete on any thread. */
+        @Override
         CompletableFuture<String> journal();
 
-        /** Returns the response to {@code peer}, given the number of connected {@code clients}. */
+        @Override
         String standing(int clients);
 
-        /** Transfers leadership to {@code server} and returns the result. The future completes on the event loop. */
+        @Override
         CompletableFuture<String> lead(ServerId server);
 
-        /** Returns the server's metrics, both for reporting and for registering more. */
+        @Override
         MeasuredServer measured();
     }
 
@@ -111,18 +130,18 @@ public final class ClientPort {
         this.answers = answers;
         this.connections = new ConnectedClients(config);
         this.requestMemory = new RequestMemory(config.memory().requestBytes());
-        this.words = new FourLetterWordHandler(config, answers, transport.loop(), this);
+        this.words = new FourLetterWordHandler(config, answers, transport.loop());
         this.warnings = new ClientWarnings(events);
         this.proofs = new ClientProofs(
                 config.clientAccess(),
                 events,
                 transport.loop(),
                 text -> warn(ClientWarnings.Kind.NOT_AUTHENTICATED, text));
-        Metrics metrics = answers.measured().metrics();
-        this.meter = new ClientMeter(metrics);
+        Metrics registry = answers.measured().metrics();
+        this.metrics = new ClientMetrics(registry);
         this.throttle = new HandshakeThrottle(
-                config.floods().handshakes(), config.sessionRules().hasLocal(), metrics, new Random());
-        metrics.gauge("num_alive_connections", "open client connections", connections::size);
+                config.floods().handshakes(), config.sessionRules().hasLocal(), registry, new Random());
+        registry.gauge("num_alive_connections", "open client connections", connections::size);
         ClientTlsSettings settings = config.clientTls().orElse(null);
         this.isUnified = settings != null && settings.isUnified();
         this.tls = settings == null || keys == null
@@ -132,7 +151,7 @@ public final class ClientPort {
                         withHandshakeLimit(settings, config),
                         transport.loop(),
                         RepeatedWarnings.ofClients(events),
-                        meter.security.handshakes(),
+                        metrics.security.handshakes(),
                         config.floods().sessionlessTimeoutMillis());
         transport.atEnd(() -> connections.copy().forEach(link -> link.conduit.close()));
         int backlog = config.clientPortListenBacklog();
@@ -220,7 +239,7 @@ public final class ClientPort {
     }
 
     private void countClear(SocketAddress address) {
-        meter.security.connectedInClearText(!(address instanceof InetSocketAddress remote)
+        metrics.security.connectedInClearText(!(address instanceof InetSocketAddress remote)
                 || remote.getAddress().isLoopbackAddress());
     }
 
@@ -239,7 +258,7 @@ public final class ClientPort {
     boolean admit(ClientLink link) {
         String refusal = connections.refusal(link.ip);
         if (refusal != null) {
-            meter.refusals.increment();
+            metrics.refusals.increment();
             warn(ClientWarnings.Kind.REFUSED, "refused a connection from " + link.ip + ": " + refusal);
             return false;
         }
@@ -252,7 +271,7 @@ public final class ClientPort {
         if (throttle.admits(nowNanos, RequestTimes.isReturning(handshake))) {
             return true;
         }
-        meter.refusals.increment();
+        metrics.refusals.increment();
         warn(
                 ClientWarnings.Kind.REFUSED,
                 "refused a connection from " + ip + ": the rate limit connection_throttle_tokens is exceeded");
@@ -318,8 +337,8 @@ public final class ClientPort {
         return proofs;
     }
 
-    ClientMeter meter() {
-        return meter;
+    ClientMetrics metrics() {
+        return metrics;
     }
 
     void received(LinkId id, Bytes frame) {
@@ -331,10 +350,6 @@ public final class ClientPort {
         framesSent++;
     }
 
-    ClientDisconnectLog complaints() {
-        return complaints;
-    }
-
     void warnOfForeignProtocol(String ip, String protocol) {
         warn(ClientWarnings.Kind.STRANGER, "a connection from " + ip + " to the client port sent " + protocol);
     }
@@ -343,15 +358,26 @@ public final class ClientPort {
         warnings.warn(kind, text);
     }
 
-    /** Lists all connections. {@code asking} is the connection that requested the list, or null. */
+    /**
+     * Lists all connections.
+     *
+     * @param asking the connection that requested the list, or null
+     * @deprecated use {@link #clientConnections}
+     */
+    @Deprecated
     public List<ConnectionLine> connections(@Nullable ClientLink asking) {
+        return clientConnections(asking).stream().map(ConnectionLine::of).toList();
+    }
+
+    /** Lists all connections. {@code caller} is the connection that requested the list, or null. */
+    public List<ConnectionStatus> clientConnections(@Nullable ClientLink caller) {
         Map<LinkId, ClientStats.Link> known = new HashMap<>();
         PeerInspection inspection = answers.inspection();
         if (inspection != null) {
             inspection.clients().detailed().links().forEach(each -> known.put(each.id(), each));
         }
-        List<ConnectionLine> lines = new ArrayList<>(connections.size());
-        connections.copy().forEach(link -> lines.add(link.line(link == asking, known)));
+        List<ConnectionStatus> lines = new ArrayList<>(connections.size());
+        connections.copy().forEach(link -> lines.add(link.status(link == caller, known)));
         return lines;
     }
 
@@ -377,15 +403,42 @@ public final class ClientPort {
 
     /** Sets the trace mask, as {@code stmk} does. */
     public void keepTraceMask(long mask) {
-        words.keepTraceMask(mask);
+        words.setTraceMask(mask);
     }
 
-    int connectionCount() {
-        return connections.size();
-    }
+    /** Handles a four-letter word if it is complete, and returns whether it was. */
+    boolean tryHandleWord(String word, Bytes received, boolean isInputEnded, ClientLink link) {
+        return words.tryHandle(word, received, isInputEnded, new WordCaller() {
+            @Override
+            public SocketAddress remoteAddress() {
+                return link.conduit.remoteAddress();
+            }
 
-    FourLetterWordHandler words() {
-        return words;
+            @Override
+            public void respond(String text) {
+                link.answer(text);
+            }
+
+            @Override
+            public int connectionCount() {
+                return connections.size();
+            }
+
+            @Override
+            public List<ConnectionStatus> connections() {
+                return clientConnections(link);
+            }
+
+            @Override
+            public int clientPort() {
+                return boundPort();
+            }
+
+            @Override
+            public int secureClientPort() {
+                return secureBoundPort();
+            }
+        });
     }
 
     private static String ipOf(SocketAddress address) {

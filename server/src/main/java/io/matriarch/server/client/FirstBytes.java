@@ -1,5 +1,6 @@
 package io.matriarch.server.client;
 
+import io.matriarch.server.internal.words.FourLetterWords;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

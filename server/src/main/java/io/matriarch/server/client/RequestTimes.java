@@ -1,5 +1,6 @@
 package io.matriarch.server.client;
 
+import io.matriarch.server.internal.monitoring.ClientMetrics;
 import io.matriarch.server.metrics.Summary;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.client.OpCode;
@@ -41,7 +42,7 @@ final class RequestTimes {
     private static final int[] NO_INTS = new int[0];
     private static final TopZnode[] NO_PLACES = new TopZnode[0];
 
-    private final ClientMeter meter;
+    private final ClientMetrics metrics;
     // A ring buffer of the request groups in flight. The oldest is at index first.
     private long[] since = NO_LONGS;
     private int[] requests = NO_INTS;
@@ -78,8 +79,8 @@ final class RequestTimes {
     }
 
     /** Creates the tracker. {@code hasHandshake} is true if the connection has already sent its handshake. */
-    RequestTimes(ClientMeter meter, boolean hasHandshake) {
-        this.meter = meter;
+    RequestTimes(ClientMetrics metrics, boolean hasHandshake) {
+        this.metrics = metrics;
         this.hasHandshake = hasHandshake;
     }
 
@@ -94,9 +95,9 @@ final class RequestTimes {
     }
 
     private void handshake(Bytes frame) {
-        meter.handshakes.increment();
+        metrics.handshakes.increment();
         if (isReturning(frame)) {
-            meter.returns.increment();
+            metrics.returns.increment();
         }
         add(UNTIMED, 0, null);
     }
@@ -165,7 +166,7 @@ final class RequestTimes {
 
     /** Records a sent response of {@code length} bytes, including the frame length. */
     void answered(long nowNanos, boolean isError, int length) {
-        meter.answered(length);
+        metrics.answered(length);
         if (count == 0) {
             return;
         }
@@ -187,10 +188,10 @@ final class RequestTimes {
 
     private void measure(long tookNanos, int times, @Nullable TopZnode place, long allBytes) {
         if (place == WRITE) {
-            meter.writes.addNanos(tookNanos, times);
+            metrics.writes.addNanos(tookNanos, times);
             return;
         }
-        meter.reads.addNanos(tookNanos, times);
+        metrics.reads.addNanos(tookNanos, times);
         if (place != null && hasFound) {
             bytesBelow(place).add(allBytes / times, times);
         }
@@ -199,7 +200,7 @@ final class RequestTimes {
     private Summary bytesBelow(TopZnode read) {
         Summary known = read.bytes;
         if (known == null) {
-            known = meter.readBytes.of(new String(read.name, StandardCharsets.UTF_8));
+            known = metrics.readBytes.of(new String(read.name, StandardCharsets.UTF_8));
             read.bytes = known;
         }
         return known;

@@ -1,6 +1,9 @@
 package io.matriarch.server.client;
 
+import io.matriarch.core.peer.PeerStatus;
+import io.matriarch.core.request.ClientStats;
 import io.matriarch.core.request.ThrottleFigures;
+import io.matriarch.server.internal.monitoring.StatusSnapshot;
 import io.matriarch.wire.Zxid;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +25,9 @@ import org.jspecify.annotations.Nullable;
  * @param membership the members and the configuration version (ELECTION-5.2); empty on a standalone server
  * @param syncedObservers the number of observers that this follower serves; null unless it is a follower
  * @param observerMaster the id of the server that this observer is connected to; null unless it is an observer
+ * @deprecated replaced by {@link StatusSnapshot}
  */
+@Deprecated
 public record ServerFigures(
         boolean isServing,
         boolean isReadOnly,
@@ -42,6 +47,25 @@ public record ServerFigures(
         String membership,
         @Nullable Integer syncedObservers,
         @Nullable Long observerMaster) {
+
+    /** Converts these statistics to a snapshot. {@code core} is the core's status, if it is known. */
+    public StatusSnapshot toSnapshot(@Nullable PeerStatus core) {
+        ClientStats clients = new ClientStats(
+                0,
+                traffic.outstanding,
+                traffic.received,
+                traffic.sent,
+                (double) traffic.minLatency,
+                traffic.averageLatency,
+                (double) traffic.maxLatency,
+                traffic.throttled);
+        StatusSnapshot.ProposalSizes proposals = leader == null
+                ? null
+                : new StatusSnapshot.ProposalSizes(
+                        leader.lastProposalBytes, leader.minProposalBytes, leader.maxProposalBytes);
+        return new StatusSnapshot(
+                core, isServing, isReadOnly, mode, lastApplied, nodeCount, clients, slowForces, proposals, membership);
+    }
 
     /** Request and response counts since startup, and request latency in milliseconds. */
     public record Traffic(

@@ -1,7 +1,7 @@
 /**
- * The server's JMX beans, with the same names, attributes and operations as in ZooKeeper (SURFACE-6).
+ * The deprecated entry point to the JMX beans, which are in {@code server.internal.monitoring}.
  *
- * <p>May use: core.peer, server.admin, server.client, server.config, server.metrics, java.management.
+ * <p>May use: server.admin, server.internal.monitoring.
  */
 @NullMarked
 package io.matriarch.server.jmx;

@@ -18,8 +18,8 @@ final class MonitorFields {
     private final Map<String, Object> fields;
     private final boolean isLabelled;
 
-    MonitorFields(Map<String, Object> facts, boolean isLabelled) {
-        this.fields = new LinkedHashMap<>(facts);
+    MonitorFields(Map<String, Object> infoFields, boolean isLabelled) {
+        this.fields = new LinkedHashMap<>(infoFields);
         this.isLabelled = isLabelled;
     }
 

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A snapshot of all metrics of a server, which can be formatted for Prometheus, {@code mntr} or the admin port. */
 public final class Readings {
-    private final Map<String, Object> facts;
+    private final Map<String, Object> infoFields;
     private final List<Family> families;
     private final List<Family> ofJvm;
     private final boolean isLabelled;
@@ -16,13 +16,13 @@ public final class Readings {
     /**
      * Creates a snapshot.
      *
-     * @param facts the textual fields by key, such as version and server_state
+     * @param infoFields the textual fields by key, such as version and server_state
      * @param families the server's own metrics
      * @param ofJvm the JVM and process metrics; empty if they are disabled
      * @param isLabelled whether {@code mntr} uses Prometheus names and labels. Compat: ZooKeeper does so with its Prometheus provider
      */
-    public Readings(Map<String, Object> facts, List<Family> families, List<Family> ofJvm, boolean isLabelled) {
-        this.facts = new LinkedHashMap<>(facts);
+    public Readings(Map<String, Object> infoFields, List<Family> families, List<Family> ofJvm, boolean isLabelled) {
+        this.infoFields = new LinkedHashMap<>(infoFields);
         this.families = List.copyOf(families);
         this.ofJvm = List.copyOf(ofJvm);
         this.isLabelled = isLabelled;
@@ -58,7 +58,7 @@ public final class Readings {
      * and finite floating-point numbers.
      */
     public Map<String, Object> monitorFields() {
-        MonitorFields fields = new MonitorFields(facts, isLabelled);
+        MonitorFields fields = new MonitorFields(infoFields, isLabelled);
         families.forEach(fields::add);
         if (isLabelled) {
             ofJvm.forEach(fields::add);

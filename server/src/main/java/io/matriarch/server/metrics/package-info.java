@@ -1,6 +1,6 @@
 /**
- * The server's metrics and their export formats: Prometheus text and {@code mntr} (SURFACE-5). Metrics that also exist in ZooKeeper have
- * the same names and types.
+ * The metric types, their registry and the export formats: Prometheus text and {@code mntr} (SURFACE-5). The server's
+ * metrics are declared in {@code server.internal.monitoring}.
  *
  * <p>May use: the JDK.
  */

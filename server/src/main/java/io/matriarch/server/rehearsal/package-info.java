@@ -1,4 +1,8 @@
-/** An in-memory warm-up of elections, so that the first real one runs code that is already loaded and linked. */
+/**
+ * The deprecated entry point to the election warm-up.
+ *
+ * <p>May use: server.internal.warmup.
+ */
 @NullMarked
 package io.matriarch.server.rehearsal;
 

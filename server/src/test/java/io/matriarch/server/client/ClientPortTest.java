@@ -43,6 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The client port over real sockets, with a recorder in the core's place (CLIENT-2 and CLIENT-17, SURFACE-3.1). */
+@SuppressWarnings("deprecation") // covers an implementation of Answers that provides only figures()
 class ClientPortTest {
     @TempDir
     Path dir;

@@ -2,6 +2,7 @@ package io.matriarch.server.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.server.internal.monitoring.ClientMetrics;
 import io.matriarch.server.metrics.Metrics;
 import io.matriarch.server.metrics.Readings;
 import io.matriarch.wire.Bytes;
@@ -18,7 +19,7 @@ class RequestTimesTest {
     private static final long MILLI = 1_000_000;
 
     private final Metrics metrics = new Metrics();
-    private final RequestTimes times = new RequestTimes(new ClientMeter(metrics), false);
+    private final RequestTimes times = new RequestTimes(new ClientMetrics(metrics), false);
 
     @BeforeEach
     void shakeHands() {

@@ -1,0 +1,107 @@
+package io.matriarch.server.internal.disk;
+
+import io.matriarch.server.config.ServerConfig;
+import io.matriarch.storage.Purge;
+import io.matriarch.storage.RealFileSystem;
+import io.matriarch.storage.StorageException;
+import io.matriarch.wire.ServerId;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Purges old snapshots and logs at startup, at a fixed interval ({@code autopurge.*}), and early when disk space is low. Snapshots are
+ * validated on a dedicated thread. Files are deleted on the storage thread, so that no file is replaced concurrently. A failed purge is
+ * logged and retried at the next interval, because it affects only disk space.
+ */
+public final class AutoPurge {
+    /** Operators refer to this name in logging configurations (docs/installation.md). */
+    private static final Logger LOG = LoggerFactory.getLogger("io.matriarch.server.AutoPurge");
+
+    private final ServerId self;
+    private final Executor storageThread;
+    private final CompletableFuture<?> halted;
+    private final Purge purge;
+    private final long intervalMillis;
+    /** Triggers the next purge early. */
+    private final Semaphore wakeups = new Semaphore(0);
+
+    private AutoPurge(
+            ServerId self, Executor storageThread, CompletableFuture<?> halted, Purge purge, long intervalMillis) {
+        this.self = self;
+        this.storageThread = storageThread;
+        this.halted = halted;
+        this.purge = purge;
+        this.intervalMillis = intervalMillis;
+    }
+
+    /** Starts the purge thread if the configuration enables it. The thread stops with the server. */
+    @SuppressWarnings("FutureReturnValueIgnored")
+    public // releasing a permit cannot fail
+    static void begin(
+            ServerConfig config, DiskSpaceMonitor diskSpace, Executor storageThread, CompletableFuture<?> halted) {
+        int hours = config.storage().purgeIntervalHours();
+        if (hours <= 0) {
+            return;
+        }
+        Purge purge = new Purge(
+                new RealFileSystem(),
+                StorageSetup.options(config),
+                config.storage().retainedSnapshots());
+        AutoPurge auto = new AutoPurge(config.self(), storageThread, halted, purge, TimeUnit.HOURS.toMillis(hours));
+        diskSpace.whenPurgeMayHelp(auto.wakeups::release);
+        halted.whenComplete((reason, failure) -> auto.wakeups.release());
+        Thread thread = new Thread(auto::run, "matriarch-" + config.self() + "-purge");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private void run() {
+        while (!halted.isDone()) {
+            once();
+            try {
+                if (wakeups.tryAcquire(intervalMillis, TimeUnit.MILLISECONDS)) {
+                    wakeups.drainPermits();
+                }
+            } catch (InterruptedException e) {
+                return;
+            }
+        }
+    }
+
+    private void once() {
+        try {
+            Purge.Plan plan = purge.plan();
+            for (String broken : plan.broken()) {
+                LOG.warn(
+                        "server {}: snapshot {} cannot be read and does not count as a retained snapshot;"
+                                + " inspect it with 'matriarch snapshot'",
+                        self,
+                        broken);
+            }
+            if (!plan.removable().isEmpty()) {
+                storageThread.execute(() -> perform(plan));
+            }
+        } catch (IOException | StorageException e) {
+            LOG.warn("server {}: cannot purge old snapshots and logs, will retry later: {}", self, e.toString());
+        }
+    }
+
+    private void perform(Purge.Plan plan) {
+        try {
+            int count = purge.perform(plan);
+            LOG.info(
+                    "server {} purged {} old snapshot and log files and retains {} snapshots",
+                    self,
+                    count,
+                    plan.kept().size());
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot purge old snapshots and logs: " + e, e);
+        }
+    }
+}

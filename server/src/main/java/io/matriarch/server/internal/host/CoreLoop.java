@@ -1,0 +1,254 @@
+package io.matriarch.server.internal.host;
+
+import io.matriarch.core.peer.Peer;
+import io.matriarch.core.peer.PeerInspection;
+import io.matriarch.core.peer.PeerStatus;
+import io.matriarch.core.port.Effect;
+import io.matriarch.core.port.Event;
+import io.matriarch.core.port.LinkId;
+import io.matriarch.core.port.Now;
+import io.matriarch.core.port.TraceEvent;
+import io.matriarch.server.internal.disk.StorageThread;
+import io.matriarch.server.internal.log.TraceLog;
+import io.matriarch.server.link.EventQueue;
+import io.matriarch.server.link.Outbox;
+import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.ScheduledFuture;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the core in batches. A batch processes the events from one iteration of the event loop and performs their effects in order. At the
+ * end of the batch, storage receives one group of writes and each connection with output is flushed once. Batches grow naturally with load,
+ * and a single request is never delayed. Runs only on the event loop.
+ */
+final class CoreLoop implements EventQueue {
+    /** Reads from the leader resume when the storage backlog has fallen to the limit divided by this number. */
+    private static final int RESUME_DIVISOR = 4;
+
+    private final EventLoop loop;
+    private final TraceLog traces;
+    private final Queue<Event> events = new ArrayDeque<>();
+    private final List<Outbox> touched = new ArrayList<>();
+    private final List<CompletableFuture<Void>> awaitingService = new ArrayList<>();
+    private @Nullable Peer peer;
+    private @Nullable EffectHandler handler;
+    private @Nullable Owner owner;
+    private @Nullable StorageThread storage;
+    private @Nullable ScheduledFuture<?> alarm;
+    private long alarmNanos = Long.MAX_VALUE;
+    private boolean isBatchDue;
+    private boolean isStopped;
+    private boolean isHolding;
+    private long lastLink;
+
+    /** The storage backlog, in bytes, at which a learner stops reading from its leader. */
+    private long storageLimitBytes;
+
+    private long steppedNanos;
+
+    /** Callbacks from the loop to the host. Called on the event loop. */
+    interface Owner {
+        /** Pauses or resumes reads from the leader. */
+        void holdReads(boolean isHolding);
+
+        /** Reports that a step threw an exception. The core's state is undefined afterward. */
+        void defect(Throwable failure);
+    }
+
+    CoreLoop(EventLoop loop, TraceLog traces) {
+        this.loop = loop;
+        this.traces = traces;
+    }
+
+    /** Starts the core with an initial TimePassed event. */
+    void begin(Peer peer, EffectHandler handler, StorageThread storage, Owner owner) {
+        this.peer = peer;
+        this.handler = handler;
+        this.storage = storage;
+        this.owner = owner;
+        this.storageLimitBytes = peer.inspection().memory().budget().transactionBufferBytes();
+        add(new Event.TimePassed());
+    }
+
+    /** Stops processing events. Writes that were already submitted to storage are not canceled. */
+    void stop() {
+        isStopped = true;
+        events.clear();
+        if (alarm != null) {
+            alarm.cancel(false);
+        }
+        awaitingService.forEach(waiting -> waiting.cancel(false));
+    }
+
+    boolean isStopped() {
+        return isStopped;
+    }
+
+    /** Completes {@code waiting} when the server is serving clients. */
+    void awaitService(CompletableFuture<Void> waiting) {
+        awaitingService.add(waiting);
+        notifyIfServing();
+    }
+
+    @Nullable
+    PeerStatus status() {
+        return peer == null ? null : peer.status();
+    }
+
+    /** Returns a detailed view of the core, or null before the core has started. */
+    @Nullable
+    PeerInspection inspection() {
+        return peer == null ? null : peer.inspection();
+    }
+
+    /** Returns the digest of the tree, or 0 before the core has started. */
+    long treeDigest() {
+        return peer == null ? 0 : peer.tree().digest();
+    }
+
+    // --- events in ---------------------------------------------------------------------------------------------------
+
+    @Override
+    public void add(Event event) {
+        if (isStopped) {
+            return;
+        }
+        events.add(event);
+        if (!isBatchDue) {
+            isBatchDue = true;
+            // Runs after the other sockets of this iteration were read, so that their events join the batch.
+            loop.execute(this::batch);
+        }
+    }
+
+    @Override
+    public LinkId nextLinkId() {
+        return new LinkId(++lastLink);
+    }
+
+    @Override
+    public long steppedNanos() {
+        return steppedNanos;
+    }
+
+    @Override
+    public void trace(TraceEvent event) {
+        traces.trace(event);
+    }
+
+    /** Registers a connection to be flushed at the end of the batch. */
+    void touch(Outbox outbox) {
+        touched.add(outbox);
+        if (!isBatchDue) {
+            isBatchDue = true;
+            loop.execute(this::batch);
+        }
+    }
+
+    // --- effects out -------------------------------------------------------------------------------------------------
+
+    private void batch() {
+        if (peer != null && handler != null && owner != null && storage != null && !isStopped) {
+            try {
+                stepAll(peer, handler);
+            } catch (RuntimeException | Error e) {
+                owner.defect(e);
+            }
+            endBatch(handler.forStorage(), storage, owner);
+        }
+        flush();
+        isBatchDue = false;
+        if (!events.isEmpty() && !isStopped) {
+            isBatchDue = true;
+            loop.execute(this::batch);
+        }
+    }
+
+    private void stepAll(Peer stepped, EffectHandler performing) {
+        Event event = events.poll();
+        while (event != null && !isStopped) {
+            Now now = now();
+            steppedNanos = now.nanos();
+            performing.before(now, event);
+            for (Effect effect : stepped.step(now, event)) {
+                effect.performOn(performing);
+            }
+            event = events.poll();
+        }
+        if (!isStopped) {
+            arm(stepped.deadlineNanos());
+        }
+        notifyIfServing();
+    }
+
+    /** Submits the writes before the sockets are flushed, so that logging and sending overlap. */
+    private void endBatch(List<Effect> forStorage, StorageThread disk, Owner told) {
+        if (!forStorage.isEmpty()) {
+            disk.submit(forStorage);
+            forStorage.clear();
+        }
+        // A follower whose storage falls behind stops reading from its leader, which bounds the backlog. Reads from
+        // clients continue, because the core limits their requests in flight.
+        long bound = isHolding ? storageLimitBytes / RESUME_DIVISOR : storageLimitBytes;
+        boolean isBehind = disk.pendingBytes() > bound;
+        if (isBehind != isHolding) {
+            isHolding = isBehind;
+            told.holdReads(isBehind);
+        }
+    }
+
+    private void flush() {
+        for (int i = 0; i < touched.size(); i++) {
+            touched.get(i).flush();
+        }
+        touched.clear();
+    }
+
+    private void notifyIfServing() {
+        PeerStatus status = awaitingService.isEmpty() ? null : status();
+        if (status != null && status.isServing()) {
+            awaitingService.forEach(waiting -> waiting.complete(null));
+            awaitingService.clear();
+        }
+    }
+
+    // --- time --------------------------------------------------------------------------------------------------------
+
+    /** Reads the monotonic clock and the wall clock. */
+    static Now now() {
+        return new Now(System.nanoTime(), System.currentTimeMillis());
+    }
+
+    /**
+     * Reschedules the timer only for an earlier deadline. Deadlines mostly move later, and an early wakeup costs less than rescheduling.
+     */
+    private void arm(long deadlineNanos) {
+        if (deadlineNanos == Long.MAX_VALUE || (alarm != null && alarmNanos - deadlineNanos <= 0)) {
+            return;
+        }
+        if (alarm != null) {
+            alarm.cancel(false);
+        }
+        alarmNanos = deadlineNanos;
+        alarm = loop.schedule(this::onTimer, Math.max(0, deadlineNanos - System.nanoTime()), TimeUnit.NANOSECONDS);
+    }
+
+    private void onTimer() {
+        alarm = null;
+        if (peer == null || isStopped) {
+            return;
+        }
+        long deadline = peer.deadlineNanos();
+        if (deadline != Long.MAX_VALUE && System.nanoTime() - deadline >= 0) {
+            add(new Event.TimePassed());
+        } else {
+            arm(deadline);
+        }
+    }
+}

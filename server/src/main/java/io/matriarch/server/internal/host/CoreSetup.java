@@ -1,0 +1,72 @@
+package io.matriarch.server.internal.host;
+
+import io.matriarch.core.peer.PeerConfig;
+import io.matriarch.core.quorum.Configuration;
+import io.matriarch.core.quorum.ReconfigRules;
+import io.matriarch.core.request.ClientQueueLimits;
+import io.matriarch.core.request.ClientServiceConfig;
+import io.matriarch.core.session.LocalSessions;
+import io.matriarch.core.session.SessionRules;
+import io.matriarch.core.zab.Limits;
+import io.matriarch.server.config.ServerConfig;
+import org.jspecify.annotations.Nullable;
+
+/** Derives the core's configuration from the server's configuration. */
+public final class CoreSetup {
+    /** The maximum delay between a session's timeout and its expiry. It is small because elections among clients wait for expiry. */
+    private static final int SESSION_GRAIN_MILLIS = 10;
+
+    private CoreSetup() {}
+
+    /** Returns the membership in {@code config}. */
+    public static Configuration configuration(ServerConfig config) {
+        if (config.isStandalone()) {
+            return Configuration.standalone(config.self());
+        }
+        Configuration configuration = Configuration.parse(config.configText());
+        // Without reconfiguration, the version is 0 on all servers, regardless of the file name (ELECTION-3.11).
+        return config.isReconfigEnabled() ? configuration : configuration.withVersion(0);
+    }
+
+    /**
+     * Returns the core's configuration at startup.
+     *
+     * @param configuration the last committed membership that this server knows
+     * @param next a proposed membership that is not known to be committed, or null
+     */
+    public static PeerConfig peerConfig(
+            ServerConfig config, Configuration configuration, @Nullable Configuration next) {
+        int minVoters = config.isStandaloneEnabled() ? 2 : 1;
+        Limits limits = Limits.ofTicks(config.tickMillis(), config.initLimit(), config.syncLimit())
+                .withHeartbeat(config.leadership().heartbeat())
+                .withSessionGrain(SESSION_GRAIN_MILLIS);
+        ClientServiceConfig clients = ClientServiceConfig.of(
+                        config.self(),
+                        config.tickMillis(),
+                        config.minSessionTimeoutMillis(),
+                        config.maxSessionTimeoutMillis())
+                .withRules(config.clientAccess().rules(), config.znodes())
+                .withHandshakeMillis(config.floods().sessionlessTimeoutMillis())
+                .withAudit(config.isAudited())
+                .withBounds(ClientQueueLimits.within(config.memory().heapBytes())
+                        .withThrottle(
+                                config.floods()
+                                        .outstandingRequests(
+                                                configuration.participants().size()),
+                                config.floods().requests()))
+                // Compat: a standalone ZooKeeper server has no local or read-only sessions either.
+                .withSessions(
+                        config.isStandalone() ? SessionRules.DEFAULT : config.sessionRules(),
+                        LocalSessions.MAX_SESSIONS);
+        return new PeerConfig(config.self(), configuration, next == null ? configuration : next, limits)
+                .clients(clients)
+                .memory(config.memory())
+                .reconfig(new ReconfigRules(config.isReconfigEnabled(), config.isStandalone(), minVoters))
+                .snapshots(config.snapCount(), config.storage().maxBytesBetweenSnapshots())
+                .hasOracle(config.oracleFile().isPresent())
+                .observers(config.observers().core())
+                .replication(config.replication().withMaxTxnBytes(config.maxTxnBytes()))
+                .standing(config.leadership().standing())
+                .electionAlgorithm(config.leadership().algorithm());
+    }
+}

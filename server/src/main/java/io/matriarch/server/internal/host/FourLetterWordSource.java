@@ -1,0 +1,86 @@
+package io.matriarch.server.internal.host;
+
+import io.matriarch.core.peer.PeerInspection;
+import io.matriarch.server.client.ClientPort;
+import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.internal.disk.FsyncLatencies;
+import io.matriarch.server.internal.monitoring.MetricsCollector;
+import io.matriarch.server.internal.monitoring.ServerMetrics;
+import io.matriarch.server.internal.monitoring.ServerWarnings;
+import io.matriarch.server.internal.monitoring.StatusSnapshot;
+import io.matriarch.server.internal.operator.PendingTransfers;
+import io.matriarch.server.journal.ElectionJournal;
+import io.matriarch.server.metrics.MeasuredServer;
+import io.matriarch.server.metrics.Sizes;
+import io.matriarch.wire.ServerId;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/** Takes the server's status snapshots and supplies the other state that four-letter words report. Event loop only. */
+final class FourLetterWordSource implements ClientPort.Answers {
+    private final CoreLoop core;
+    private final FsyncLatencies fsyncs;
+    private final Sizes proposalSizes;
+    private final PendingTransfers transfers;
+    private final @Nullable ElectionJournal journal;
+    private final PeerCommand peerCommand;
+    private final MetricsCollector collector;
+
+    /**
+     * Creates the adapter.
+     *
+     * @param journal null on a standalone server
+     * @param eventLoop runs a task on the event loop, or drops it if the loop has stopped
+     */
+    FourLetterWordSource(
+            ServerConfig config,
+            CoreLoop core,
+            FsyncLatencies fsyncs,
+            PendingTransfers transfers,
+            @Nullable ElectionJournal journal,
+            ServerMetrics metrics,
+            ServerWarnings warnings,
+            Executor eventLoop) {
+        this.core = core;
+        this.fsyncs = fsyncs;
+        this.proposalSizes = metrics.disk().proposals();
+        this.transfers = transfers;
+        this.journal = journal;
+        this.peerCommand = new PeerCommand(config, fsyncs, warnings);
+        this.collector = new MetricsCollector(
+                config.metrics(), metrics.registry(), eventLoop, this::statusSnapshot, core::inspection);
+    }
+
+    @Override
+    public StatusSnapshot statusSnapshot() {
+        return StatusSnapshot.of(core.status(), fsyncs.slowCount(), proposalSizes);
+    }
+
+    @Override
+    public @Nullable PeerInspection inspection() {
+        return core.inspection();
+    }
+
+    @Override
+    public CompletableFuture<String> journal() {
+        return journal == null
+                ? CompletableFuture.completedFuture("A standalone server has no elections.\n")
+                : journal.recent();
+    }
+
+    @Override
+    public String standing(int clients) {
+        return peerCommand.of(core.status(), clients);
+    }
+
+    @Override
+    public CompletableFuture<String> lead(ServerId server) {
+        return transfers.request(server);
+    }
+
+    @Override
+    public MeasuredServer measured() {
+        return collector;
+    }
+}

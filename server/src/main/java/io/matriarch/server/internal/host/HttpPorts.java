@@ -1,0 +1,174 @@
+package io.matriarch.server.internal.host;
+
+import io.matriarch.server.admin.AdminPort;
+import io.matriarch.server.admin.AskedServer;
+import io.matriarch.server.config.AdminSettings;
+import io.matriarch.server.config.MemberConfig;
+import io.matriarch.server.config.MetricsSettings;
+import io.matriarch.server.config.QuorumTls;
+import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.http.HttpAnswer;
+import io.matriarch.server.http.HttpPort;
+import io.matriarch.server.http.HttpRequest;
+import io.matriarch.server.http.HttpServer;
+import io.matriarch.server.internal.monitoring.MetricsCollector;
+import io.matriarch.server.link.Gate;
+import io.matriarch.server.metrics.Family;
+import io.matriarch.server.metrics.MeasuredServer;
+import io.matriarch.server.metrics.Metrics;
+import io.matriarch.server.tls.OperatorTls;
+import io.matriarch.server.tls.TlsContext;
+import io.matriarch.wire.election.HostPort;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The HTTP admin and metrics ports, which run on their own thread. They open before the database is loaded, so that probes get a response
+ * during a long startup. A failure to open them does not stop the server.
+ */
+public final class HttpPorts {
+    private static final Logger LOG = LoggerFactory.getLogger(HttpPorts.class);
+    private static final int BIND_SECONDS = 5;
+
+    private final ServerConfig config;
+    private final @Nullable HttpServer http;
+    private final AdminPort admin;
+    private final CompletableFuture<Integer> adminPort;
+
+    private final AtomicLong inClearText = new AtomicLong();
+    private volatile @Nullable MeasuredServer measured;
+
+    private HttpPorts(ServerConfig config, @Nullable HttpServer http, @Nullable TlsContext keys) {
+        this.config = config;
+        this.http = http;
+        this.admin = new AdminPort(config.admin());
+        this.adminPort = http == null || !config.admin().isEnabled()
+                ? CompletableFuture.completedFuture(-1)
+                : openAdminPort(http, keys);
+        if (http != null && config.metrics().isPrometheus()) {
+            openMetricsPort(http, config.metrics());
+        }
+    }
+
+    /**
+     * Opens the ports that {@code config} enables.
+     *
+     * @param keys the keys of the admin port; null if it uses plaintext or its stores are invalid
+     */
+    public static HttpPorts open(ServerConfig config, @Nullable TlsContext keys) {
+        boolean isNeeded = config.admin().isEnabled() || config.metrics().isPrometheus();
+        return new HttpPorts(config, isNeeded ? new HttpServer("matriarch-" + config.self() + "-http") : null, keys);
+    }
+
+    private CompletableFuture<Integer> openAdminPort(HttpServer opening, @Nullable TlsContext keys) {
+        AdminSettings settings = config.admin();
+        if (settings.tls() != null && keys == null) {
+            // The port must not fall back to plaintext. TlsMonitor reports the cause.
+            return CompletableFuture.completedFuture(-1);
+        }
+        Gate gate = keys == null ? Gate.OPEN : new OperatorTls(keys, inClearText::incrementAndGet);
+        HttpPort port = new HttpPort("admin port", settings.host(), settings.port(), settings.idleMillis(), gate);
+        return opening.listen(port, admin).handle((bound, failure) -> {
+            if (failure != null) {
+                logBindFailure(settings, String.valueOf(failure.getMessage()));
+                return -1;
+            }
+            LOG.info(
+                    "server {} serves the admin API at {}://{}{}",
+                    config.self(),
+                    settings.tls() == null ? "http" : "https",
+                    new HostPort(settings.host(), bound.getPort()),
+                    settings.commandUrl());
+            return bound.getPort();
+        });
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // the handler logs the result
+    private void openMetricsPort(HttpServer opening, MetricsSettings settings) {
+        HttpPort port = new HttpPort("metrics port", settings.host(), settings.port());
+        opening.listen(port, this::serveMetrics).handle((bound, failure) -> {
+            if (failure == null) {
+                LOG.info(
+                        "server {} serves Prometheus metrics at http://{}/metrics",
+                        config.self(),
+                        new HostPort(settings.host(), bound.getPort()));
+            } else {
+                LOG.warn(
+                        "server {} {}; clients are not affected. Set a different metricsProvider.httpPort for"
+                                + " each server on this host",
+                        config.self(),
+                        failure.getMessage());
+            }
+            return bound;
+        });
+    }
+
+    /** Logs a bind failure. It is only INFO if several members share a host and the default port, which only one of them can bind. */
+    private void logBindFailure(AdminSettings settings, String why) {
+        String text = why + "; clients are not affected. Set a different admin.serverPort for each server on this"
+                + " host, or set admin.enableServer=false";
+        if (!settings.isChosen() && sharesMachine()) {
+            LOG.info("server {} {}", config.self(), text);
+        } else {
+            LOG.warn("server {} {}", config.self(), text);
+        }
+    }
+
+    private boolean sharesMachine() {
+        String own = config.ownEntry().map(MemberConfig::host).orElse("");
+        return config.members().stream()
+                .anyMatch(member ->
+                        !member.sid().equals(config.self()) && member.host().equals(own));
+    }
+
+    /** Attaches the running server to the ports. */
+    public void attach(AskedServer server) {
+        // Registers the admin metrics even if the port is disabled, because mntr reports them too.
+        admin.tellOf(server);
+        registerPlaintextMetric(server.measured().metrics());
+        measured = server.measured();
+    }
+
+    /** Compat: like ZooKeeper's metrics provider, the metrics port serves only {@code /metrics}. */
+    private CompletableFuture<HttpAnswer> serveMetrics(HttpRequest request) {
+        return request.path().equals("/metrics")
+                ? MetricsCollector.scrape(measured)
+                : CompletableFuture.completedFuture(
+                        HttpAnswer.text(404, "not found; this port serves only /metrics\n"));
+    }
+
+    /** Counts plaintext connections, but only if the port accepts both TLS and plaintext. */
+    private void registerPlaintextMetric(Metrics registry) {
+        QuorumTls tls = config.admin().tls();
+        if (tls != null && tls.isUnified()) {
+            registry.family(
+                    "insecure_admin_count",
+                    Family.Type.COUNTER,
+                    "plaintext connections to an admin port that also accepts TLS",
+                    () -> List.of(new Family.Sample(Map.of(), new Family.Amount(inClearText.get()))));
+        }
+    }
+
+    /** Returns the bound admin port, or -1 if there is none. */
+    public int adminPort() {
+        return adminPort
+                .copy()
+                .completeOnTimeout(-1, BIND_SECONDS, TimeUnit.SECONDS)
+                .join();
+    }
+
+    /** Closes the ports and waits for their thread to stop. */
+    public void close() {
+        admin.close();
+        if (http != null) {
+            http.close();
+            http.awaitEnd();
+        }
+    }
+}

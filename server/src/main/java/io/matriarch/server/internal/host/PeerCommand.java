@@ -1,0 +1,68 @@
+package io.matriarch.server.internal.host;
+
+import io.matriarch.core.peer.PeerStatus;
+import io.matriarch.server.client.PeerAnswer;
+import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.internal.disk.FsyncLatencies;
+import io.matriarch.server.internal.monitoring.ProcessInfo;
+import io.matriarch.server.internal.monitoring.ServerWarnings;
+import io.matriarch.server.json.JsonLine;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Builds the response to the four-letter word {@code peer}. */
+final class PeerCommand {
+    private final ServerConfig config;
+    private final FsyncLatencies fsyncs;
+    private final ServerWarnings warnings;
+    private final long startedMillis = System.currentTimeMillis();
+
+    PeerCommand(ServerConfig config, FsyncLatencies fsyncs, ServerWarnings warnings) {
+        this.config = config;
+        this.fsyncs = fsyncs;
+        this.warnings = warnings;
+    }
+
+    /** The answer to {@code peer}: one line of JSON, or a sentence followed by one line for each warning. */
+    String of(@Nullable PeerStatus status, int clients) {
+        if (config.isStandalone()) {
+            return "A standalone server has no ensemble.\n" + warningLines();
+        } else if (status == null) {
+            return "This server has only just begun.\n" + warningLines();
+        }
+        FsyncLatencies.Latency latency = fsyncs.latency();
+        PeerAnswer answer = new PeerAnswer(
+                status.self(),
+                ProcessInfo.version(),
+                startedMillis * 1000,
+                status.role(),
+                status.phase(),
+                status.isServing(),
+                status.leader() == null ? PeerAnswer.NOBODY : status.leader(),
+                status.round(),
+                status.acceptedEpoch(),
+                status.currentEpoch(),
+                status.lastLogged(),
+                status.lastCommitted(),
+                clients,
+                status.sessionCount(),
+                status.clients().outstanding(),
+                status.digestMismatches(),
+                latency.count(),
+                latency.medianMicros(),
+                latency.maxMicros(),
+                (long) config.tickMillis() * config.syncLimit(),
+                config.leadership().heartbeat().maxMillis(),
+                config.leadership().standing().priority(),
+                config.leadership().standing().stands(),
+                status.configuration().text());
+        return JsonLine.of(System.currentTimeMillis() * 1000, answer, Map.of("warnings", warnings.active())) + "\n";
+    }
+
+    private String warningLines() {
+        return warnings.active().stream()
+                .map(warning -> "WARNING: " + warning + "\n")
+                .collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,91 @@
+package io.matriarch.server.internal.host;
+
+import io.matriarch.server.config.ClientTlsSettings;
+import io.matriarch.server.config.MemberConfig;
+import io.matriarch.server.config.QuorumTls;
+import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.tls.TlsContext;
+import io.matriarch.server.tls.TlsException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The TLS keys and certificates that a server starts with.
+ *
+ * @param servers for connections between servers, or null if they use plaintext
+ * @param clients for client connections, or null if they all use plaintext
+ * @param admin for the admin port, or null if it uses plaintext or its stores are invalid
+ * @param adminFailure why the stores of the admin port are invalid, or null; this closes only that port
+ */
+public record TlsKeys(
+        @Nullable TlsContext servers,
+        @Nullable TlsContext clients,
+        @Nullable TlsContext admin,
+        @Nullable String adminFailure) {
+    /**
+     * One kind of port that uses TLS.
+     *
+     * @param label the value of the metrics' label
+     * @param name the name in messages
+     */
+    record Port(String label, String name, TlsContext context) {}
+
+    /**
+     * Loads and tests the configured key stores and trust stores. Keys that fail the test stop only a server that could not serve any
+     * client. Otherwise {@link TlsMonitor} reports them, and a reload can correct them.
+     *
+     * @throws StartupException if a file cannot be loaded, or a port that has no plaintext alternative cannot work
+     */
+    public static TlsKeys read(ServerConfig config) {
+        TlsContext servers;
+        TlsContext clients;
+        try {
+            servers = config.quorumTls()
+                    .filter(tls -> !config.isStandalone())
+                    .map(tls -> load(tls, true, config.members().size() > 1 && !tls.isUnified()))
+                    .orElse(null);
+            clients = config.clientTls()
+                    .map(ClientTlsSettings::keys)
+                    .map(tls -> load(tls, false, !hasPlaintextClientPort(config)))
+                    .orElse(null);
+        } catch (TlsException e) {
+            throw new StartupException(String.valueOf(e.getMessage()), StopReason.EXIT_INVALID, e);
+        }
+        QuorumTls https = config.admin().isEnabled() ? config.admin().tls() : null;
+        try {
+            return new TlsKeys(servers, clients, https == null ? null : TlsContext.load(https, false), null);
+        } catch (TlsException e) {
+            return new TlsKeys(servers, clients, null, "the admin port stays closed: " + e.getMessage());
+        }
+    }
+
+    private static boolean hasPlaintextClientPort(ServerConfig config) {
+        return config.clientAddress().isPresent()
+                || config.ownEntry().map(MemberConfig::client).isPresent();
+    }
+
+    private static TlsContext load(QuorumTls tls, boolean connectsToPeers, boolean isEssential) {
+        TlsContext context = TlsContext.load(tls, connectsToPeers);
+        if (isEssential && context.failure().isPresent()) {
+            throw new StartupException(
+                    tls.use() + " cannot work: " + context.failure().get(), StopReason.EXIT_INVALID);
+        }
+        return context;
+    }
+
+    /** Returns the ports that use TLS. */
+    List<Port> ports() {
+        List<Port> ports = new ArrayList<>();
+        if (clients != null) {
+            ports.add(new Port("client", QuorumTls.Use.CLIENTS.toString(), clients));
+        }
+        if (servers != null) {
+            ports.add(new Port("quorum", QuorumTls.Use.SERVERS.toString(), servers));
+        }
+        if (admin != null) {
+            ports.add(new Port("admin", "TLS on the admin port", admin));
+        }
+        return ports;
+    }
+}

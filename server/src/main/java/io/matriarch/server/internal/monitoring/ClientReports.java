@@ -1,0 +1,170 @@
+package io.matriarch.server.internal.monitoring;
+
+import io.matriarch.core.peer.PeerInspection;
+import io.matriarch.core.request.ClientServiceMetrics;
+import io.matriarch.core.request.ClientStats;
+import io.matriarch.core.session.Expiry;
+import io.matriarch.core.tree.DataTree;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/** Builds the fields of the admin commands that list connections, sessions, ephemeral znodes and watches. */
+public final class ClientReports {
+    /** Deviation: listings are truncated, because building them blocks clients. The error field gives the number of omitted entries. */
+    static final int MAX_ENTRIES = 100_000;
+
+    /** The fields to report for each connection. */
+    public enum ConnectionDetail {
+        /** Compat: only the first fields, for the stats command. */
+        BRIEF,
+        WITHOUT_SESSION_ID,
+        FULL
+    }
+
+    private ClientReports() {}
+
+    /** A multimap that counts entries beyond {@link #MAX_ENTRIES} instead of storing them. */
+    private static final class Lists<K, V> {
+        private final Map<K, List<V>> byKey = new LinkedHashMap<>();
+        private int entries;
+        private long leftOut;
+        private long hidden;
+
+        void addIf(boolean isVisible, K key, V value) {
+            if (isVisible) {
+                add(key, value);
+            } else {
+                hidden++;
+            }
+        }
+
+        void add(K key, V value) {
+            if (entries < MAX_ENTRIES) {
+                entries++;
+                byKey.computeIfAbsent(key, added -> new ArrayList<>()).add(value);
+            } else {
+                leftOut++;
+            }
+        }
+
+        Map<String, Object> as(String field) {
+            Map<String, Object> fields = new LinkedHashMap<>();
+            fields.put(field, byKey);
+            if (hidden > 0) {
+                fields.put("hidden_entries", hidden);
+            }
+            if (leftOut > 0) {
+                fields.put(ServerReports.ERROR, leftOut + " more entries omitted");
+            }
+            return fields;
+        }
+    }
+
+    public static Map<String, Object> dump(MonitoredServer.View state, Predicate<String> isVisible) {
+        PeerInspection inspection = state.inspection();
+        Lists<Long, Long> expiring = new Lists<>();
+        List<Expiry> local = inspection.clients().localExpiries();
+        List<Expiry> global = inspection.expiries();
+        if (local != null) {
+            addTo(expiring, local);
+        }
+        if (global != null) {
+            addTo(expiring, global);
+        }
+        DataTree tree = inspection.tree();
+        Lists<Long, String> owned = new Lists<>();
+        for (long owner : tree.ephemeralOwners()) {
+            tree.ephemerals(owner).forEach(path -> owned.addIf(isVisible.test(path), owner, path));
+        }
+        Map<String, Object> fields = expiring.as("expiry_time_to_session_ids");
+        fields.putAll(owned.as("session_id_to_ephemeral_paths"));
+        return fields;
+    }
+
+    /** Compat: expiry times are in milliseconds on the monotonic clock. */
+    private static void addTo(Lists<Long, Long> expiring, List<Expiry> expiries) {
+        for (Expiry expiry : expiries) {
+            long atMillis = TimeUnit.NANOSECONDS.toMillis(expiry.atNanos());
+            expiry.sessions().forEach(id -> expiring.add(atMillis, id));
+        }
+    }
+
+    public static Map<String, Object> watchSummary(MonitoredServer.View state) {
+        ClientServiceMetrics clients = state.inspection().clients();
+        Set<Long> sessions = new HashSet<>();
+        Set<String> paths = new HashSet<>();
+        int[] watches = {0};
+        clients.visitWatches((sessionId, path) -> {
+            sessions.add(sessionId);
+            paths.add(path);
+            watches[0]++;
+        });
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("num_connections", sessions.size());
+        fields.put("num_paths", paths.size());
+        fields.put("num_total_watches", watches[0]);
+        return fields;
+    }
+
+    public static Map<String, Object> watches(MonitoredServer.View state, Predicate<String> isVisible) {
+        Lists<Long, String> watched = new Lists<>();
+        state.inspection()
+                .clients()
+                .visitWatches((sessionId, path) -> watched.addIf(isVisible.test(path), sessionId, path));
+        return watched.as("session_id_to_watched_paths");
+    }
+
+    public static Map<String, Object> watchesByPath(MonitoredServer.View state, Predicate<String> isVisible) {
+        Lists<String, Long> watching = new Lists<>();
+        state.inspection()
+                .clients()
+                .visitWatchesByPath((sessionId, path) -> watching.addIf(isVisible.test(path), path, sessionId));
+        return watching.as("path_to_session_ids");
+    }
+
+    /** Returns the connection lists. */
+    public static Map<String, Object> connections(List<ConnectionStatus> connections, ConnectionDetail detail) {
+        List<Object> clear = new ArrayList<>();
+        List<Object> secure = new ArrayList<>();
+        // Deviation: connections are grouped by protocol, not by port, so that operators can find plaintext clients on
+        // a unified port.
+        connections.forEach(line -> (line.isSecure() ? secure : clear).add(fields(line, detail)));
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("connections", clear);
+        fields.put("secure_connections", secure);
+        return fields;
+    }
+
+    private static Map<String, Object> fields(ConnectionStatus line, ConnectionDetail detail) {
+        ClientStats.Link core = line.core();
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("remote_socket_address", line.address().replaceFirst("^[^/]*/", ""));
+        // Compat: SelectionKey.OP_READ.
+        fields.put("interest_ops", 1);
+        fields.put("outstanding_requests", core == null ? 0 : core.queued());
+        fields.put("packets_received", core == null ? line.received() : core.received());
+        fields.put("packets_sent", core == null ? line.sent() : core.sent());
+        if (detail != ConnectionDetail.BRIEF && core != null) {
+            if (detail == ConnectionDetail.FULL) {
+                fields.put("session_id", core.sessionId());
+            }
+            fields.put("last_operation", line.lastOperation());
+            fields.put("established", core.upWallMillis());
+            fields.put("session_timeout", core.timeoutMillis());
+            fields.put("last_cxid", core.lastXid());
+            fields.put("last_zxid", core.lastZxid());
+            fields.put("last_response_time", core.lastAnswerMillis());
+            fields.put("last_latency", core.lastLatencyMillis());
+            fields.put("min_latency", (long) core.minLatencyMillis());
+            fields.put("avg_latency", (long) core.avgLatencyMillis());
+            fields.put("max_latency", (long) core.maxLatencyMillis());
+        }
+        return fields;
+    }
+}

@@ -1,0 +1,110 @@
+package io.matriarch.server.internal.words;
+
+import io.matriarch.core.peer.PeerInspection;
+import io.matriarch.core.port.Now;
+import io.matriarch.core.session.Expiry;
+import io.matriarch.core.tree.DataTree;
+import io.matriarch.server.internal.monitoring.ConnectionStatus;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The four-letter word {@code dump}: sessions, ephemeral znodes and connections, in exactly ZooKeeper's format (SURFACE-3.2).
+ *
+ * <p>Deviation: connections are grouped by the second in which they would expire. ZooKeeper closes them later and uses ten-second buckets.
+ */
+final class DumpCommand {
+    /** Compat: the format of Date.toString(), in any locale. */
+    private static final DateTimeFormatter DATE =
+            DateTimeFormatter.ofPattern("EEE MMM dd HH:mm:ss zzz yyyy", Locale.ENGLISH);
+
+    private final Now now;
+    private final ZoneId zone;
+    private final int sessionlessTimeoutMillis;
+    private final TruncatedText text = new TruncatedText();
+
+    /**
+     * Creates the formatter.
+     *
+     * @param zone the time zone for dates
+     */
+    DumpCommand(Now now, ZoneId zone, int sessionlessTimeoutMillis) {
+        this.now = now;
+        this.zone = zone;
+        this.sessionlessTimeoutMillis = sessionlessTimeoutMillis;
+    }
+
+    String of(PeerInspection inspection, List<ConnectionStatus> connections) {
+        text.line("SessionTracker dump:");
+        sessions(inspection);
+        text.line("ephemeral nodes dump:");
+        ephemerals(inspection.tree());
+        text.line("Connections dump:");
+        connections(connections);
+        return text.toString();
+    }
+
+    private void sessions(PeerInspection inspection) {
+        List<Expiry> local = inspection.clients().localExpiries();
+        List<Expiry> global = inspection.expiries();
+        if (local != null) {
+            expiries("Local Session Sets", local);
+        }
+        if (global != null) {
+            expiries(local == null ? "Session Sets" : "Global Session Sets", global);
+            return;
+        }
+        // Only the leader tracks the expiry times of global sessions.
+        Map<Long, Integer> timeouts = new TreeMap<>(inspection.tree().sessions());
+        text.line("Global Sessions(" + timeouts.size() + "):");
+        timeouts.forEach((id, millis) -> text.line(hex(id) + "\t" + millis + "ms"));
+    }
+
+    private void expiries(String title, List<Expiry> expiries) {
+        int all = expiries.stream().mapToInt(each -> each.sessions().size()).sum();
+        text.line(title + " (" + expiries.size() + ")/(" + all + "):");
+        for (Expiry expiry : expiries) {
+            text.line(expiry.sessions().size() + " expire at " + date(expiry.atNanos()) + ":");
+            expiry.sessions().forEach(id -> text.line("\t" + hex(id)));
+        }
+    }
+
+    private void ephemerals(DataTree tree) {
+        List<Long> owners = tree.ephemeralOwners();
+        text.line("Sessions with Ephemerals (" + owners.size() + "):");
+        for (long owner : owners) {
+            text.line(hex(owner) + ":");
+            tree.ephemerals(owner).forEach(path -> text.line("\t" + path));
+        }
+    }
+
+    private void connections(List<ConnectionStatus> connections) {
+        Map<Long, List<ConnectionStatus>> bySecond = new TreeMap<>();
+        for (ConnectionStatus line : connections) {
+            long second = TimeUnit.NANOSECONDS.toSeconds(
+                    line.silentUntilNanos(now.nanos(), sessionlessTimeoutMillis) - now.nanos());
+            bySecond.computeIfAbsent(second, end -> new ArrayList<>()).add(line);
+        }
+        text.line("Connections Sets (" + bySecond.size() + ")/(" + connections.size() + "):");
+        bySecond.forEach((second, lines) -> {
+            text.line(lines.size() + " expire at " + date(now.plusMillis(1000 * second)) + ":");
+            lines.forEach(line -> text.line("\tip: " + line.address() + " sessionId: " + hex(line.sessionId())));
+        });
+    }
+
+    private String date(long atNanos) {
+        long millis = now.wallMillis() + TimeUnit.NANOSECONDS.toMillis(atNanos - now.nanos());
+        return DATE.format(Instant.ofEpochMilli(millis).atZone(zone));
+    }
+
+    private static String hex(long id) {
+        return "0x" + Long.toHexString(id);
+    }
+}

@@ -1,0 +1,113 @@
+package io.matriarch.server.internal.words;
+
+import io.matriarch.core.peer.PeerInspection;
+import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.internal.monitoring.StatusSnapshot;
+import io.matriarch.server.metrics.Readings;
+import io.matriarch.wire.Bytes;
+import io.matriarch.wire.ServerId;
+import io.netty.channel.EventLoop;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Dispatches four-letter words: checks the whitelist, gathers the server state and sends the response. Core thread only. */
+@SuppressWarnings("FutureReturnValueIgnored")
+public // a caller that gets no response retries
+final class FourLetterWordHandler {
+    private final ServerConfig config;
+    private final WordSource source;
+    private final EventLoop loop;
+
+    private final FourLetterWords words;
+
+    public FourLetterWordHandler(ServerConfig config, WordSource source, EventLoop loop) {
+        this.config = config;
+        this.source = source;
+        this.loop = loop;
+
+        this.words = new FourLetterWords(config);
+    }
+
+    /**
+     * Handles the command at the start of {@code received} if it is complete, and returns whether it was. {@code isEnded} is true if the client
+     * will send no more input.
+     */
+    public boolean tryHandle(String word, Bytes received, boolean isEnded, WordCaller caller) {
+        boolean isComplete = isComplete(word, received, isEnded);
+        if (isComplete) {
+            answer(word, received, caller);
+        }
+        return isComplete;
+    }
+
+    private boolean isComplete(String word, Bytes received, boolean isEnded) {
+        if (word.equals(LeadCommand.NAME)) {
+            return isEnded || LeadCommand.isComplete(received);
+        }
+        return !word.equals(TraceMaskCommand.NAME)
+                || words.refusal(word) != null
+                || TraceMaskCommand.isComplete(received);
+    }
+
+    private void answer(String word, Bytes received, WordCaller caller) {
+        if (word.equals(LeadCommand.NAME)) {
+            lead(LeadCommand.server(received), caller);
+            return;
+        }
+        String refusal = words.refusal(word);
+        if (refusal != null) {
+            caller.respond(refusal);
+            return;
+        }
+        if (word.equals(TraceMaskCommand.NAME)) {
+            caller.respond(words.setTraceMask(TraceMaskCommand.mask(received)));
+            return;
+        }
+        if (word.equals(FourLetterWords.JOURNAL)) {
+            source.journal().thenAcceptAsync(caller::respond, loop);
+            return;
+        }
+        if (word.equals(FourLetterWords.PEER)) {
+            caller.respond(source.standing(caller.connectionCount() - 1));
+            return;
+        }
+        StatusSnapshot status = source.statusSnapshot();
+        if (word.equals(FourLetterWords.MONITOR) && status.isAvailable()) {
+            source.measured().readings().thenApply(Readings::mntr).thenAcceptAsync(caller::respond, loop);
+            return;
+        }
+        PeerInspection inspection = source.inspection();
+
+        if (word.equals(FourLetterWords.RESET)
+                && status.isServing()
+                && !config.metrics().isPrometheus()) {
+            // Compat: srst does not reset Prometheus metrics.
+            source.measured().metrics().reset();
+        }
+        if (FourLetterWords.readsDirectories(word)) {
+            CompletableFuture.supplyAsync(() -> words.answer(word, status, inspection, caller))
+                    .thenAcceptAsync(caller::respond, loop);
+        } else {
+            caller.respond(words.answer(word, status, inspection, caller));
+        }
+    }
+
+    /** Returns the trace mask, as {@code gtmk} does. */
+    public long traceMask() {
+        return words.traceMask();
+    }
+
+    /** Sets the trace mask, as {@code stmk} does. */
+    public void setTraceMask(long mask) {
+        words.setTraceMask(mask);
+    }
+
+    private void lead(@Nullable ServerId server, WordCaller caller) {
+        String refusal = LeadCommand.refusal(config.fourLetterWords(), caller.remoteAddress());
+        if (refusal != null || server == null) {
+            caller.respond(refusal != null ? refusal : LeadCommand.USAGE);
+        } else {
+            source.lead(server).thenAccept(caller::respond);
+        }
+    }
+}

@@ -1,0 +1,278 @@
+package io.matriarch.server.internal.words;
+
+import static java.util.Objects.requireNonNull;
+
+import io.matriarch.core.peer.PeerInspection;
+import io.matriarch.core.port.Now;
+import io.matriarch.core.quorum.Configuration;
+import io.matriarch.core.quorum.Member;
+import io.matriarch.core.request.ClientStats;
+import io.matriarch.core.tree.DigestLog;
+import io.matriarch.server.config.MemberConfig;
+import io.matriarch.server.config.ServerConfig;
+import io.matriarch.server.internal.monitoring.DataDirectories;
+import io.matriarch.server.internal.monitoring.ProcessInfo;
+import io.matriarch.server.internal.monitoring.StatusSnapshot;
+import java.time.ZoneId;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Formats the responses to four-letter words. Output that tools parse is exactly ZooKeeper's (SURFACE-3). */
+public final class FourLetterWords {
+    /** Deviation: a Matriarch command for {@code matriarch explain}. It is in the default whitelist. */
+    static final String JOURNAL = "jrnl";
+
+    /** Deviation: a Matriarch command for {@code matriarch ensemble}. It is in the default whitelist. */
+    static final String PEER = "peer";
+
+    /** Reports all metrics. */
+    static final String MONITOR = "mntr";
+
+    /** Resets the server statistics. */
+    static final String RESET = "srst";
+
+    private static final Set<String> KNOWN = Set.of(
+            "conf",
+            "cons",
+            "crst",
+            "dirs",
+            "dump",
+            "envi",
+            "gtmk",
+            "hash",
+            "isro",
+            JOURNAL,
+            LeadCommand.NAME,
+            MONITOR,
+            PEER,
+            "ruok",
+            RESET,
+            "srvr",
+            "stat",
+            "stmk",
+            "wchc",
+            "wchp",
+            "wchs");
+    private static final String NOT_SERVING = "This ZooKeeper instance is not currently serving requests\n";
+
+    private final ServerConfig config;
+    private long traceMask = TraceMaskCommand.DEFAULT_MASK;
+
+    FourLetterWords(ServerConfig config) {
+        this.config = config;
+    }
+
+    public static boolean isKnown(String word) {
+        return KNOWN.contains(word);
+    }
+
+    /** Returns whether the command lists the data directories, which must not happen on the event loop. */
+    static boolean readsDirectories(String word) {
+        return word.equals("conf") || word.equals("dirs");
+    }
+
+    /** Returns the error response if {@code word} is not in the whitelist, or else null. */
+    @Nullable
+    String refusal(String word) {
+        Set<String> allowed = config.fourLetterWords();
+        boolean isAlways = word.equals("srvr")
+                || (word.equals("isro") && config.sessionRules().hasReadOnly());
+        if (isAlways || allowed.contains("*") || allowed.contains(word)) {
+            return null;
+        }
+        return word + " is not executed because it is not in the whitelist.\n";
+    }
+
+    /** Returns the response to an allowed command. {@code core} is null before the core has started. */
+    String answer(String word, StatusSnapshot status, @Nullable PeerInspection core, WordCaller caller) {
+        return switch (word) {
+            case "ruok" -> "imok";
+            case "gtmk" -> Long.toString(traceMask);
+            case "envi" -> environment();
+            case "isro" -> readOnlyState(status);
+            default -> answerWhileServing(word, status, core, caller);
+        };
+    }
+
+    /** Compat: clients compare this text exactly. */
+    private static String readOnlyState(StatusSnapshot status) {
+        if (status.isServing()) {
+            return "rw";
+        }
+        return status.isReadOnly() ? "ro" : "null";
+    }
+
+    private String answerWhileServing(
+            String word, StatusSnapshot status, @Nullable PeerInspection core, WordCaller caller) {
+        if (!status.isAvailable()) {
+            // Compat: hash omits the final newline.
+            return word.equals("hash") ? NOT_SERVING.strip() : NOT_SERVING;
+        }
+        return switch (word) {
+            case "srvr" -> server(status, caller, false);
+            case "stat" -> server(status, caller, true);
+            case "cons" -> connections(caller);
+            case RESET -> {
+                requireNonNull(core).clients().reset(false);
+                yield "Server stats reset.\n";
+            }
+            case "crst" -> {
+                requireNonNull(core).clients().reset(true);
+                yield "Connection stats reset.\n";
+            }
+            case "conf" -> configuration(caller, status.membership());
+            case "dump" ->
+                new DumpCommand(
+                                new Now(System.nanoTime(), System.currentTimeMillis()),
+                                ZoneId.systemDefault(),
+                                config.floods().sessionlessTimeoutMillis())
+                        .of(requireNonNull(core), caller.connections());
+            case "hash" -> digests(requireNonNull(core).tree().digestLog());
+            case "wchs" -> WatchCommands.summary(requireNonNull(core).clients());
+            case "wchc" -> WatchCommands.byConnection(requireNonNull(core).clients());
+            case "wchp" -> WatchCommands.byPath(requireNonNull(core).clients());
+            case "dirs" ->
+                "datadir_size: " + DataDirectories.sizeOf(config.dataDir()) + "\nlogdir_size: "
+                        + DataDirectories.sizeOf(config.dataLogDir()) + "\n";
+            default -> word + " is not supported by this server.\n";
+        };
+    }
+
+    long traceMask() {
+        return traceMask;
+    }
+
+    /** Stores the mask and returns the response. */
+    String setTraceMask(long mask) {
+        traceMask = mask;
+        return Long.toString(mask);
+    }
+
+    /** Compat: zxids in hexadecimal without a prefix, digests in decimal. */
+    private static String digests(DigestLog log) {
+        StringBuilder text = new StringBuilder();
+        log.entries().forEach(entry -> text.append(Long.toHexString(entry.zxid().value()))
+                .append(": ")
+                .append(entry.digest())
+                .append('\n'));
+        return text.toString();
+    }
+
+    private static String server(StatusSnapshot status, WordCaller caller, boolean withClients) {
+
+        StringBuilder text = new StringBuilder("Zookeeper version: ")
+                .append(ProcessInfo.version())
+                .append('\n');
+        if (status.isReadOnly()) {
+            text.append("READ-ONLY mode; serving only read-only clients\n");
+        }
+        if (withClients) {
+            text.append("Clients:\n");
+            caller.connections().forEach(line -> text.append(line.shortText()));
+            text.append('\n');
+        }
+        ClientStats traffic = status.clients();
+        text.append("Latency min/avg/max: ")
+                .append(status.minLatencyMillis())
+                .append('/')
+                .append(status.avgLatencyMillis())
+                .append('/')
+                .append(status.maxLatencyMillis())
+                .append("\nReceived: ")
+                .append(traffic.received())
+                .append("\nSent: ")
+                .append(traffic.sent())
+                .append("\nConnections: ")
+                .append(caller.connectionCount())
+                .append("\nOutstanding: ")
+                .append(traffic.outstanding())
+                .append("\nZxid: 0x")
+                .append(Long.toHexString(status.lastApplied().value()))
+                .append("\nMode: ")
+                .append(status.mode())
+                .append("\nNode count: ")
+                .append(status.nodeCount())
+                .append('\n');
+        StatusSnapshot.ProposalSizes proposals = status.proposals();
+        if (proposals != null) {
+            text.append("Proposal sizes last/min/max: ")
+                    .append(proposals.lastBytes())
+                    .append('/')
+                    .append(proposals.minBytes())
+                    .append('/')
+                    .append(proposals.maxBytes())
+                    .append('\n');
+        }
+        return text.toString();
+    }
+
+    private static String connections(WordCaller caller) {
+        StringBuilder text = new StringBuilder();
+        caller.connections().forEach(line -> text.append(line.longText()));
+        return text.append('\n').toString();
+    }
+
+    private String configuration(WordCaller caller, String membership) {
+        StringBuilder text = new StringBuilder()
+                .append("clientPort=")
+                .append(caller.clientPort())
+                .append("\nsecureClientPort=")
+                .append(caller.secureClientPort())
+                .append("\ndataDir=")
+                .append(DataDirectories.versioned(config.dataDir()))
+                .append("\ndataDirSize=")
+                .append(DataDirectories.sizeOf(config.dataDir()))
+                .append("\ndataLogDir=")
+                .append(DataDirectories.versioned(config.dataLogDir()))
+                .append("\ndataLogSize=")
+                .append(DataDirectories.sizeOf(config.dataLogDir()))
+                .append("\ntickTime=")
+                .append(config.tickMillis())
+                .append("\nmaxClientCnxns=")
+                .append(config.maxClientConnections())
+                .append("\nminSessionTimeout=")
+                .append(config.minSessionTimeoutMillis())
+                .append("\nmaxSessionTimeout=")
+                .append(config.maxSessionTimeoutMillis())
+                .append("\nclientPortListenBacklog=")
+                .append(config.clientPortListenBacklog())
+                .append("\nserverId=")
+                .append(config.isStandalone() ? 0 : config.self().value())
+                .append('\n');
+        MemberConfig own =
+                config.ownEntry().map(entry -> asAgreed(entry, membership)).orElse(null);
+        if (own != null) {
+            text.append("initLimit=")
+                    .append(config.initLimit())
+                    .append("\nsyncLimit=")
+                    .append(config.syncLimit())
+                    .append("\nelectionAlg=")
+                    .append(config.leadership().algorithm().number())
+                    .append("\nelectionPort=")
+                    .append(own.electionPort())
+                    .append("\nquorumPort=")
+                    .append(own.quorumPort())
+                    .append("\npeerType=")
+                    .append(own.isParticipant() ? 0 : 1)
+                    .append("\nmembership: \n")
+                    .append(membership);
+        }
+        return text.toString();
+    }
+
+    /** Returns this server's entry in the current membership, which may have changed since startup. */
+    private static MemberConfig asAgreed(MemberConfig atStart, String membership) {
+        Member member = Configuration.parse(membership).member(atStart.sid());
+        return member == null ? atStart : MemberConfig.of(member);
+    }
+
+    private static String environment() {
+        StringBuilder text = new StringBuilder("Environment:\nzookeeper.version=")
+                .append(ProcessInfo.version())
+                .append('\n');
+        ProcessInfo.environment()
+                .forEach((key, value) ->
+                        text.append(key).append('=').append(value).append('\n'));
+        return text.toString();
+    }
+}

@@ -1,0 +1,28 @@
+package io.matriarch.server.internal.words;
+
+/**
+ * Builds a response with one line per session, znode or watch, of which there may be millions. Deviation: the output is truncated, and its
+ * last line gives the number of omitted lines.
+ */
+final class TruncatedText {
+    /** A few megabytes, which take a fraction of a second to format. */
+    static final int MAX_LINES = 100_000;
+
+    private final StringBuilder text = new StringBuilder();
+    private int lines;
+    private long leftOut;
+
+    void line(String line) {
+        if (lines < MAX_LINES) {
+            lines++;
+            text.append(line).append('\n');
+        } else {
+            leftOut++;
+        }
+    }
+
+    @Override
+    public String toString() {
+        return leftOut == 0 ? text.toString() : text + "(" + leftOut + " more lines are left out)\n";
+    }
+}

@@ -1,0 +1,25 @@
+package io.matriarch.server.internal.words;
+
+import io.matriarch.server.internal.monitoring.ConnectionStatus;
+import java.net.SocketAddress;
+import java.util.List;
+
+/** The connection on which a four-letter word arrived, and its client port. Event loop only, except for the port numbers. */
+public interface WordCaller {
+    SocketAddress remoteAddress();
+
+    /** Sends the response and closes the connection. */
+    void respond(String text);
+
+    /** Returns the number of client connections, including this one. */
+    int connectionCount();
+
+    /** Lists the client connections, including this one. */
+    List<ConnectionStatus> connections();
+
+    /** Returns the bound plaintext port, or -1 if there is none. */
+    int clientPort();
+
+    /** Returns the bound TLS port, or -1 if there is none. */
+    int secureClientPort();
+}

@@ -1,0 +1,30 @@
+package io.matriarch.server.internal.words;
+
+import io.matriarch.core.peer.PeerInspection;
+import io.matriarch.server.internal.monitoring.StatusSnapshot;
+import io.matriarch.server.metrics.MeasuredServer;
+import io.matriarch.wire.ServerId;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** The server state and the operations that four-letter words use. Event loop only. */
+public interface WordSource {
+    /** Takes a snapshot of the server's status. */
+    StatusSnapshot statusSnapshot();
+
+    /** Returns a detailed view of the core, or null before the core has started. */
+    @Nullable
+    PeerInspection inspection();
+
+    /** Returns the newest election journal entries, one per line. The future may complete on any thread. */
+    CompletableFuture<String> journal();
+
+    /** Returns the response to {@code peer}, given the number of connected {@code clients}. */
+    String standing(int clients);
+
+    /** Transfers leadership to {@code server} and returns the result. The future completes on the event loop. */
+    CompletableFuture<String> lead(ServerId server);
+
+    /** Returns the server's metrics, both for reporting and for registering more. */
+    MeasuredServer measured();
+}
