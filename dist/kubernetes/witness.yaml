@@ -23,7 +23,7 @@ spec:
           image: matriarch
           command: [/opt/matriarch/bin/matriarch, witness, --socket, /witness/socket]
           env:
-            - {name: JVMFLAGS, value: -Xmx24m -XX:+UseSerialGC -XX:TieredStopAtLevel=1}
+            - {name: JVMFLAGS, value: -Xmx24m}
           resources:
             requests: {cpu: 10m, memory: 64Mi}
             limits: {memory: 96Mi}

@@ -137,6 +137,15 @@ case $command in
     *) options="$serial $c1_only" ;;
 esac
 
+# --- the terminal ------------------------------------------------------------------------------------------------------
+if [ -t 1 ]; then
+    options="$options -Dmatriarch.terminal=true"
+    if [ "$command" != server ]; then
+        { size=$(stty size <&3 2> /dev/null); } 3>&1
+        options="$options -Dmatriarch.columns=${size#* }"
+    fi
+fi
+
 # --- the DNS cache -----------------------------------------------------------------------------------------------------
 # The JDK caches addresses for 30 s and failed lookups for 10 s, so a restarted pod would be dialed at its old address. The JDK reads
 # these settings once, at the first lookup. A JMX or Java agent can cause that lookup before the main method runs.

@@ -1,6 +1,7 @@
 package io.matriarch.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -201,6 +203,30 @@ class LauncherTest {
     void otherOptionsKeepTheDefaultCollector() throws IOException, InterruptedException {
         assertThat(run(jdk, "-XX:+UseCompressedOops -XX:+DisableExplicitGC --add-opens a/b=c", "shell"))
                 .contains("-XX:+UseSerialGC");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"checkout", "installation"})
+    void bothLaunchersPassTheWidthOfTheTerminal(String home) throws IOException, InterruptedException {
+        Path script = Path.of("/usr/bin/script");
+        assumeTrue(
+                OS.LINUX.isCurrentOs() && Files.isExecutable(script),
+                "needs script from util-linux for a pseudoterminal");
+        Path installation = directory.resolve("installation");
+        Path installed = Files.createDirectories(installation.resolve("bin")).resolve("matriarch");
+        Files.copy(Path.of("../dist/src/bin/matriarch"), installed);
+        assertThat(installed.toFile().setExecutable(true)).isTrue();
+        Files.createFile(Files.createDirectories(installation.resolve("lib")).resolve("matriarch.jar"));
+        Files.createSymbolicLink(
+                installation.resolve("libexec"), Path.of("../dist/src/libexec").toAbsolutePath());
+        environment.put("SHELL", "/bin/sh");
+
+        launcher = directory.resolve(home).resolve("bin/matriarch");
+        assertThat(run(jdk, "", "shell")).noneMatch(word -> word.matches("-Dmatriarch\\.(terminal|columns)=.*"));
+
+        launcher = script;
+        assertThat(run(jdk, "", "-qec", "stty cols 72 && " + home + "/bin/matriarch shell", "/dev/null"))
+                .contains("-Dmatriarch.terminal=true", "-Dmatriarch.columns=72");
     }
 
     @Test

@@ -7,8 +7,10 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
@@ -59,22 +61,21 @@ final class CandidateProcessHandle implements AutoCloseable {
     void start() {
         String servers = cables.stream().map(TcpProxy::connectString).collect(Collectors.joining(","));
         Path errors = settings.directory().resolve(name + ".log");
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(jvmOptions(ManagementFactory.getRuntimeMXBean().getInputArguments()));
+        command.addAll(List.of(
+                "-cp",
+                System.getProperty("java.class.path"),
+                CandidateProcess.class.getName(),
+                servers,
+                Soak.PATH,
+                name,
+                Integer.toString(candidates),
+                Integer.toString(settings.timeoutMillis()),
+                Boolean.toString(settings.ignoresLeases())));
         try {
-            Process started = new ProcessBuilder(
-                            Path.of(System.getProperty("java.home"), "bin", "java")
-                                    .toString(),
-                            "-XX:+UseSerialGC",
-                            "-XX:TieredStopAtLevel=1",
-                            "-Xmx96m",
-                            "-cp",
-                            System.getProperty("java.class.path"),
-                            CandidateProcess.class.getName(),
-                            servers,
-                            Soak.PATH,
-                            name,
-                            Integer.toString(candidates),
-                            Integer.toString(settings.timeoutMillis()),
-                            Boolean.toString(settings.ignoresLeases()))
+            Process started = new ProcessBuilder(command)
                     .redirectError(ProcessBuilder.Redirect.appendTo(errors.toFile()))
                     .start();
             ChildProcesses.started(started);
@@ -85,6 +86,20 @@ final class CandidateProcessHandle implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start " + name, e);
         }
+    }
+
+    /**
+     * Returns the options of the child JVM. It inherits variables such as JAVA_TOOL_OPTIONS, and fails to start with two collectors.
+     *
+     * @param ownOptions the options of this JVM, which include those from the environment
+     */
+    static List<String> jvmOptions(List<String> ownOptions) {
+        List<String> options = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-Xmx96m"));
+        if (ownOptions.stream()
+                .noneMatch(option -> option.matches("-XX:(\\+Use\\w+GC|-UseSerialGC|\\+AggressiveHeap)"))) {
+            options.add("-XX:+UseSerialGC");
+        }
+        return options;
     }
 
     /** Sends SIGKILL. The candidates' sessions stay alive on the servers. */

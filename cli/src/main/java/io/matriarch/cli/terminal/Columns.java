@@ -10,7 +10,7 @@ public final class Columns {
 
     private Columns() {}
 
-    /** Returns the terminal width detected by bin/matriarch, clamped to the minimum and maximum. */
+    /** Returns the terminal width that the launcher detected, clamped to the minimum and maximum. */
     public static int ofTerminal() {
         int columns = Integer.getInteger("matriarch.columns", MAX);
         return columns <= 0 ? MAX : Math.max(MIN, Math.min(MAX, columns));

@@ -36,6 +36,12 @@ class PlainFileTest {
                 .isEmpty();
     }
 
+    /** The launcher selects the collector, unless JAVA_TOOL_OPTIONS does. The JVM fails to start with two collectors. */
+    @Test
+    void manifests_selectNoCollector() throws IOException {
+        assertThat(yaml + Files.readString(Path.of("witness.yaml"))).doesNotContainPattern("-XX:\\+Use\\w+GC");
+    }
+
     @Test
     void misspelledFieldAndWrongType_areFound() throws ReflectiveOperationException {
         assertThat(Manifest.parse(yaml.replace("serviceName:", "servicename:")).faults())
