@@ -65,10 +65,6 @@ final class ReferenceTree {
         return names;
     }
 
-    boolean isOpen(long sessionId) {
-        return openSessions.contains(sessionId);
-    }
-
     /** The zxid of the session's closeSession, or null. */
     @Nullable
     Long closedAt(long sessionId) {
