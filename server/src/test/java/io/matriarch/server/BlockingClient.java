@@ -1,5 +1,6 @@
 package io.matriarch.server;
 
+import io.matriarch.harness.client.RawConnection;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.JuteReader;
 import io.matriarch.wire.client.ClientRequest;
@@ -8,24 +9,17 @@ import io.matriarch.wire.client.ConnectResponse;
 import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Request;
-import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 
-/** A session over a socket of its own, one request after the other or several on their way (CLIENT-2 to CLIENT-4). */
+/** A session on a {@link RawConnection} that throws if a request fails or the connection is closed. */
 final class BlockingClient implements AutoCloseable {
     private static final int XID_PING = -2;
 
     private final int port;
-    private final Socket socket;
-    private final DataInputStream in;
-    private final DataOutputStream out;
+    private final RawConnection connection;
     private final ConnectResponse granted;
-    private int lastXid;
 
     BlockingClient(int port, int timeoutMillis) throws IOException {
         this(port, new ConnectRequest(0, 0, timeoutMillis, 0, null, true, false));
@@ -42,12 +36,9 @@ final class BlockingClient implements AutoCloseable {
 
     private BlockingClient(Socket socket, ConnectRequest asked) throws IOException {
         this.port = socket.getPort();
-        this.socket = socket;
-        in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
-        out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
-        write(asked.encode());
-        out.flush();
-        granted = ConnectResponse.decode(Bytes.wrap(readFrame()));
+        connection = new RawConnection(socket);
+        connection.send(asked.encode());
+        granted = ConnectResponse.decode(Bytes.wrap(connection.read()));
     }
 
     /** Goes on with its session over another connection. */
@@ -73,17 +64,17 @@ final class BlockingClient implements AutoCloseable {
 
     /** Sends without waiting. */
     void send(Request request) throws IOException {
-        write(new ClientRequest(++lastXid, request.opcode(), request.encode()).encode());
+        connection.enqueue(request);
     }
 
     void flush() throws IOException {
-        out.flush();
+        connection.flush();
     }
 
     /** What follows the header of the next reply, which must be a good one. */
     Bytes receive() throws IOException {
-        out.flush();
-        JuteReader reply = read();
+        connection.flush();
+        JuteReader reply = new JuteReader(Bytes.wrap(connection.read()));
         int xid = reply.readInt();
         reply.readLong();
         int err = reply.readInt();
@@ -99,27 +90,12 @@ final class BlockingClient implements AutoCloseable {
     }
 
     void ping() throws IOException {
-        write(new ClientRequest(XID_PING, OpCode.PING, Bytes.EMPTY).encode());
+        connection.send(new ClientRequest(XID_PING, OpCode.PING, Bytes.EMPTY).encode());
         receive();
-    }
-
-    private void write(Bytes frame) throws IOException {
-        out.writeInt(frame.length());
-        out.write(frame.array(), frame.offset(), frame.length());
-    }
-
-    private JuteReader read() throws IOException {
-        return new JuteReader(Bytes.wrap(readFrame()));
-    }
-
-    private byte[] readFrame() throws IOException {
-        byte[] frame = new byte[in.readInt()];
-        in.readFully(frame);
-        return frame;
     }
 
     @Override
     public void close() throws IOException {
-        socket.close();
+        connection.close();
     }
 }

@@ -1,19 +1,20 @@
 package io.matriarch.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.harness.client.RawConnection;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
-import io.matriarch.wire.client.ClientRequest;
 import io.matriarch.wire.client.ConnectRequest;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Request;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -73,27 +74,18 @@ class HalfClosedConnectionTest {
     @Test
     void everyRequestSentBeforeIsAnswered() throws Exception {
         try (Socket socket = connect()) {
-            DataOutputStream out = new DataOutputStream(socket.getOutputStream());
-            send(out, new ConnectRequest(0, 0, 10_000, 0, null, true, false).encode());
+            RawConnection connection = new RawConnection(socket);
+            connection.send(new ConnectRequest(0, 0, 10_000, 0, null, true, false).encode());
             for (int i = 0; i < 20; i++) {
-                Request create = new Request.Create(OpCode.CREATE, "/n" + i, Bytes.EMPTY, Acl.OPEN, 0, 0);
-                send(out, new ClientRequest(i + 1, create.opcode(), create.encode()).encode());
+                connection.send(new Request.Create(OpCode.CREATE, "/n" + i, Bytes.EMPTY, Acl.OPEN, 0, 0));
             }
             socket.shutdownOutput();
 
-            DataInputStream in = new DataInputStream(socket.getInputStream());
-            in.skipNBytes(in.readInt());
+            connection.read();
             for (int i = 0; i < 20; i++) {
-                int length = in.readInt();
-                assertThat(in.readInt()).isEqualTo(i + 1);
-                in.skipNBytes(length - 4);
+                assertThat(ByteBuffer.wrap(connection.read()).getInt()).isEqualTo(i + 1);
             }
-            assertThat(in.read()).isEqualTo(-1);
+            assertThatThrownBy(connection::read).isInstanceOf(EOFException.class);
         }
-    }
-
-    private static void send(DataOutputStream out, Bytes frame) throws IOException {
-        out.writeInt(frame.length());
-        out.write(frame.array(), frame.offset(), frame.length());
     }
 }

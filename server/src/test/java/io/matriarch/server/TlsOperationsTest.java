@@ -6,8 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import io.matriarch.harness.tls.KeyStores;
+import io.matriarch.harness.tls.TestIdentity;
 import io.matriarch.server.config.ServerConfig;
-import io.matriarch.server.tls.TestIdentity;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -93,8 +94,8 @@ class TlsOperationsTest {
     }
 
     private Certificate presentedOn(int port, String protocol) throws Exception {
-        try (SSLSocket socket =
-                (SSLSocket) own.trusting(ca).getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port)) {
+        try (SSLSocket socket = (SSLSocket)
+                KeyStores.context(own, ca).getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port)) {
             socket.setEnabledProtocols(new String[] {protocol});
             socket.startHandshake();
             return socket.getSession().getPeerCertificates()[0];

@@ -2,18 +2,18 @@ package io.matriarch.server.tls;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.matriarch.harness.tls.Extension;
+import io.matriarch.harness.tls.KeyStores;
+import io.matriarch.harness.tls.TestIdentity;
 import io.matriarch.server.config.KeyStoreFile;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.security.PrivateKey;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -26,10 +26,8 @@ import java.util.concurrent.Executors;
 
 /** A certification authority of a test that can take certificates back, and says so over HTTP on the loopback. */
 final class Authority implements AutoCloseable {
-    private static final String PASSWORD = Certificates.PASSWORD;
-
+    private final TestIdentity ca = TestIdentity.root("authority");
     private final Path dir;
-    private final Path store;
     private final HttpServer http;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<X509Certificate> revoked = new CopyOnWriteArrayList<>();
@@ -47,47 +45,39 @@ final class Authority implements AutoCloseable {
 
     Authority(Path dir) throws IOException {
         this.dir = dir;
-        this.store = dir.resolve("authority.p12");
         this.http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         http.createContext("/" + Place.LIST, exchange -> answer(exchange, list));
         http.createContext("/" + Place.RESPONDER, exchange -> answer(exchange, status(exchange)));
         http.createContext("/" + Place.SILENT, this::stayMute);
         http.setExecutor(threads);
         http.start();
-        keytool("-genkeypair", "-alias", "ca", "-dname", "CN=authority", "-ext", "bc:c");
     }
 
     /** A key with a certificate of this authority. */
-    KeyStoreFile issue(String name, Place place) throws GeneralSecurityException, IOException {
-        List<String> arguments = new ArrayList<>(List.of("-genkeypair", "-alias", name, "-signer", "ca"));
-        arguments.addAll(List.of("-dname", "CN=" + name, "-ext", "san=dns:localhost"));
+    KeyStoreFile issue(String name, Place place) {
+        List<Extension> extensions = new ArrayList<>(List.of(Extension.alternativeNames("dns:localhost")));
         String url = "http://127.0.0.1:" + http.getAddress().getPort() + "/" + place;
         if (place != Place.NONE) {
-            arguments.addAll(List.of("-ext", (place == Place.RESPONDER ? "aia=ocsp:uri:" : "crl=uri:") + url));
+            extensions.add(
+                    place == Place.RESPONDER ? Extension.ocspResponder(url) : Extension.crlDistributionPoint(url));
         }
-        keytool(arguments.toArray(new String[0]));
-        KeyStore all = open();
-        KeyStore own = KeyStore.getInstance("PKCS12");
-        own.load(null, null);
-        char[] password = PASSWORD.toCharArray();
-        own.setKeyEntry(name, all.getKey(name, password), password, all.getCertificateChain(name));
-        return saved(own, name);
+        KeyStores.writeKeyStore(key(name).location(), ca.issue(name, 30, extensions.toArray(Extension[]::new)), ca);
+        return key(name);
     }
 
     /** What was issued before. */
     KeyStoreFile key(String name) {
-        return new KeyStoreFile(dir.resolve(name + ".p12"), PASSWORD, KeyStoreFile.Type.PKCS12);
+        return Certificates.pkcs12(dir.resolve(name + ".p12"));
     }
 
     /** A store that trusts this authority and these certificates. */
     KeyStoreFile trusted(KeyStoreFile... others) throws GeneralSecurityException, IOException {
-        KeyStore trust = KeyStore.getInstance("PKCS12");
-        trust.load(null, null);
-        trust.setCertificateEntry("ca", open().getCertificate("ca"));
+        List<X509Certificate> trusted = new ArrayList<>(List.of(ca.certificate()));
         for (KeyStoreFile other : others) {
-            trust.setCertificateEntry("other", chain(other).get(0));
+            trusted.add(chain(other).get(0));
         }
-        return saved(trust, "trust-" + others.length);
+        Path file = dir.resolve("trust-" + others.length + ".p12");
+        return Certificates.pkcs12(KeyStores.writeTrustStore(file, trusted.toArray(X509Certificate[]::new)));
     }
 
     /** The certificates that a server with this key shows. */
@@ -102,16 +92,10 @@ final class Authority implements AutoCloseable {
 
     /** Takes certificates back, before anybody asks: who asks caches the list. */
     void revoke(String... names) throws GeneralSecurityException, IOException {
-        List<String> arguments = new ArrayList<>(List.of("-gencrl", "-alias", "ca"));
         for (String name : names) {
-            X509Certificate certificate = (X509Certificate) open().getCertificate(name);
-            revoked.add(certificate);
-            arguments.addAll(List.of("-id", certificate.getSerialNumber() + ":1"));
+            revoked.add(chain(key(name)).get(0));
         }
-        Path file = dir.resolve("list.crl");
-        arguments.addAll(List.of("-file", file.toString()));
-        keytool(arguments.toArray(new String[0]));
-        list = Files.readAllBytes(file);
+        list = ca.revocationList(revoked);
     }
 
     @Override
@@ -146,33 +130,6 @@ final class Authority implements AutoCloseable {
         } else {
             question = exchange.getRequestBody().readAllBytes();
         }
-        try {
-            KeyStore all = open();
-            PrivateKey key = (PrivateKey) all.getKey("ca", PASSWORD.toCharArray());
-            return OcspAnswer.to(question, revoked, key, (X509Certificate) all.getCertificate("ca"));
-        } catch (GeneralSecurityException e) {
-            throw new IOException(e);
-        }
-    }
-
-    private KeyStore open() throws GeneralSecurityException, IOException {
-        return KeyStoreLoader.read(new KeyStoreFile(store, PASSWORD, KeyStoreFile.Type.PKCS12));
-    }
-
-    private KeyStoreFile saved(KeyStore keys, String name) throws GeneralSecurityException, IOException {
-        KeyStoreFile file = key(name);
-        try (OutputStream out = Files.newOutputStream(file.location())) {
-            keys.store(out, PASSWORD.toCharArray());
-        }
-        return file;
-    }
-
-    private void keytool(String... arguments) {
-        List<String> all = new ArrayList<>(List.of(arguments));
-        if (arguments[0].equals("-genkeypair")) {
-            all.addAll(List.of("-keyalg", "EC", "-groupname", "secp256r1", "-validity", "30"));
-        }
-        all.addAll(List.of("-keystore", store.toString(), "-storetype", "PKCS12", "-storepass", PASSWORD));
-        Certificates.keytool(all);
+        return OcspAnswer.to(question, revoked, ca);
     }
 }

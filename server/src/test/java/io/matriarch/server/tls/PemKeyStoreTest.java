@@ -1,9 +1,11 @@
 package io.matriarch.server.tls;
 
-import static io.matriarch.server.tls.TestIdentity.block;
+import static io.matriarch.harness.tls.TestIdentity.block;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.harness.tls.Extension;
+import io.matriarch.harness.tls.TestIdentity;
 import io.matriarch.server.config.KeyStoreFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,6 +13,7 @@ import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import javax.crypto.Cipher;
 import javax.crypto.spec.IvParameterSpec;
@@ -78,9 +81,9 @@ class PemKeyStoreTest {
 
     @Test
     void validCertificateIsPreferredIfSeveralHaveTheKey() throws Exception {
-        TestIdentity expired = middle.issue("leaf", leaf.keys(), -9, -1, TestIdentity.LOOPBACK);
-        TestIdentity future = middle.issue("leaf", leaf.keys(), 9, 999, TestIdentity.LOOPBACK);
-        TestIdentity oldMiddle = root.issue("middle", middle.keys(), -9, -1, TestIdentity.CA);
+        TestIdentity expired = middle.issue("leaf", leaf.keys(), -9, -1, Extension.LOOPBACK);
+        TestIdentity future = middle.issue("leaf", leaf.keys(), 9, 999, Extension.LOOPBACK);
+        TestIdentity oldMiddle = root.issue("middle", middle.keys(), -9, -1, Extension.CA);
         assertChain(
                 expired.pem()
                         + future.certificatePem()
@@ -94,16 +97,16 @@ class PemKeyStoreTest {
 
     @Test
     void crossSignedAuthoritiesDoNotLoop() throws Exception {
-        TestIdentity crossed = middle.issue("root", root.keys(), -9, 365, TestIdentity.CA);
+        TestIdentity crossed = middle.issue("root", root.keys(), -9, 365, Extension.CA);
         assertChain(leaf.pem() + crossed.certificatePem() + middle.certificatePem(), "", leaf, middle, crossed);
     }
 
     @Test
     void pkcs1AndSec1KeysAreAccepted() throws Exception {
-        TestIdentity rsa = root.issue("rsa", TestIdentity.newKeys("RSA"), -1, 365, TestIdentity.LOOPBACK);
+        TestIdentity rsa = root.issue("rsa", TestIdentity.newKeys("RSA"), -1, 365, Extension.LOOPBACK);
         String certificates = rsa.certificatePem() + leaf.certificatePem();
-        assertChain(certificates + block("RSA PRIVATE KEY", "", rsa.traditionalKey()), "", rsa);
-        assertChain(certificates + block("EC PRIVATE KEY", "", leaf.traditionalKey()), "", leaf);
+        assertChain(certificates + block("RSA PRIVATE KEY", "", traditionalKey(rsa)), "", rsa);
+        assertChain(certificates + block("EC PRIVATE KEY", "", traditionalKey(leaf)), "", leaf);
     }
 
     @Test
@@ -114,7 +117,7 @@ class PemKeyStoreTest {
         Cipher cipher = Cipher.getInstance("AES/CBC/PKCS5Padding");
         cipher.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(md5.digest(new byte[8]), "AES"), new IvParameterSpec(iv));
         String headers = "Proc-Type: 4,ENCRYPTED\nDEK-Info: AES-128-CBC," + "00".repeat(16) + "\n\n";
-        String text = block("EC PRIVATE KEY", headers, cipher.doFinal(leaf.traditionalKey())) + leaf.certificatePem();
+        String text = block("EC PRIVATE KEY", headers, cipher.doFinal(traditionalKey(leaf))) + leaf.certificatePem();
         assertChain(text, "example1", leaf);
         assertChain(text.replace("\n", "\r\n"), "example1", leaf);
         assertThatThrownBy(() -> load(text, "wrong")).hasMessageContainingAll("line 1", "password");
@@ -148,5 +151,19 @@ class PemKeyStoreTest {
                 .hasMessageContainingAll("incomplete", "line 1");
         assertThatThrownBy(() -> load(block("OPENSSH PRIVATE KEY", "", new byte[9]) + certificate, ""))
                 .hasMessageContainingAll("OPENSSH", "PKCS #8");
+    }
+
+    /** Returns the key in PKCS #1 format for RSA, or in SEC 1 format for P-256. */
+    private static byte[] traditionalKey(TestIdentity identity) throws Exception {
+        byte[] inner =
+                Der.elementsOf(identity.keys().getPrivate().getEncoded()).get(2).content();
+        if (identity.keys().getPrivate().getAlgorithm().equals("RSA")) {
+            return inner;
+        }
+        return Der.encode(
+                Der.SEQUENCE,
+                Der.encode(Der.INTEGER, new byte[] {1}),
+                Der.encode(Der.OCTET_STRING, Der.elementsOf(inner).get(1).content()),
+                HexFormat.of().parseHex("a00a06082a8648ce3d030107"));
     }
 }

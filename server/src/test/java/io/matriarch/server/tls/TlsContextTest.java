@@ -3,6 +3,8 @@ package io.matriarch.server.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.harness.tls.Extension;
+import io.matriarch.harness.tls.TestIdentity;
 import io.matriarch.server.config.KeyStoreFile;
 import io.matriarch.server.config.QuorumTls;
 import io.matriarch.server.config.QuorumTls.ClientAuth;
@@ -151,14 +153,10 @@ class TlsContextTest {
 
     @Test
     void problemsThatDependOnTheOtherSideAreNotices() throws Exception {
-        pem(
-                "key.pem",
-                ca.issue("zk", own.keys(), -1, 99, TestIdentity.SERVER_AUTH).pem());
+        pem("key.pem", ca.issue("zk", own.keys(), -1, 99, Extension.SERVER_AUTH).pem());
         assertThat(forClients(ClientAuth.NEED).notices()).isEmpty();
         assertThat(forPeers().notices()).singleElement().asString().contains("clientAuth");
-        pem(
-                "key.pem",
-                ca.issue("zk", own.keys(), -1, 99, TestIdentity.CLIENT_AUTH).pem());
+        pem("key.pem", ca.issue("zk", own.keys(), -1, 99, Extension.CLIENT_AUTH).pem());
         assertThat(forClients(ClientAuth.NEED).notices())
                 .singleElement()
                 .asString()
@@ -187,7 +185,7 @@ class TlsContextTest {
                 List.of(renewed + ca.certificatePem().substring(0, 99), "incomplete"),
                 List.of(ca.keyPem() + own.certificatePem(), "does not match"),
                 List.of(ca.issue("zk", -1).pem(), "expired"),
-                List.of(ca.issue("zk", own.keys(), 1, 99, TestIdentity.LOOPBACK).pem(), "not valid before"),
+                List.of(ca.issue("zk", own.keys(), 1, 99, Extension.LOOPBACK).pem(), "not valid before"),
                 List.of(TestIdentity.root("new").issue("zk", 99).pem(), "would reject"));
         for (List<String> renewal : renewals) {
             pem("key.pem", renewal.get(0));
@@ -206,7 +204,7 @@ class TlsContextTest {
     @Test
     void certificateThatIsNotYetValidIsLoadedLater() throws Exception {
         TlsContext context = forClients(ClientAuth.NEED);
-        pem("key.pem", ca.issue("zk", own.keys(), 1, 99, TestIdentity.LOOPBACK).pem());
+        pem("key.pem", ca.issue("zk", own.keys(), 1, 99, Extension.LOOPBACK).pem());
         assertThat(reload(context)).isFalse();
         assertThat(context.reloadIfChanged(Instant.now().plus(Duration.ofDays(2))))
                 .isTrue();
