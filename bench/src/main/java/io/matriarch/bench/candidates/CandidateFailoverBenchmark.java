@@ -59,16 +59,16 @@ final class CandidateFailoverBenchmark {
         String path = nextPath();
         CompletableFuture<Long> firstLeads = new CompletableFuture<>();
         CompletableFuture<Long> secondLeads = new CompletableFuture<>();
-        try (TcpProxy cable = new TcpProxy(port)) {
-            MeasuredCandidate first = library.enter(cable.connectString(), path, timeoutMillis, firstLeads::complete);
+        try (TcpProxy proxy = new TcpProxy(port)) {
+            MeasuredCandidate first = library.enter(proxy.connectString(), path, timeoutMillis, firstLeads::complete);
             await(firstLeads);
             MeasuredCandidate second = library.enter(direct(), path, timeoutMillis, secondLeads::complete);
             CandidateList.awaitSize(direct(), path, 2);
-            cable.dropTraffic();
-            long overNanos = cable.lastSentNanos() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+            proxy.dropTraffic();
+            long overNanos = proxy.lastSentNanos() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
             double millis = (await(secondLeads) - overNanos) / 1e6;
             second.end();
-            cable.heal();
+            proxy.heal();
             first.end();
             return millis;
         }

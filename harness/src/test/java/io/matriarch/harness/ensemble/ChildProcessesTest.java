@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** What a bench leaves behind when Ctrl-C ends it. */
+/** Checks that a JVM deletes its temporary directories when it exits. */
 class ChildProcessesTest {
     /** Starts a process that writes file after file, tells where, and waits for its end. */
     static final class Bench {
