@@ -108,7 +108,7 @@ class BeansAgainstApacheTest {
         assertThat(found).as("beans of a %s", role).isGreaterThanOrEqualTo(beans);
         assertThat(missing)
                 .as("attributes and operations that a %s lacks", role)
-                .isSubsetOf(FiguresAgainstApacheTest.documented(role));
+                .isSubsetOf(MetricsAgainstApacheTest.documented(role));
     }
 
     private static String renamed(String name, String recorded, String own) {

@@ -36,7 +36,15 @@ public interface AskedServer extends MonitoredServer {
 
     @Override
     default <T> CompletableFuture<T> query(Function<View, T> reader) {
-        return Command.ask(this, reader::apply);
+        CompletableFuture<T> result = new CompletableFuture<>();
+        ask(now -> {
+            try {
+                result.complete(reader.apply(now));
+            } catch (RuntimeException e) {
+                result.completeExceptionally(e);
+            }
+        });
+        return result;
     }
 
     /** A task that queries the server. */

@@ -64,18 +64,18 @@ record Command(
     }
 
     /**
-     * Creates a command that lists znode paths. {@code look} receives a filter for the paths that the caller may see.
+     * Creates a command that lists znode paths. {@code reader} receives a filter for the paths that the caller may see.
      *
      * @param word the equivalent four-letter word, which opens the command if it is whitelisted
      */
     static Command ofPaths(
-            String names, String word, BiFunction<AskedServer.Now, Predicate<String>, Map<String, Object>> look) {
+            String names, String word, BiFunction<AskedServer.Now, Predicate<String>, Map<String, Object>> reader) {
         return new Command(
                 List.of(names.split(" ")),
                 true,
                 (server, request) -> ask(
                         server,
-                        now -> look.apply(
+                        now -> reader.apply(
                                 now,
                                 AdminCaller.asClient(now.config(), request)
                                         .visiblePaths(now.inspection().tree(), word))),
@@ -83,8 +83,8 @@ record Command(
     }
 
     /** Creates a command that needs a serving server and reads its state once, on the event loop. */
-    static Command ofService(String names, Function<AskedServer.Now, Map<String, Object>> look) {
-        return new Command(List.of(names.split(" ")), true, (server, request) -> ask(server, look));
+    static Command ofService(String names, Function<AskedServer.Now, Map<String, Object>> reader) {
+        return new Command(List.of(names.split(" ")), true, (server, request) -> ask(server, reader));
     }
 
     /** Creates a command that also works while the server is not serving. */
@@ -118,17 +118,10 @@ record Command(
         return now.statusSnapshot().isAvailable();
     }
 
-    /** Runs {@code look} on the server's event loop and returns its result. */
-    static <T> CompletableFuture<T> ask(AskedServer server, Function<AskedServer.Now, T> look) {
-        CompletableFuture<T> found = new CompletableFuture<>();
-        server.ask(now -> {
-            try {
-                found.complete(look.apply(now));
-            } catch (RuntimeException e) {
-                found.completeExceptionally(e);
-            }
-        });
-        return found;
+    /** Runs {@code reader} on the server's event loop and returns its result. */
+    static <T> CompletableFuture<T> ask(AskedServer server, Function<AskedServer.Now, T> reader) {
+        // The view of an AskedServer is always its Now.
+        return server.query(view -> reader.apply((AskedServer.Now) view));
     }
 
     /** Compat: the command name and the error are the last fields, and the error is null on success. */

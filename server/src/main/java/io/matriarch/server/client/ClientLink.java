@@ -143,10 +143,10 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
     /** Sends LinkWritable to the core when the socket has accepted everything sent so far. */
     public void tellWhenTaken() {
         if (phase == Phase.FRAMES) {
-            LinkId asked = requiredId();
+            LinkId link = requiredId();
             outbox.flushThen(isTaken -> {
                 if (isTaken && phase == Phase.FRAMES) {
-                    port.events().add(new Event.LinkWritable(asked));
+                    port.events().add(new Event.LinkWritable(link));
                 }
             });
         }
@@ -369,7 +369,7 @@ public final class ClientLink extends ChannelInboundHandlerAdapter implements Li
                 fail("throttled: too many session requests");
                 return;
             }
-            times().asked(nowNanos, frame);
+            times().requested(nowNanos, frame);
             port.received(requiredId(), frame);
         }
     }

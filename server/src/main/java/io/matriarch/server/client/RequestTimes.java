@@ -85,9 +85,9 @@ final class RequestTimes {
     }
 
     /** Records a received frame. */
-    void asked(long nowNanos, Bytes frame) {
+    void requested(long nowNanos, Bytes frame) {
         if (hasHandshake) {
-            asked(nowNanos, frame, frame.length() < OPERATION_AT + 4 ? OpCode.PING : intAt(frame, OPERATION_AT));
+            requested(nowNanos, frame, frame.length() < OPERATION_AT + 4 ? OpCode.PING : intAt(frame, OPERATION_AT));
         } else {
             hasHandshake = true;
             handshake(frame);
@@ -108,7 +108,7 @@ final class RequestTimes {
                 && (intAt(handshake, SESSION_AT) | intAt(handshake, SESSION_AT + 4)) != 0;
     }
 
-    private void asked(long nowNanos, Bytes frame, int operation) {
+    private void requested(long nowNanos, Bytes frame, int operation) {
         Kind kind = kindOf(operation);
         if (kind == Kind.READ && hasData(operation)) {
             int length = frame.length() < PATH_AT ? 0 : intAt(frame, PATH_AT - 4);

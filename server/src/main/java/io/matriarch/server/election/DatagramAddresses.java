@@ -19,7 +19,7 @@ final class DatagramAddresses {
 
     private final NameLookup names;
     private final Map<ServerId, HostPort> configured;
-    private final Map<ServerId, Long> askedNanos = new HashMap<>();
+    private final Map<ServerId, Long> lookupNanos = new HashMap<>();
     private final Map<ServerId, InetSocketAddress> found = new HashMap<>();
 
     DatagramAddresses(NameLookup names, Map<ServerId, HostPort> configured) {
@@ -36,10 +36,10 @@ final class DatagramAddresses {
     @Nullable
     InetSocketAddress of(ServerId sid) {
         HostPort where = configured.get(sid);
-        Long asked = askedNanos.get(sid);
+        Long lastLookupNanos = lookupNanos.get(sid);
         long now = System.nanoTime();
-        if (where != null && (asked == null || now - asked > FRESH_NANOS)) {
-            askedNanos.put(sid, now);
+        if (where != null && (lastLookupNanos == null || now - lastLookupNanos > FRESH_NANOS)) {
+            lookupNanos.put(sid, now);
             names.resolve(where.host(), new NameLookup.Answer() {
                 @Override
                 public void found(InetAddress address) {

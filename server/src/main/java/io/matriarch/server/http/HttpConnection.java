@@ -126,7 +126,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         while (phase == Phase.WAITING && !received.isEmpty()) {
             Object message = received.remove();
             if (message instanceof io.netty.handler.codec.http.HttpRequest head) {
-                asked(head);
+                requestStarted(head);
             }
             // Any other message is the empty last part of a completed request.
             ReferenceCountUtil.release(message);
@@ -196,7 +196,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private void asked(io.netty.handler.codec.http.HttpRequest head) {
+    private void requestStarted(io.netty.handler.codec.http.HttpRequest head) {
         owner.used(this);
         phase = Phase.ANSWERING;
         body = null;

@@ -34,10 +34,10 @@ final class AcceptorExchange implements SaslExchange {
         }
 
         /** Responds to the mechanism's {@link AuthorizeCallback} with the decision of {@code authorizer}. */
-        void authorize(AuthorizeCallback asked, Authorizer authorizer) {
-            String id = authorizer.authorize(asked.getAuthenticationID(), asked.getAuthorizationID(), this);
-            asked.setAuthorized(id != null);
-            asked.setAuthorizedID(id);
+        void authorize(AuthorizeCallback callback, Authorizer authorizer) {
+            String id = authorizer.authorize(callback.getAuthenticationID(), callback.getAuthorizationID(), this);
+            callback.setAuthorized(id != null);
+            callback.setAuthorizedID(id);
         }
     }
 
@@ -67,9 +67,9 @@ final class AcceptorExchange implements SaslExchange {
             opened = SubjectRunner.of(self, () -> opening.open(self, claim));
             server = opened;
         }
-        SaslServer asked = opened;
+        SaslServer evaluator = opened;
         claim.token = token;
-        return SubjectRunner.of(subject, () -> asked.evaluateResponse(token));
+        return SubjectRunner.of(subject, () -> evaluator.evaluateResponse(token));
     }
 
     @Override

@@ -67,16 +67,16 @@ public final class ClientProofs {
      * @deprecated use {@link #judge(Effect.JudgeProof, String)}, which does not need a Netty channel
      */
     @Deprecated
-    public void judge(Effect.JudgeProof asked, Channel channel, String address) {
-        judge(asked, address);
-        channel.closeFuture().addListener(closed -> ended(asked.link()));
+    public void judge(Effect.JudgeProof request, Channel channel, String address) {
+        judge(request, address);
+        channel.closeFuture().addListener(closed -> ended(request.link()));
     }
 
     /** Verifies credentials asynchronously and reports the result to the core, unless the client disconnects first. */
-    public void judge(Effect.JudgeProof asked, String address) {
-        LinkId link = asked.link();
-        String scheme = asked.scheme();
-        byte[] said = asked.proof() == null ? new byte[0] : asked.proof().toByteArray();
+    public void judge(Effect.JudgeProof request, String address) {
+        LinkId link = request.link();
+        String scheme = request.scheme();
+        byte[] said = request.proof() == null ? new byte[0] : request.proof().toByteArray();
         AuthenticationScheme own = ownSchemes.get(scheme);
         if (own != null) {
             run(link, address, () -> identified(own, said, address));

@@ -23,15 +23,15 @@ class RequestTimesTest {
 
     @BeforeEach
     void shakeHands() {
-        times.asked(0, new ConnectRequest(0, 0, 1000, 0, null, true, false).encode());
+        times.requested(0, new ConnectRequest(0, 0, 1000, 0, null, true, false).encode());
         times.answered(MILLI, false, 41);
     }
 
     @Test
     void eachRequestIsTimedUntilItsAnswerAndPingsAreNot() {
-        times.asked(0, read("/app/a"));
-        times.asked(2 * MILLI, ping());
-        times.asked(4 * MILLI, write("/app/b"));
+        times.requested(0, read("/app/a"));
+        times.requested(2 * MILLI, ping());
+        times.requested(4 * MILLI, write("/app/b"));
         times.answered(3 * MILLI, false, 124);
         times.answered(5 * MILLI, false, 20);
         times.answered(14 * MILLI, false, 20);
@@ -46,9 +46,9 @@ class RequestTimesTest {
     @Test
     void whatCameInOneGoIsCountedOneByOneAndTimedTogether() {
         for (int i = 0; i < 100; i++) {
-            times.asked(0, read("/app/a"));
+            times.requested(0, read("/app/a"));
         }
-        times.asked(0, read("/other"));
+        times.requested(0, read("/other"));
         for (int i = 1; i <= 101; i++) {
             times.answered(i * MILLI, false, 124);
         }
@@ -62,9 +62,9 @@ class RequestTimesTest {
 
     @Test
     void znodesThatAreNotThereHaveNoFigure() {
-        times.asked(0, read("/none"));
+        times.requested(0, read("/none"));
         times.answered(MILLI, true, 20);
-        times.asked(2 * MILLI, read("/there"));
+        times.requested(2 * MILLI, read("/there"));
         times.answered(3 * MILLI, false, 124);
         assertThat(monitor())
                 .containsKey("cnt_there_read_per_namespace")

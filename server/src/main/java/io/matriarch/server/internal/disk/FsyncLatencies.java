@@ -12,7 +12,7 @@ public final class FsyncLatencies {
     private final long slowMillis;
     private long count;
     private long slow;
-    private boolean isForcing;
+    private boolean isPending;
     private long begunNanos;
 
     /**
@@ -36,23 +36,23 @@ public final class FsyncLatencies {
 
     /** Marks the start of an fsync, or of another write that should be short. */
     synchronized void begin(long nowNanos) {
-        isForcing = true;
+        isPending = true;
         begunNanos = nowNanos;
     }
 
     /** Marks the end of the operation without recording a sample. */
     synchronized void end() {
-        isForcing = false;
+        isPending = false;
     }
 
     /** Returns how long the current operation has been running, or 0 if there is none. */
     synchronized long pendingSeconds(long nowNanos) {
-        return isForcing ? TimeUnit.NANOSECONDS.toSeconds(nowNanos - begunNanos) : 0;
+        return isPending ? TimeUnit.NANOSECONDS.toSeconds(nowNanos - begunNanos) : 0;
     }
 
     /** Records a completed fsync and returns whether it was slow. */
     synchronized boolean record(long nanos) {
-        isForcing = false;
+        isPending = false;
         boolean isSlow = TimeUnit.NANOSECONDS.toMillis(nanos) > slowMillis;
         slow += isSlow ? 1 : 0;
         micros[(int) (count % KEPT)] = TimeUnit.NANOSECONDS.toMicros(nanos);

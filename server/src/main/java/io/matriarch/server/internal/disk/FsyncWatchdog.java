@@ -10,13 +10,13 @@ import java.util.function.Consumer;
 public final class FsyncWatchdog {
     public static final int FIRST_SECONDS = 3;
 
-    private final FsyncLatencies forces;
+    private final FsyncLatencies fsyncs;
     private final Path directory;
     private final Consumer<TraceEvent> warnings;
     private long dueSeconds = FIRST_SECONDS;
 
-    private FsyncWatchdog(FsyncLatencies forces, Path directory, Consumer<TraceEvent> warnings) {
-        this.forces = forces;
+    private FsyncWatchdog(FsyncLatencies fsyncs, Path directory, Consumer<TraceEvent> warnings) {
+        this.fsyncs = fsyncs;
         this.directory = directory;
         this.warnings = warnings;
     }
@@ -28,12 +28,12 @@ public final class FsyncWatchdog {
      */
     @SuppressWarnings("FutureReturnValueIgnored")
     public // the task ends with the event loop
-    static void begin(EventLoop loop, FsyncLatencies forces, Path directory, Consumer<TraceEvent> warnings) {
-        loop.scheduleWithFixedDelay(new FsyncWatchdog(forces, directory, warnings)::check, 1, 1, TimeUnit.SECONDS);
+    static void begin(EventLoop loop, FsyncLatencies fsyncs, Path directory, Consumer<TraceEvent> warnings) {
+        loop.scheduleWithFixedDelay(new FsyncWatchdog(fsyncs, directory, warnings)::check, 1, 1, TimeUnit.SECONDS);
     }
 
     private void check() {
-        long seconds = forces.pendingSeconds(System.nanoTime());
+        long seconds = fsyncs.pendingSeconds(System.nanoTime());
         if (seconds < FIRST_SECONDS) {
             dueSeconds = FIRST_SECONDS;
         } else if (seconds >= dueSeconds) {

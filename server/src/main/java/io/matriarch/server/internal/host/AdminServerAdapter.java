@@ -42,7 +42,7 @@ final class AdminServerAdapter implements AskedServer, AskedServer.Now {
 
     private final ServerConfig config;
     private final CoreLoop core;
-    private final FourLetterWordSource answers;
+    private final FourLetterWordSource source;
     private final PendingSnapshots snapshots;
     private final PendingRestore restore;
     private final ClientPort clients;
@@ -60,14 +60,14 @@ final class AdminServerAdapter implements AskedServer, AskedServer.Now {
     AdminServerAdapter(
             ServerConfig config,
             CoreLoop core,
-            FourLetterWordSource answers,
+            FourLetterWordSource source,
             ClientPort clients,
             LinkTable links,
             @Nullable WaitWatch waiting,
             Consumer<Runnable> eventLoop) {
         this.config = config;
         this.core = core;
-        this.answers = answers;
+        this.source = source;
         this.snapshots = new PendingSnapshots(core);
         this.restore = new PendingRestore(core);
         this.clients = clients;
@@ -100,7 +100,7 @@ final class AdminServerAdapter implements AskedServer, AskedServer.Now {
 
     @Override
     public MeasuredServer measured() {
-        return answers.measured();
+        return source.measured();
     }
 
     @Override
@@ -122,12 +122,12 @@ final class AdminServerAdapter implements AskedServer, AskedServer.Now {
 
     @Override
     public StatusSnapshot statusSnapshot() {
-        return answers.statusSnapshot();
+        return source.statusSnapshot();
     }
 
     @Override
     public PeerInspection inspection() {
-        return Objects.requireNonNull(answers.inspection(), "the core has not started yet");
+        return Objects.requireNonNull(source.inspection(), "the core has not started yet");
     }
 
     @Override

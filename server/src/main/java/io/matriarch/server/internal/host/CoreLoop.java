@@ -86,10 +86,6 @@ final class CoreLoop implements EventQueue {
         awaitingService.forEach(waiting -> waiting.cancel(false));
     }
 
-    boolean isStopped() {
-        return isStopped;
-    }
-
     /** Completes {@code waiting} when the server is serving clients. */
     void awaitService(CompletableFuture<Void> waiting) {
         awaitingService.add(waiting);
@@ -188,7 +184,7 @@ final class CoreLoop implements EventQueue {
     }
 
     /** Submits the writes before the sockets are flushed, so that logging and sending overlap. */
-    private void endBatch(List<Effect> forStorage, StorageThread disk, Owner told) {
+    private void endBatch(List<Effect> forStorage, StorageThread disk, Owner host) {
         if (!forStorage.isEmpty()) {
             disk.submit(forStorage);
             forStorage.clear();
@@ -199,7 +195,7 @@ final class CoreLoop implements EventQueue {
         boolean isBehind = disk.pendingBytes() > bound;
         if (isBehind != isHolding) {
             isHolding = isBehind;
-            told.holdReads(isBehind);
+            host.holdReads(isBehind);
         }
     }
 

@@ -42,7 +42,7 @@ final class EffectHandler implements Effect.Handler {
     private JuteWriter scratch = new JuteWriter(SCRATCH_BYTES);
 
     /** The pending leadership transfers and the audit log. */
-    record Operators(PendingTransfers requests, AuditLog audit) {}
+    record Operators(PendingTransfers transfers, AuditLog audit) {}
 
     /** The components that only an ensemble member has: peer ports, the optional oracle, the journal and replication metrics. */
     record Ensemble(
@@ -277,7 +277,7 @@ final class EffectHandler implements Effect.Handler {
 
     @Override
     public void on(Effect.TransferAnswered effect) {
-        operators.requests().answered(effect);
+        operators.transfers().answered(effect);
     }
 
     // --- tracing and halting ---------------------------------------------------------------------------------------

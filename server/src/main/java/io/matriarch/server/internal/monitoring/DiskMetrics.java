@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Metrics of the storage thread, under the names that ZooKeeper uses for its sync processor. Storage thread only. */
 public final class DiskMetrics {
-    private final Latency forces;
+    private final Latency fsyncs;
     private final Latency queueing;
-    private final Latency batchForces;
-    private final Latency queueingAndForce;
+    private final Latency batchFsyncs;
+    private final Latency queueingAndFsync;
     private final Latency writing;
     private final Summary batches;
     private final Tally writes;
@@ -38,12 +38,12 @@ public final class DiskMetrics {
     public DiskMetrics(Metrics metrics, BooleanSupplier leads) {
         this.leads = leads;
         expiries = metrics.counter("stale_sessions_expired", "sessions that this server expired");
-        forces = metrics.latency("fsynctime", Detail.TAIL, "fsync latency of the transaction log, in ms");
+        fsyncs = metrics.latency("fsynctime", Detail.TAIL, "fsync latency of the transaction log, in ms");
         queueing = metrics.latency(
                 "sync_processor_queue_time_ms", Detail.TAIL, "time that the oldest write of a batch was queued, in ms");
-        batchForces = metrics.latency(
+        batchFsyncs = metrics.latency(
                 "sync_processor_queue_flush_time_ms", Detail.TAIL, "fsync latency of a batch of writes, in ms");
-        queueingAndForce = metrics.latency(
+        queueingAndFsync = metrics.latency(
                 "sync_processor_queue_and_flush_time_ms",
                 Detail.TAIL,
                 "time until the oldest write of a batch was durable, in ms");
@@ -111,18 +111,18 @@ public final class DiskMetrics {
      * @param count the number of transactions; 0 if the batch held only metadata, such as an epoch
      * @param submittedNanos when the oldest write was submitted to the storage thread
      * @param begunNanos when the storage thread started the batch
-     * @param forceNanos when the fsync started
+     * @param fsyncNanos when the fsync started
      * @param doneNanos when the fsync completed
      */
-    public void fsyncCompleted(int count, long submittedNanos, long begunNanos, long forceNanos, long doneNanos) {
-        forces.addNanos(doneNanos - forceNanos);
+    public void fsyncCompleted(int count, long submittedNanos, long begunNanos, long fsyncNanos, long doneNanos) {
+        fsyncs.addNanos(doneNanos - fsyncNanos);
         if (count == 0) {
             return;
         }
         batches.add(count);
         queueing.addNanos(begunNanos - submittedNanos);
-        batchForces.addNanos(doneNanos - forceNanos);
-        writing.addNanos(forceNanos - begunNanos);
-        queueingAndForce.addNanos(doneNanos - submittedNanos);
+        batchFsyncs.addNanos(doneNanos - fsyncNanos);
+        writing.addNanos(fsyncNanos - begunNanos);
+        queueingAndFsync.addNanos(doneNanos - submittedNanos);
     }
 }

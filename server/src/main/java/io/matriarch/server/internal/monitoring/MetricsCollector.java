@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects all metrics of one server: a status snapshot on the event loop, and then the registry and the JVM on another thread. */
 public final class MetricsCollector implements MeasuredServer {
-    /** How long a scrape waits for a busy event loop. */
+    /** The time that a scrape waits for a busy event loop. */
     private static final int TIMEOUT_MILLIS = 800;
 
     private final MetricsSettings settings;

@@ -71,7 +71,7 @@ final class WarmUpEnsemble {
                         .mapToObj(sid -> Member.at(
                                 new ServerId(sid),
                                 true,
-                                new MemberAddress("rehearsal", 2 * (int) sid, 2 * (int) sid + 1)))
+                                new MemberAddress("warm-up", 2 * (int) sid, 2 * (int) sid + 1)))
                         .toList(),
                 null);
         for (long sid = 1; sid <= SERVERS; sid++) {
@@ -116,10 +116,10 @@ final class WarmUpEnsemble {
                         client,
                         new ConnectRequest(0, 0, SESSION_MILLIS, 0, SessionPassword.of(0), true, false).encode()));
         writesAgain(sid, client);
-        add(sid, frame(client, asked(2, new Request.GetData("/", true))));
+        add(sid, frame(client, encode(2, new Request.GetData("/", true))));
     }
 
-    private static Bytes asked(int xid, Request request) {
+    private static Bytes encode(int xid, Request request) {
         return new ClientRequest(xid, request.opcode(), request.encode()).encode();
     }
 
@@ -143,12 +143,12 @@ final class WarmUpEnsemble {
         }
         clients.forEach(
                 this::writesAgain); // these writes arrive during the transfer, so they wait and are forwarded again
-        long asked = 2L * clients.size();
-        return runs(() -> areAllServing() && writesAnswered >= before + asked);
+        long requested = 2L * clients.size();
+        return runs(() -> areAllServing() && writesAnswered >= before + requested);
     }
 
     private void writesAgain(long sid, LinkId client) {
-        add(sid, frame(client, asked(1, new Request.SetData("/", Bytes.EMPTY, -1))));
+        add(sid, frame(client, encode(1, new Request.SetData("/", Bytes.EMPTY, -1))));
     }
 
     /** Simulates a crash of the leader: its connections close, and its ports refuse new ones. */

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * be in the manual, and nothing else may be there.
  */
 @Timeout(120)
-class FiguresAgainstApacheTest {
+class MetricsAgainstApacheTest {
     private static final String HEADING = "## Unsupported metrics";
     private static final Pattern TYPE = Pattern.compile("# TYPE (\\S+) (\\S+)");
     private static final Pattern LABEL = Pattern.compile("(\\w+)=\"([^\"]*)\"");
