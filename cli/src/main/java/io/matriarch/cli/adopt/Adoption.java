@@ -6,7 +6,7 @@ import io.matriarch.server.config.ConfigCheck;
 import io.matriarch.server.config.ConfigLine;
 import io.matriarch.server.config.ConfigLine.Effect;
 import io.matriarch.server.config.ServerConfig;
-import io.matriarch.server.tls.HostnameForecast;
+import io.matriarch.server.internal.certificate.HostnameForecast;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

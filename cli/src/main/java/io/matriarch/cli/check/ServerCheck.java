@@ -8,7 +8,7 @@ import io.matriarch.server.config.ConfigLine.Effect;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.MetricsSettings;
 import io.matriarch.server.config.ServerConfig;
-import io.matriarch.server.tls.HostnameForecast;
+import io.matriarch.server.internal.certificate.HostnameForecast;
 import io.matriarch.wire.election.HostPort;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package io.matriarch.server.tls;
 
 import io.matriarch.server.config.QuorumTls;
+import io.matriarch.server.internal.certificate.RevocationCheck;
 import io.matriarch.server.tls.TlsSelfTest.Problem;
 import io.netty.handler.ssl.SslContext;
 import java.security.cert.X509Certificate;
@@ -78,13 +79,13 @@ public final class TlsContext {
         return current.material().server();
     }
 
-    SslContext client() {
+    /** Returns the current context for outgoing connections. */
+    public SslContext client() {
         return current.material().client();
     }
 
     /** Returns null if revocation checking is disabled. */
-    @Nullable
-    RevocationCheck revocation() {
+    public @Nullable RevocationCheck revocation() {
         return current.material().revocation();
     }
 
