@@ -263,7 +263,7 @@
               <!-- Only the supported API. The server packages listed here are implementation details that predate server.internal. -->
               <excludePackageNames>
                 *.internal,*.internal.*,
-                *.server.admin,*.server.auth,*.server.client,*.server.election,*.server.history,*.server.http,*.server.jmx,
+                *.server.admin,*.server.client,*.server.election,*.server.history,*.server.http,*.server.jmx,
                 *.server.journal,*.server.json,*.server.link,*.server.metrics,*.server.quorum,*.server.rehearsal,*.server.sasl,
                 *.server.tls,*.server.waiting
               </excludePackageNames>
