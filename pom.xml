@@ -56,6 +56,9 @@
     <surefire.timeout>1200</surefire.timeout>
     <!-- For agents of other plugins; empty unless -Pcoverage. -->
     <argLine/>
+    <!-- Options of the test JVMs, which a module can override. The JVMs are too short-lived to repay the optimizing compiler (C2). -->
+    <test.jvm.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jvm.compiler>
+    <test.jvm.memory>-XX:+UseSerialGC -Xmx2g</test.jvm.memory>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <!-- Metadata of the published POMs. The project has no public address, so the publisher sets one with -Dmatriarch.url. -->
@@ -169,7 +172,7 @@
           <version>3.5.4</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
-            <argLine>@{argLine} -Xmx2g -ea</argLine>
+            <argLine>@{argLine} -ea ${test.jvm.compiler} ${test.jvm.memory}</argLine>
           </configuration>
         </plugin>
         <plugin>
