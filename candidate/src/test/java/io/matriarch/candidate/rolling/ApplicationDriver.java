@@ -86,8 +86,8 @@ public final class ApplicationDriver implements Application {
         DistributedLock lock =
                 switch (kind) {
                     case EXCLUSIVE -> session.lock(path);
-                    case READ -> session.readWriteLock(path).readLock();
-                    case WRITE -> session.readWriteLock(path).writeLock();
+                    case READ -> session.readWriteLock(path).reading();
+                    case WRITE -> session.readWriteLock(path).writing();
                 };
         return lock.tryAcquire(timeout).map(ApplicationDriver::ownership);
     }
