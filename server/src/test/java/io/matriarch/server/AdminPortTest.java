@@ -2,6 +2,7 @@ package io.matriarch.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.server.config.KeyStoreFile;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.tls.Certificates;
@@ -41,6 +42,12 @@ class AdminPortTest {
     private @Nullable MatriarchServer server;
 
     private MatriarchServer start(String... settings) throws Exception {
+        MatriarchServer started = launch(settings);
+        assertThat(started.awaitServing(Duration.ofSeconds(30))).isTrue();
+        return started;
+    }
+
+    private MatriarchServer launch(String... settings) throws Exception {
         List<String> lines = new ArrayList<>(List.of(
                 "dataDir=" + Files.createDirectories(dir.resolve("data")),
                 "clientPort=0",
@@ -49,7 +56,6 @@ class AdminPortTest {
         lines.addAll(List.of(settings));
         MatriarchServer started = MatriarchServer.start(ServerConfig.load(Files.write(dir.resolve("zoo.cfg"), lines)));
         server = started;
-        assertThat(started.awaitServing(Duration.ofSeconds(30))).isTrue();
         return started;
     }
 
@@ -139,6 +145,25 @@ class AdminPortTest {
         while (!answer.startsWith("ready: ")) {
             answer = get(client, url + "/readyz").body();
         }
+    }
+
+    @Test
+    void theProbeOfALookingServer_saysThatItIsNotServing() throws Exception {
+        Files.writeString(Files.createDirectories(dir.resolve("data")).resolve("myid"), "1");
+        MatriarchServer looking = launch(
+                "admin.serverPort=0",
+                "initLimit=10",
+                "syncLimit=5",
+                "server.1=127.0.0.1:" + FreePorts.next() + ":" + FreePorts.next(),
+                "server.2=127.0.0.1:" + FreePorts.next() + ":" + FreePorts.next());
+        String url = "http://127.0.0.1:" + looking.adminPort() + "/readyz";
+        HttpClient client = HttpClient.newHttpClient();
+        long deadlineNanos = System.nanoTime() + Duration.ofSeconds(20).toNanos();
+        String answer = "";
+        while (!answer.contains("no leader for") && System.nanoTime() - deadlineNanos < 0) {
+            answer = get(client, url).body();
+        }
+        assertThat(answer).contains("is not serving: no leader for");
     }
 
     @Test

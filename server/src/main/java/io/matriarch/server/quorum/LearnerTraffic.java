@@ -53,8 +53,19 @@ public final class LearnerTraffic {
 
     void sent(QuorumPacket packet) {
         sent++;
-        if (packet.zxid() > 0) {
+        if (packet.zxid() > 0 && hasZxid(packet.type())) {
             lastZxid = packet.zxid();
         }
+    }
+
+    /** Other packets use the zxid field for a heartbeat number, an ensemble ID or an echo. */
+    private static boolean hasZxid(int type) {
+        return switch (type) {
+            case PacketType.PROPOSAL, PacketType.COMMIT, PacketType.INFORM -> true;
+            case PacketType.COMMITANDACTIVATE, PacketType.INFORMANDACTIVATE -> true;
+            case PacketType.LEADERINFO, PacketType.DIFF, PacketType.TRUNC, PacketType.SNAP, PacketType.NEWLEADER ->
+                true;
+            default -> false;
+        };
     }
 }

@@ -139,8 +139,10 @@ final class WaitReport {
         return switch (status.role()) {
             case LEADING ->
                 "elected, and not able to lead for " + seconds + " s: " + needed() + " are needed, and "
-                        + (status.learners() == 0 ? "no other server has" : "only " + status.learners() + " more have")
-                        + " joined this server; the other servers must be able to reach its quorum port"
+                        + (status.learners() == 0
+                                ? "no other server has connected"
+                                : "too few of the " + status.learners() + " connected servers have synchronized")
+                        + "; the other servers must be able to reach its quorum port"
                         + ownQuorumPort();
             case FOLLOWING, OBSERVING ->
                 "not up to date for " + seconds + " s: server " + status.leader()

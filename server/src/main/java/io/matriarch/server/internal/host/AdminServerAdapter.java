@@ -176,7 +176,7 @@ final class AdminServerAdapter implements AskedServer, AskedServer.Now {
     @Override
     public String obstacle() {
         String reason = waiting == null ? null : waiting.reason();
-        return reason == null ? "is starting" : reason;
+        return reason == null ? "is starting" : "is not serving: " + reason;
     }
 
     @Override
