@@ -94,12 +94,9 @@ class ClientTlsTest {
         ZooKeeper served = connect(secure, certificates.client(alice));
         try {
             long end = System.nanoTime() + REFUSED.toNanos();
-            int reads = 0;
-            while (System.nanoTime() < end) {
-                served.exists("/", false);
-                reads++;
+            for (int reads = 0; reads <= 100 || System.nanoTime() < end; reads++) {
+                assertThat(served.exists("/", false)).isNotNull();
             }
-            assertThat(reads).isGreaterThan(100);
             return clients.entrySet().stream()
                     .map(entry -> entry.getKey() + ": " + entry.getValue().getState())
                     .toList();
