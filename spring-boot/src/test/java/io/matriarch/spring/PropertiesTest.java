@@ -122,18 +122,18 @@ class PropertiesTest extends ApplicationFixture {
         TestIdentity identity = TestIdentity.selfSigned("localhost", Extension.LOOPBACK);
         Path keys = KeyStores.writeKeyStore(directory.resolve("keys.p12"), identity);
         Path trusted = KeyStores.writeTrustStore(directory.resolve("trusted.p12"), identity.certificate());
-        Path config = Files.writeString(
-                directory.resolve("zoo.cfg"), """
+        Path config = Files.writeString(directory.resolve("zoo.cfg"), """
                 dataDir=%s
                 secureClientPort=%d
                 secureClientPortAddress=127.0.0.1
                 admin.enableServer=false
                 ssl.keyStore.location=%s
-                ssl.keyStore.password=changeit
+                ssl.keyStore.password=%s
                 ssl.trustStore.location=%s
-                ssl.trustStore.password=changeit
+                ssl.trustStore.password=%s
                 ssl.clientAuth=need
-                """.formatted(directory.resolve("data"), 0, keys, trusted));
+                """.formatted(
+                        directory.resolve("data"), 0, keys, PASSWORD, trusted, PASSWORD));
         MatriarchServer server = closeLater(MatriarchServer.start(ServerConfig.load(config)));
         assertThat(server.awaitServing(TIMEOUT)).isTrue();
         runLeader(withoutServers()
