@@ -5,7 +5,8 @@
  * io.matriarch.cli.console.Api} gets server status from {@link io.matriarch.cli.console.EnsembleMonitor}, and reads znodes through a session
  * with the caller's credentials. The web page is in the resources.
  *
- * <p>Source: docs/console.md. May use: server.http, cli.contact, cli.ensemble.discovery, cli.ensemble.status, cli.explain, ZooKeeper's client.
+ * <p>Source: docs/console.md. May use: server.http, cli.contact, cli.ensemble.discovery, cli.ensemble.status, cli.explain,
+ * ZooKeeper's client.
  */
 @NullMarked
 package io.matriarch.cli.console;
