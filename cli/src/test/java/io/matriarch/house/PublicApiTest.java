@@ -9,43 +9,60 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What others compile against stays: it may be deprecated, and more may come, but nothing goes or changes its types. */
+/** Freezes the public classes and members of server, candidate and testkit, except in packages named {@code internal}. */
 class PublicApiTest {
-    private static final Path PROMISED = Path.of("src", "test", "resources", "house", "public-api.txt");
+    private static final Path FROZEN = Path.of("src", "test", "resources", "house", "public-api.txt");
     private static final Path PRESENT = Path.of("target", "public-api.txt");
     private static final Pattern MODULES = Pattern.compile(
             ".*/(server|candidate|testkit)/target/.*" + "|.*/matriarch-(server|candidate|testkit)-[^/]*\\.jar!.*");
 
-    @Test
-    void nothingThatWasOffered_isMissing() throws IOException {
-        SortedSet<String> present = present();
+    /** Public only for the command-line tools. It cannot be in an internal package, because it calls the package-private readers. */
+    private static final String TOOL_CONFIG = "io.matriarch.server.config.ToolConfig";
+
+    private static List<String> frozen;
+    private static SortedSet<String> present;
+
+    @BeforeAll
+    static void read() throws IOException {
+        frozen = House.lines(FROZEN);
+        present = present();
         Files.write(PRESENT, present);
-        List<String> missing = new ArrayList<>(House.lines(PROMISED));
-        missing.removeAll(present);
-        assertThat(missing)
-                .as(
-                        "offered before, and missing now: add it again beside what is new. What came since is in cli/%s,"
-                                + " to be copied to cli/%s",
-                        PRESENT, PROMISED)
-                .isEmpty();
-        assertThat(present).as("not one class of these modules was found").isNotEmpty();
     }
 
+    @Test
+    void frozenEntries_stillExist() {
+        assertThat(frozen.stream().filter(entry -> !present.contains(entry)))
+                .as("removed or changed API: restore it, and deprecate it if it has a replacement")
+                .isEmpty();
+    }
+
+    @Test
+    void newPublicClasses_areInternalOrListed() {
+        Set<String> listed = Set.copyOf(frozen);
+        assertThat(present.stream().filter(entry -> !entry.contains(" : ") && !listed.contains(entry)))
+                .as(
+                        "new public classes: move them to a package named internal, or, if they are for users, copy their entries from"
+                                + " cli/%s to cli/%s",
+                        PRESENT, FROZEN)
+                .isEmpty();
+    }
+
+    /** Returns one entry per public class, and one of the form {@code name : type} per public member. */
     private static SortedSet<String> present() {
         SortedSet<String> members = new TreeSet<>();
         for (JavaClass type : House.CLASSES) {
-            boolean isOffered = type.getSource()
+            boolean isPublished = type.getSource()
                     .map(source -> MODULES.matcher(source.getUri().toString()).matches())
                     .orElse(false);
-            if (isOffered && isVisible(type)) {
+            if (isPublished && isVisible(type)) {
                 members.add(type.getName());
                 for (JavaField field : type.getFields()) {
                     if (isPublic(field.getModifiers())) {
@@ -61,6 +78,8 @@ class PublicApiTest {
                 }
             }
         }
+        // Members that take or return an internal type are not API either.
+        members.removeIf(entry -> entry.contains(".internal.") || entry.startsWith(TOOL_CONFIG));
         return members;
     }
 
