@@ -1,5 +1,6 @@
 package io.matriarch.server.config;
 
+import io.matriarch.server.config.internal.ConfigKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,15 +31,15 @@ public record AdminSettings(
         boolean isForwardedTrusted,
         boolean enforcesClientAccess) {
     /** Compat: ZooKeeper's default, which existing probes and scripts use. */
-    public static final int DEFAULT_PORT = 8080;
+    public static final int DEFAULT_PORT = ConfigKeys.DEFAULT_ADMIN_PORT;
 
-    static final int DEFAULT_IDLE_MILLIS = 30_000;
-    static final String DEFAULT_URL = "/commands";
+    static final int DEFAULT_IDLE_MILLIS = ConfigKeys.ADMIN_IDLE_TIMEOUT.defaultValue();
+    static final String DEFAULT_URL = ConfigKeys.ADMIN_URL.defaultValue();
 
     /** No admin port. This is the default for an embedded server, whose application decides which ports to open. */
     public static final AdminSettings NONE = new AdminSettings(
             false,
-            ClientReader.ANY_HOST,
+            ConfigKeys.ANY_HOST,
             DEFAULT_PORT,
             false,
             DEFAULT_URL,
@@ -82,7 +83,7 @@ public record AdminSettings(
      * @param intervalMillis the minimum time between two restores; for snapshots it is one thousandth of this
      */
     public record Limits(boolean isSnapshotAllowed, boolean isRestoreAllowed, int intervalMillis) {
-        static final Limits DEFAULT = new Limits(true, true, 300_000);
+        static final Limits DEFAULT = new Limits(true, true, ConfigKeys.ADMIN_RATE_LIMIT.defaultValue());
     }
 
     /**

@@ -4,6 +4,8 @@ import io.matriarch.core.request.AclSchemes;
 import io.matriarch.core.request.AuthenticationRules;
 import io.matriarch.core.request.SaslScheme;
 import io.matriarch.server.auth.AuthenticationScheme;
+import io.matriarch.server.config.internal.ConfigKeys;
+import io.matriarch.server.config.internal.Key;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Set;
@@ -12,18 +14,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads which authentication schemes are available to clients and ACLs, and which are required (SURFACE-8, CLIENT-11.7). */
 final class AuthenticationReader {
-    static final String PROVIDER = "authProvider.";
+
     private static final String APACHE_CLASSES = "org.apache.zookeeper.server.auth.";
+    private static final String REMEDY =
+            "implement " + AuthenticationScheme.class.getName() + " instead, see docs/security.md";
+
     private static final String DIGEST = "digest";
     private static final String SASL = AuthenticationRules.SASL;
-    private static final String ALGORITHM = "DigestAuthenticationProvider.digestAlg";
-    /** ZooKeeper's default digest algorithm, which every JVM supports. */
-    private static final String EVERYWHERE = "SHA1";
-
-    private static final String ENFORCED = "enforce.auth.enabled";
-    private static final String ENFORCED_SCHEMES = "enforce.auth.schemes";
-    private static final String SASL_REQUIRED = "sessionRequireClientSASLAuth";
-    private static final String ENSEMBLES = "ensembleAuthName";
 
     private final Settings settings;
     private final ConfigValues values;
@@ -41,8 +38,8 @@ final class AuthenticationReader {
         if (values.clientTls != null) {
             addCertificates();
         }
-        boolean hasDigest = settings.strictBoolean("DigestAuthenticationProvider.enabled", true);
-        for (String key : settings.keysFrom(PROVIDER)) {
+        boolean hasDigest = settings.get(ConfigKeys.DIGEST_SCHEME);
+        for (String key : settings.keysFrom(ConfigKeys.AUTH_PROVIDER.name())) {
             String provider = settings.textOr(key, "").strip();
             // Compat: listing the provider explicitly enables it even if it is disabled.
             hasDigest |= provider.equals(APACHE_CLASSES + "DigestAuthenticationProvider");
@@ -51,15 +48,15 @@ final class AuthenticationReader {
         rules = rules.withDigest(hasDigest ? algorithm() : null);
         schemes = hasDigest ? schemes : schemes.without(DIGEST);
         values.znodes = values.znodes.withSchemes(schemes);
-        values.authentication = rules.withRequired(required())
-                .withFailedSaslAllowed(settings.lenientBoolean("allowSaslFailedClients", false));
+        values.authentication =
+                rules.withRequired(required()).withFailedSaslAllowed(settings.get(ConfigKeys.ALLOW_FAILED_SASL));
     }
 
     private void addProvider(String key, String provider) {
         switch (provider) {
             case "", APACHE_CLASSES + "DigestAuthenticationProvider", APACHE_CLASSES + "IPAuthenticationProvider" -> {}
             case APACHE_CLASSES + "SASLAuthenticationProvider" -> {
-                String anybody = settings.textOr("letAnySaslUserDoX", "");
+                String anybody = settings.get(ConfigKeys.ANY_SASL_USER);
                 schemes = schemes.with(SASL, new SaslScheme(anybody.isEmpty() ? null : anybody));
             }
             case APACHE_CLASSES + "EnsembleAuthenticationProvider" -> rules = rules.withEnsembles(ensembles());
@@ -73,11 +70,11 @@ final class AuthenticationReader {
     }
 
     private Set<String> ensembles() {
-        return words(settings.textOr(ENSEMBLES, ""));
+        return words(settings.get(ConfigKeys.ENSEMBLE_NAMES));
     }
 
     private void addOwn(String key, String provider) {
-        AuthenticationScheme own = new AuthSchemeLoader(settings, key).load(provider);
+        AuthenticationScheme own = load(key, provider);
         if (own == null) {
             return;
         }
@@ -93,9 +90,9 @@ final class AuthenticationReader {
     }
 
     private @Nullable String algorithm() {
-        String name = settings.textOr(ALGORITHM, EVERYWHERE).strip();
-        if (name.equals(EVERYWHERE)) {
-            // Skip the lookup, which would load the security providers and slow down startup.
+        String name = settings.get(ConfigKeys.DIGEST_ALGORITHM);
+        if (name.equals(ConfigKeys.DIGEST_ALGORITHM.defaultValue())) {
+            // Every JVM supports the default. The lookup would load the security providers and slow down startup.
             return name;
         }
         try {
@@ -103,7 +100,7 @@ final class AuthenticationReader {
             return name;
         } catch (NoSuchAlgorithmException e) {
             settings.add(
-                    ALGORITHM,
+                    ConfigKeys.DIGEST_ALGORITHM,
                     "this JVM does not support that digest algorithm; SHA1, SHA-256 and SHA-512 are"
                             + " always available");
             return null;
@@ -112,25 +109,30 @@ final class AuthenticationReader {
 
     /** Compat: sessionRequireClientSASLAuth takes precedence over enforce.auth.*. */
     private Set<String> required() {
-        if (settings.strictBoolean(SASL_REQUIRED, false)) {
-            checkRequired(SASL_REQUIRED, SASL);
+        if (settings.get(ConfigKeys.REQUIRE_SASL)) {
+            checkRequired(ConfigKeys.REQUIRE_SASL, SASL);
             return Set.of(SASL);
         }
-        if (!settings.strictBoolean(ENFORCED, false)) {
+        if (!settings.get(ConfigKeys.ENFORCE_AUTH)) {
             return Set.of();
         }
-        Set<String> required = words(settings.textOr(ENFORCED_SCHEMES, ""));
+        Set<String> required = words(settings.get(ConfigKeys.ENFORCED_SCHEMES));
         if (required.isEmpty()) {
-            settings.add(ENFORCED, "requires " + ENFORCED_SCHEMES + ", such as " + ENFORCED_SCHEMES + "=sasl,digest");
+            settings.add(
+                    ConfigKeys.ENFORCE_AUTH,
+                    "requires " + ConfigKeys.ENFORCED_SCHEMES + ", such as " + ConfigKeys.ENFORCED_SCHEMES
+                            + "=sasl,digest");
         }
-        required.forEach(scheme -> checkRequired(ENFORCED_SCHEMES, scheme));
+        required.forEach(scheme -> checkRequired(ConfigKeys.ENFORCED_SCHEMES, scheme));
         if (required.contains("ip")) {
-            settings.warn(ENFORCED_SCHEMES, "the ip scheme admits every client, because every client has an address");
+            settings.warn(
+                    ConfigKeys.ENFORCED_SCHEMES,
+                    "the ip scheme admits every client, because every client has an address");
         }
         return required;
     }
 
-    private void checkRequired(String key, String scheme) {
+    private void checkRequired(Key<?> key, String scheme) {
         if (!schemes.has(scheme)) {
             String remedy = scheme.equals(SASL)
                     ? "add authProvider.sasl=" + APACHE_CLASSES + "SASLAuthenticationProvider"
@@ -154,5 +156,42 @@ final class AuthenticationReader {
         }
         words.remove("");
         return words;
+    }
+
+    /** Instantiates the custom scheme whose class {@code key} names. Returns null after reporting an error. */
+    private @Nullable AuthenticationScheme load(String key, String name) {
+        try {
+            Object made = Class.forName(name, true, AuthenticationReader.class.getClassLoader())
+                    .getConstructor()
+                    .newInstance();
+            if (made instanceof AuthenticationScheme scheme) {
+                return scheme;
+            }
+            settings.add(key, isOfApache(made.getClass()) ? ofApache() : "is not an authentication scheme; " + REMEDY);
+        } catch (ClassNotFoundException e) {
+            settings.add(key, "class not found; add its jar to the server's class path");
+        } catch (NoClassDefFoundError e) {
+            boolean isOfApache = String.valueOf(e.getMessage()).startsWith("org/apache/zookeeper/");
+            settings.add(key, isOfApache ? ofApache() : "depends on a missing class: " + e.getMessage());
+        } catch (ReflectiveOperationException e) {
+            Throwable cause = e.getCause() == null ? e : e.getCause();
+            settings.add(key, "cannot be instantiated with a public no-argument constructor: " + cause);
+        }
+        return null;
+    }
+
+    private static String ofApache() {
+        return "depends on internal classes of the ZooKeeper server, which Matriarch does not have; " + REMEDY;
+    }
+
+    private static boolean isOfApache(Class<?> type) {
+        for (Class<?> each = type; each != null; each = each.getSuperclass()) {
+            for (Class<?> implemented : each.getInterfaces()) {
+                if (implemented.getName().startsWith("org.apache.zookeeper.")) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 }

@@ -1,5 +1,6 @@
 package io.matriarch.server.config;
 
+import io.matriarch.server.config.internal.ConfigKeys;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -14,10 +15,7 @@ import org.jspecify.annotations.Nullable;
  * whenever the JAAS file has that section.
  */
 final class ClientSaslReader {
-    private static final String SECTION = "sasl.serverconfig";
-    private static final String SUPER_PASSWORD = "SASLAuthenticationProvider.superPassword";
-    private static final String SUPER_USER = "superUser";
-    private static final String RULES = "security.auth_to_local";
+
     private static final String SUPER = "super";
 
     private final Settings settings;
@@ -29,9 +27,9 @@ final class ClientSaslReader {
     /** Returns null if SASL is disabled for clients or if the settings are invalid. */
     @Nullable
     ClientSasl read() {
-        boolean isNamed = !settings.textOr(SECTION, "").isBlank();
-        String section = settings.textOr(SECTION, "Server").strip();
-        JaasFile file = JaasFile.load(settings, isNamed ? SECTION : JaasFile.OPTION, isNamed);
+        boolean isNamed = settings.isGiven(ConfigKeys.SASL_SECTION);
+        String section = settings.get(ConfigKeys.SASL_SECTION);
+        JaasFile file = JaasFile.load(settings, isNamed ? ConfigKeys.SASL_SECTION : ConfigKeys.JAAS_FILE, isNamed);
         if (file == null) {
             return null;
         }
@@ -39,7 +37,7 @@ final class ClientSaslReader {
             explainDisabled(file, section);
             return null;
         }
-        String superPassword = settings.textOr(SUPER_PASSWORD, "");
+        String superPassword = settings.get(ConfigKeys.SUPER_PASSWORD);
         Function<JaasCredentials, QuorumSasl.@Nullable Acceptor> reader =
                 credentials -> withSuperPassword(credentials.acceptor(section, false), superPassword);
         QuorumSasl.Acceptor acceptor = reader.apply(file.credentials());
@@ -47,7 +45,7 @@ final class ClientSaslReader {
                 && acceptor instanceof QuorumSasl.Passwords known
                 && !known.byUser().containsKey(SUPER)) {
             settings.warn(
-                    SUPER_PASSWORD,
+                    ConfigKeys.SUPER_PASSWORD,
                     "has no effect without user_super=\"…\" in section " + section + " of the JAAS file");
         }
         PrincipalNames names = names();
@@ -60,7 +58,7 @@ final class ClientSaslReader {
     private void explainDisabled(JaasFile file, String section) {
         String required = "SASL authentication of clients requires a JAAS file with the section " + section;
         superUserKeys().forEach(key -> settings.warn(key, "has no effect: " + required));
-        for (String key : settings.keysFrom(AuthenticationReader.PROVIDER)) {
+        for (String key : settings.keysFrom(ConfigKeys.AUTH_PROVIDER.name())) {
             if (settings.textOr(key, "").strip().endsWith(".SASLAuthenticationProvider")) {
                 settings.warn(key, "no client can log in: " + required);
             }
@@ -68,7 +66,7 @@ final class ClientSaslReader {
         if (file.isRegularFile() && file.sectionNames().isEmpty()) {
             settings.warn(JaasFile.OPTION, "the file has no sections; " + required);
         }
-        String quorum = QuorumSaslReader.serverSection(settings);
+        String quorum = settings.get(ConfigKeys.SERVER_SECTION);
         for (String name : file.sectionNames()) {
             if (name.equals(section)) {
                 settings.warn(JaasFile.OPTION, "section " + name + " has no login module, so no client can log in");
@@ -82,7 +80,7 @@ final class ClientSaslReader {
                 settings.warn(
                         JaasFile.OPTION,
                         "the users in section " + name + " cannot log in; rename it to " + section + ", or set "
-                                + SECTION + "=" + name);
+                                + ConfigKeys.SASL_SECTION + "=" + name);
             }
         }
     }
@@ -101,12 +99,12 @@ final class ClientSaslReader {
     }
 
     private @Nullable PrincipalNames names() {
-        boolean keepsHost = !settings.lenientBoolean("kerberos.removeHostFromPrincipal", false);
-        boolean keepsRealm = !settings.lenientBoolean("kerberos.removeRealmFromPrincipal", false);
+        boolean keepsHost = !settings.get(ConfigKeys.REMOVE_HOST);
+        boolean keepsRealm = !settings.get(ConfigKeys.REMOVE_REALM);
         try {
-            return PrincipalNames.of(settings.textOr(RULES, "DEFAULT"), keepsHost, keepsRealm);
+            return PrincipalNames.of(settings.get(ConfigKeys.AUTH_TO_LOCAL), keepsHost, keepsRealm);
         } catch (IllegalArgumentException e) {
-            settings.add(RULES, String.valueOf(e.getMessage()));
+            settings.add(ConfigKeys.AUTH_TO_LOCAL, String.valueOf(e.getMessage()));
             return null;
         }
     }
@@ -118,8 +116,9 @@ final class ClientSaslReader {
     }
 
     private List<String> superUserKeys() {
-        return settings.keysFrom(SUPER_USER).stream()
-                .filter(key -> key.equals(SUPER_USER) || key.startsWith(SUPER_USER + "."))
+        return settings.keysFrom(ConfigKeys.SUPER_USER.name()).stream()
+                .filter(key ->
+                        key.equals(ConfigKeys.SUPER_USER.name()) || key.startsWith(ConfigKeys.MORE_SUPER_USERS.name()))
                 .filter(key -> !settings.textOr(key, "").isEmpty())
                 .toList();
     }

@@ -1,6 +1,8 @@
 package io.matriarch.server.config;
 
 import io.matriarch.server.config.ConfigLine.Effect;
+import io.matriarch.server.config.internal.ConfigKeys;
+import io.matriarch.server.config.internal.Key;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -13,18 +15,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConfigCheckBuilder {
     /** Keys that are reported even when unset, because their defaults can surprise operators. */
-    private static final List<String> WORTH_KNOWING = List.of(
-            "dataLogDir",
-            "tickTime",
-            "maxClientCnxns",
-            "maxSessionTimeout",
-            "autopurge.purgeInterval",
-            "4lw.commands.whitelist",
-            "admin.serverPort",
-            "jute.maxbuffer");
+    private static final List<Key<?>> WORTH_KNOWING = List.of(
+            ConfigKeys.DATA_LOG_DIR,
+            ConfigKeys.TICK_TIME,
+            ConfigKeys.MAX_CLIENT_CONNECTIONS,
+            ConfigKeys.MAX_SESSION_TIMEOUT,
+            ConfigKeys.PURGE_INTERVAL,
+            ConfigKeys.FOUR_LETTER_WORDS,
+            ConfigKeys.ADMIN_PORT,
+            ConfigKeys.JUTE_MAX_BUFFER);
 
     private final Settings settings;
     private final ServerConfig config;
+    private final KeyEffects effects;
     private final Collection<String> options;
     private final List<String> problems;
     private final List<String> warnings;
@@ -37,6 +40,7 @@ final class ConfigCheckBuilder {
     ConfigCheckBuilder(Settings settings, ServerConfig config, Collection<String> options) {
         this.settings = settings;
         this.config = config;
+        this.effects = new KeyEffects(config);
         this.options = options;
         this.problems = new ArrayList<>(settings.orderedProblems());
         this.warnings = new ArrayList<>(settings.warnings());
@@ -88,13 +92,13 @@ final class ConfigCheckBuilder {
         } else if (warning != null) {
             effect = isRead ? Effect.DOUBTFUL : Effect.IGNORED;
             meaning = warning;
-        } else if (ConfigKeys.isObsolete(key)) {
+        } else if (IgnoredZooKeeperKeys.isObsolete(key)) {
             effect = Effect.IGNORED;
             meaning = "has no effect, as in every ZooKeeper release";
         } else if (!isRead) {
             meaning = "matches the server's built-in behavior";
         } else {
-            meaning = KeyDescriptions.of(key, config);
+            meaning = effects.of(key);
         }
         return new ConfigLine(
                 setting.file(), setting.line(), key, Secrets.shown(key, setting.value()), effect, meaning);
@@ -121,9 +125,9 @@ final class ConfigCheckBuilder {
         } else if (warning != null) {
             effect = ConfigKeys.isSupported(key) ? Effect.DOUBTFUL : Effect.IGNORED;
             meaning = warning;
-        } else if (settings.isUsed(name) || KeyDescriptions.isOption(name)) {
+        } else if (settings.isUsed(name) || isUnprefixedOption(name)) {
             effect = Effect.USED;
-            meaning = KeyDescriptions.of(key.isEmpty() ? name : key, config);
+            meaning = effects.of(key.isEmpty() ? name : key);
         } else if (ConfigKeys.isSupported(key)) {
             effect = Effect.IGNORED;
             meaning = "is ignored: the key is read only from the file, or belongs to a disabled feature";
@@ -135,15 +139,24 @@ final class ConfigCheckBuilder {
 
     private List<ConfigLine> defaults() {
         List<ConfigLine> defaults = new ArrayList<>();
-        for (String key : WORTH_KNOWING) {
+        for (Key<?> key : WORTH_KNOWING) {
+            String name = key.name();
             boolean isSet = settings.has(key)
-                    || settings.isUsed(Settings.PREFIX + key)
-                    || (KeyDescriptions.isOption(key) && settings.systemProperty(key) != null);
+                    || settings.isUsed(Settings.PREFIX + name)
+                    || (isUnprefixedOption(name) && settings.systemProperty(name) != null);
             if (!isSet) {
-                defaults.add(new ConfigLine(null, 0, key, "", Effect.DEFAULT, KeyDescriptions.of(key, config)));
+                defaults.add(new ConfigLine(null, 0, name, "", Effect.DEFAULT, effects.of(name)));
             }
         }
         return defaults;
+    }
+
+    /** The JAAS option has no explanation, and is listed only if it causes an error or a warning. */
+    private static boolean isUnprefixedOption(String name) {
+        Key<?> key = ConfigKeys.find(name);
+        return key != null
+                && key.isExplained()
+                && (key.source() == Key.Source.JVM_OPTION || key.source() == Key.Source.ANY);
     }
 
     /** Removes and returns the {@code findings} about one setting, or returns null if there are none. */

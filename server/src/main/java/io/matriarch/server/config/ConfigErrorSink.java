@@ -1,13 +1,19 @@
 package io.matriarch.server.config;
 
+import io.matriarch.server.config.internal.Key;
+
 /** Collects configuration errors. */
 @FunctionalInterface
 interface ConfigErrorSink {
     /** Reports an error for {@code key}, spelled as in zoo.cfg. {@code text} says what is allowed. */
     void add(String key, String text);
 
+    default void add(Key<?> key, String text) {
+        add(key.name(), text);
+    }
+
     /** Reports an error in the state of a directory. Such errors have their own exit code. */
-    default void addDirectory(String key, String text) {
+    default void addDirectory(Key<?> key, String text) {
         add(key, text);
     }
 }

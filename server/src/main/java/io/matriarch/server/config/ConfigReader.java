@@ -1,23 +1,38 @@
 package io.matriarch.server.config;
 
+import io.matriarch.core.database.MemoryBudget;
+import io.matriarch.core.request.AclChecks;
+import io.matriarch.core.request.ZnodeConfig;
+import io.matriarch.core.zab.ReplicationConfig;
+import io.matriarch.server.config.internal.ConfigKeys;
+import io.matriarch.server.config.internal.Key;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a complete configuration. It parses the files, runs the reader for each group of keys, and then validates the values against each
- * other. It continues after an error so that all errors are reported together.
+ * Reads a complete configuration. It parses the files and the settings, combines related settings into objects, and then validates them
+ * against each other. It continues after an error so that all errors are reported together.
  */
 final class ConfigReader {
     /** The timeout of the DNS lookup that checks whether an address is local. */
     private static final int LOOKUP_MILLIS = 2000;
 
+    /** Compat: with TTLs enabled, the top byte of a session id must differ from the TTL marker, 0xff (ZAB-6.5). */
+    private static final int MAX_SID_WITH_TTL = 254;
+
+    /** ZooKeeper's built-in audit loggers, whose behavior Matriarch implements itself. */
+    private static final Set<String> ZOOKEEPER_LOGGERS =
+            Set.of("org.apache.zookeeper.audit.Slf4jAuditLogger", "org.apache.zookeeper.audit.Log4jAuditLogger");
+
     private final Settings settings;
     private final LocalHosts hosts;
-    private final ConfigValues values = new ConfigValues();
+    private final ConfigValues values;
     private Collection<String> options = List.of();
     private @Nullable String serverFlags;
 
@@ -50,6 +65,7 @@ final class ConfigReader {
      */
     ConfigReader(Path zooCfg, UnaryOperator<String> systemProperties, LocalHosts hosts) {
         this.settings = new Settings(zooCfg, systemProperties);
+        this.values = new ConfigValues(settings.parsed());
         this.hosts = hosts;
     }
 
@@ -94,28 +110,125 @@ final class ConfigReader {
     }
 
     private void readAll() {
-        if (new FilesReader(settings).read(values)) {
-            settings.addOptions(options);
-            options.stream().sorted().forEach(settings::checkOption);
-            new UnreadJvmFlags(settings).check(serverFlags);
-            new StorageReader(settings, values).read();
-            new ReplicationReader(settings, values).read();
-            new ClientReader(settings, values).read();
-            QuorumLinkReader links = new QuorumLinkReader(settings, values);
-            links.read();
-            new EnsembleReader(settings, values, hosts).read();
-            links.readSecurity();
-            new ZnodeReader(settings, values).read();
-            new AuthenticationReader(settings, values).read();
-            new ReconfigReader(settings, values).read();
-            values.observers = ObserverSettings.read(settings);
-            values.admin = new AdminReader(settings).read();
-            values.metrics = MetricsSettings.read(settings);
-            values.floods = FloodSettings.read(settings);
-            values.isAudited = AuditReader.isAudited(settings);
-            values.leadership = LeadershipSettings.read(settings, values.leadership.algorithm());
-            ConfigRules.check(values, settings);
-            new NearMisses(settings, values).check(options);
+        if (!new FilesReader(settings).read(values)) {
+            return;
+        }
+        settings.addOptions(options);
+        options.stream().sorted().forEach(settings::checkOption);
+        new UnreadJvmFlags(settings).check(serverFlags);
+        readStorage();
+        readReplication();
+        new ClientReader(settings, values).read();
+        new EnsembleReader(settings, values, hosts).read();
+        readZnodes();
+        new AuthenticationReader(settings, values).read();
+        readReconfig();
+        values.observers = ObserverSettings.read(settings);
+        values.admin = new AdminReader(settings).read();
+        values.metrics = MetricsSettings.read(settings);
+        values.floods = FloodSettings.read(settings);
+        checkAuditLogger();
+        values.leadership = LeadershipSettings.read(settings, values.leadership.algorithm());
+        readRemaining();
+        ConfigRules.check(values, settings);
+        new NearMisses(settings, values).check(options);
+    }
+
+    /** Parses the settings that need no code beyond their declaration. */
+    private void readRemaining() {
+        for (Key<?> key : ConfigKeys.all()) {
+            if (!key.isConditional()
+                    && values.uses(key.feature())
+                    && !settings.parsed().containsKey(key)) {
+                settings.get(key);
+            }
+        }
+    }
+
+    private void readStorage() {
+        PathSettingReader paths = new PathSettingReader(settings);
+        values.dataDir = paths.read(ConfigKeys.DATA_DIR);
+        values.isDataDirRefused = values.dataDir == null && !settings.problems().isEmpty();
+        values.dataLogDir = paths.read(ConfigKeys.DATA_LOG_DIR);
+        settings.parse(ConfigKeys.SNAP_COUNT, ConfigKeys.PRE_ALLOC_SIZE, ConfigKeys.FORCE_SYNC);
+        values.preAllocBytes = 1024L * values.get(ConfigKeys.PRE_ALLOC_SIZE);
+        values.storage = StorageConfig.read(settings);
+        if (!settings.get(ConfigKeys.CREATE_DIRECTORIES)) {
+            requireVersioned(ConfigKeys.DATA_DIR, values.dataDir);
+            requireVersioned(ConfigKeys.DATA_LOG_DIR, values.dataLogDir);
+        }
+    }
+
+    private void requireVersioned(Key<?> key, @Nullable Path dir) {
+        if (dir != null && !Files.exists(dir.resolve(DirectoryRules.VERSIONED))) {
+            settings.addDirectory(
+                    key,
+                    dir.resolve(DirectoryRules.VERSIONED)
+                            + " does not exist and datadir.autocreate=false; create it if this is a new server, or"
+                            + " mount its disk");
+        }
+    }
+
+    private void readReplication() {
+        ReplicationConfig usual = ReplicationConfig.DEFAULT;
+        values.replication = new ReplicationConfig(
+                settings.get(ConfigKeys.TREE_DIGESTS),
+                settings.get(ConfigKeys.COMMIT_LOG_COUNT),
+                settings.get(ConfigKeys.SNAPSHOT_SIZE_FACTOR),
+                usual.maxTxnBytes(),
+                usual.pieceBytes(),
+                usual.rollOverAt(),
+                usual.lastCounter());
+        int lastCounter = settings.get(ConfigKeys.LAST_COUNTER);
+        if (lastCounter > 0) {
+            values.replication = values.replication.withLastCounter(lastCounter);
+        }
+    }
+
+    private void readZnodes() {
+        values.znodes = ZnodeConfig.DEFAULT
+                .withAclChecks(settings.get(ConfigKeys.SKIP_ACL) ? AclChecks.SKIPPED : AclChecks.ENFORCED)
+                .withTtl(settings.get(ConfigKeys.TTL_ZNODES))
+                .withQuotas(settings.get(ConfigKeys.ENFORCE_QUOTA))
+                .withRemoval(new ZnodeConfig.Removal(
+                        settings.get(ConfigKeys.EXPIRY_INTERVAL),
+                        settings.get(ConfigKeys.EXPIRY_RATE),
+                        settings.get(ConfigKeys.EXPIRY_NEVER_USED)));
+        values.memory = MemoryBudget.of(values.memory.heapBytes(), settings.get(ConfigKeys.TREE_HEAP_PERCENT));
+        if (values.znodes.grantsTtl()
+                && values.members.stream().anyMatch(member -> member.sid().value() > MAX_SID_WITH_TTL)) {
+            settings.add(
+                    ConfigKeys.TTL_ZNODES,
+                    "server ids must be at most " + MAX_SID_WITH_TTL + " when TTL znodes are enabled");
+        }
+    }
+
+    private void readReconfig() {
+        boolean isEnabled = settings.get(ConfigKeys.RECONFIG);
+        values.configFile = settings.file().toAbsolutePath().normalize();
+        String digest = settings.get(ConfigKeys.SUPER_DIGEST);
+        if (!digest.isEmpty()) {
+            if (!digest.matches("[^:]+:[^:]+")) {
+                settings.add(ConfigKeys.SUPER_DIGEST, "must have the form user:hash, with the hash as in a digest ACL");
+            }
+            values.superDigest = digest;
+        }
+        Path directory = values.configFile.getParent();
+        if (isEnabled && directory != null && !Files.isWritable(directory)) {
+            settings.add(
+                    ConfigKeys.RECONFIG,
+                    "membership changes are saved in " + directory
+                            + ", which is not writable by this process; change its owner to the user that runs the server");
+        }
+    }
+
+    private void checkAuditLogger() {
+        String logger = settings.get(ConfigKeys.AUDIT_LOGGER);
+        if (settings.get(ConfigKeys.AUDIT) && !logger.isEmpty() && !ZOOKEEPER_LOGGERS.contains(logger)) {
+            settings.add(
+                    ConfigKeys.AUDIT_LOGGER,
+                    "Matriarch cannot load audit loggers written for ZooKeeper, so nothing would be recorded; remove"
+                            + " this key and configure an appender for the audit log in logback.xml");
         }
     }
 }

@@ -7,22 +7,28 @@ import io.matriarch.core.request.ZnodeConfig;
 import io.matriarch.core.session.SessionRules;
 import io.matriarch.core.zab.ReplicationConfig;
 import io.matriarch.server.auth.AuthenticationScheme;
+import io.matriarch.server.config.internal.ConfigKeys;
+import io.matriarch.server.config.internal.Key;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.disk.LogFormat;
 import io.matriarch.wire.election.HostPort;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The mutable values of a configuration while it is being read, initialized to the zoo.cfg defaults. A group of keys that has its own
- * reader can be a single record here.
+ * The mutable values of a configuration while it is being read, initialized to the zoo.cfg defaults. It holds the value of each {@link
+ * Key}, and the objects that are built from several keys.
  */
 final class ConfigValues {
+    private final Map<Key<?>, Object> byKey;
+
     ServerId self = new ServerId(1);
     List<MemberConfig> members = new ArrayList<>();
 
@@ -30,8 +36,6 @@ final class ConfigValues {
     QuorumGroups groups;
 
     long configVersion;
-    boolean isReconfigEnabled;
-    boolean isStandaloneEnabled = true;
 
     @Nullable
     Path configFile;
@@ -39,7 +43,6 @@ final class ConfigValues {
     @Nullable
     String superDigest;
 
-    boolean isAudited;
     FloodSettings floods = FloodSettings.DEFAULT;
 
     AuthenticationRules authentication = AuthenticationRules.DEFAULT;
@@ -65,30 +68,15 @@ final class ConfigValues {
     @Nullable
     ClientTlsSettings clientTls;
 
-    int clientPortListenBacklog = -1;
-    int maxClientConnections = 60;
-    int maxConnections;
-    int tickMillis = 3000;
-    int initLimit = 10;
-    int syncLimit = 5;
-    int minSessionTimeoutMillis = -1;
-    int maxSessionTimeoutMillis = -1;
     SessionRules sessionRules = SessionRules.DEFAULT;
-    int snapCount = 100_000;
-    long preAllocBytes = 65_536L * 1024;
-    boolean fsyncsLog = true;
+    long preAllocBytes = 1024L * ConfigKeys.PRE_ALLOC_SIZE.defaultValue();
     StorageConfig storage = StorageConfig.DEFAULT;
     ReplicationConfig replication = ReplicationConfig.DEFAULT;
-    Set<String> fourLetterWords = Set.of("srvr", "jrnl", "peer");
+    Set<String> fourLetterWords =
+            Set.of(ConfigKeys.FOUR_LETTER_WORDS.defaultValue().split(", "));
     LeadershipSettings leadership = LeadershipSettings.DEFAULT;
-    int juteMaxBuffer = ServerConfig.DEFAULT_JUTE_MAX_BUFFER;
-    int electionPortBindRetry = 3;
-    int connectTimeoutMillis = 5000;
-    int openingTimeoutMillis = -1;
     /** Whether dataDir is set but invalid, and that error has already been reported. */
     boolean isDataDirRefused;
-
-    boolean listensOnAllAddresses;
 
     @Nullable
     Path oracleFile;
@@ -105,6 +93,34 @@ final class ConfigValues {
     QuorumSasl quorumSasl;
 
     List<String> warnings = new ArrayList<>();
+
+    ConfigValues() {
+        this(new HashMap<>());
+    }
+
+    /** Creates values that share {@code byKey} with its owner, who adds to it while parsing. */
+    ConfigValues(Map<Key<?>, Object> byKey) {
+        this.byKey = byKey;
+    }
+
+    @SuppressWarnings("unchecked") // each value has the type of its key
+    <T> T get(Key<T> key) {
+        return (T) byKey.getOrDefault(key, key.defaultValue());
+    }
+
+    <T> void set(Key<T> key, T value) {
+        byKey.put(key, value);
+    }
+
+    boolean uses(Key.Feature feature) {
+        return switch (feature) {
+            case ALWAYS -> true;
+            case ADMIN_PORT -> admin.isEnabled();
+            case ENSEMBLE -> !members.isEmpty();
+            case CLIENT_TLS -> clientTls != null;
+            case QUORUM_TLS -> quorumTls != null || admin.tls() != null;
+        };
+    }
 
     /** Returns the TLS-only client address, or null if there is none. */
     @Nullable
@@ -140,14 +156,15 @@ final class ConfigValues {
 
     /** Returns a session timeout bound: {@code millis}, or {@code ticks} ticks if {@code millis} is negative. */
     int grantedMillis(int millis, int ticks) {
-        return millis >= 0 ? millis : ticks * tickMillis;
+        return millis >= 0 ? millis : ticks * get(ConfigKeys.TICK_TIME);
     }
 
     /** Returns the timeout for a peer to identify itself on a new connection. */
     int openingMillis() {
-        return openingTimeoutMillis > 0
-                ? openingTimeoutMillis
-                : Math.max(1, (int) Math.min(Integer.MAX_VALUE, (long) tickMillis * syncLimit));
+        return get(ConfigKeys.OPENING_TIMEOUT) > 0
+                ? get(ConfigKeys.OPENING_TIMEOUT)
+                : Math.max(1, (int)
+                        Math.min(Integer.MAX_VALUE, (long) get(ConfigKeys.TICK_TIME) * get(ConfigKeys.SYNC_LIMIT)));
     }
 
     /**
@@ -155,7 +172,7 @@ final class ConfigValues {
      * capped at the log's record size limit.
      */
     int maxTxnBytes() {
-        long most = (long) juteMaxBuffer + Math.max(1024, juteMaxBuffer);
+        long most = (long) get(ConfigKeys.JUTE_MAX_BUFFER) + Math.max(1024, get(ConfigKeys.JUTE_MAX_BUFFER));
         return (int) Math.min(LogFormat.MAX_PAYLOAD_BYTES, most);
     }
 

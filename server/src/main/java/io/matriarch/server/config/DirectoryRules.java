@@ -1,5 +1,7 @@
 package io.matriarch.server.config;
 
+import io.matriarch.server.config.internal.ConfigKeys;
+import io.matriarch.server.config.internal.Key;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Predicate;
@@ -33,16 +35,17 @@ final class DirectoryRules {
             return;
         }
         if (dataDir == null) {
-            complaints.add("dataDir", "is missing; set it to the directory for snapshots and transaction logs");
+            complaints.add(
+                    ConfigKeys.DATA_DIR, "is missing; set it to the directory for snapshots and transaction logs");
         } else {
-            check("dataDir", dataDir);
+            check(ConfigKeys.DATA_DIR, dataDir);
         }
         if (dataLogDir != null && !dataLogDir.equals(dataDir)) {
-            check("dataLogDir", dataLogDir);
+            check(ConfigKeys.DATA_LOG_DIR, dataLogDir);
         }
     }
 
-    private void check(String key, Path dir) {
+    private void check(Key<?> key, Path dir) {
         Path nearest = nearestExisting(dir.toAbsolutePath().normalize());
         if (nearest == null) {
             return;
@@ -66,7 +69,7 @@ final class DirectoryRules {
         }
     }
 
-    private void checkVersioned(String key, Path dir) {
+    private void checkVersioned(Key<?> key, Path dir) {
         if (!Files.exists(dir)) {
             return;
         }

@@ -1,13 +1,13 @@
 package io.matriarch.server.config;
 
 import io.matriarch.core.election.ElectionAlgorithm;
+import io.matriarch.server.config.internal.ConfigKeys;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Rejects configurations that cannot work with the UDP election algorithms of ZooKeeper 3.4 (ELECTION-9). */
 final class ElectionRules {
-    static final String KEY = "electionAlg";
 
     private static final Pattern BARE_LINE = Pattern.compile("(?:[^:;|\\[\\]]+|\\[[^\\]]+\\]):(\\d{1,5})");
 
@@ -52,7 +52,7 @@ final class ElectionRules {
         if (values.quorumTls != null) {
             refuse("UDP votes are not encrypted, but sslQuorum requires that; use 3, or disable TLS between servers");
         }
-        if (values.isReconfigEnabled) {
+        if (values.get(ConfigKeys.RECONFIG)) {
             refuse("UDP elections do not propagate membership changes; use 3, or set reconfigEnabled=false");
         }
         if (values.oracleFile != null) {
@@ -89,6 +89,6 @@ final class ElectionRules {
     }
 
     private void refuse(String why) {
-        complaints.add(KEY, why);
+        complaints.add(ConfigKeys.ELECTION_ALGORITHM, why);
     }
 }

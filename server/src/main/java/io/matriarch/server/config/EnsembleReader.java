@@ -1,13 +1,16 @@
 package io.matriarch.server.config;
 
+import io.matriarch.core.election.ElectionAlgorithm;
 import io.matriarch.core.quorum.MemberAddress;
+import io.matriarch.server.config.internal.ConfigKeys;
+import io.matriarch.server.config.internal.Key;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.HostPort;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Reads the membership: server lines, groups, and whether the server is standalone. */
+/** Reads the membership (server lines, groups, and whether the server is standalone) and the settings for connections between servers. */
 final class EnsembleReader {
     /** Compat: the server id is the first byte of a session id. */
     private static final long MAX_SID = 255;
@@ -24,18 +27,59 @@ final class EnsembleReader {
 
     /** Must run after dataDir and the static client address are read. This server's own line can override that address. */
     void read() {
+        settings.parse(
+                ConfigKeys.TICK_TIME,
+                ConfigKeys.BIND_RETRIES,
+                ConfigKeys.CONNECT_TIMEOUT,
+                ConfigKeys.OPENING_TIMEOUT,
+                ConfigKeys.LISTEN_ON_ALL);
+        readAlgorithm();
+        readMembers();
+        readSecurity();
+    }
+
+    private void readAlgorithm() {
+        Setting wanted = settings.line(ConfigKeys.ELECTION_ALGORITHM);
+        if (wanted == null) {
+            return;
+        }
+        for (ElectionAlgorithm algorithm : ElectionAlgorithm.values()) {
+            if (wanted.value().equals(String.valueOf(algorithm.number()))) {
+                values.leadership = values.leadership.withAlgorithm(algorithm);
+                return;
+            }
+        }
+        settings.problems().add(wanted.problem("must be from 0 to 3; the default is 3, fast leader election"));
+    }
+
+    /** Compat: a standalone server needs neither quorum key stores nor quorum JAAS sections. */
+    private void readSecurity() {
+        if (!values.members.isEmpty() || settings.memberSettings().size() > 1) {
+            values.quorumTls = TlsReader.readForServers(settings);
+            values.quorumSasl = new QuorumSaslReader(settings).read();
+            return;
+        }
+        for (Key<?> key : ConfigKeys.protective()) {
+            if (key.feature() == Key.Feature.ENSEMBLE
+                    && !settings.textOr(key.name(), "false").strip().equalsIgnoreCase("false")) {
+                settings.warn(key, "has no effect on a standalone server, which has no connections to other servers");
+            }
+        }
+    }
+
+    private void readMembers() {
         for (Setting setting : settings.memberSettings()) {
             if (setting.key().startsWith("server.")) {
                 readMember(setting);
             }
         }
         values.groups = new GroupReader(values.members, settings.problems()).read(settings.memberSettings());
-        boolean mayBeAlone = settings.strictBoolean("standaloneEnabled", true);
-        values.isStandaloneEnabled = mayBeAlone;
+        boolean mayBeAlone = settings.get(ConfigKeys.STANDALONE);
+
         if (settings.memberSettings().isEmpty()) {
             if (!mayBeAlone) {
                 settings.add(
-                        "standaloneEnabled",
+                        ConfigKeys.STANDALONE,
                         "an ensemble needs at least one server line; add one, or set this key" + " to true");
             }
             own.readStandalone(null);
@@ -53,7 +97,7 @@ final class EnsembleReader {
             MemberConfig member = MemberConfig.parse(sid, ElectionRules.lineOf(values, setting.value()));
             values.members.add(member);
             checkHosts(setting, member);
-            if (member.addresses().size() > 1 && !settings.strictBoolean("multiAddress.enabled", false)) {
+            if (member.addresses().size() > 1 && !settings.get(ConfigKeys.MULTI_ADDRESS)) {
                 settings.problems()
                         .add(setting.problem("multiple addresses separated by | require multiAddress.enabled=true"
                                 + " (and no server older than ZooKeeper 3.6)"));
@@ -67,7 +111,7 @@ final class EnsembleReader {
             settings.problems()
                     .add(setting.problem("the suffix after 'server.' must be the server id, a number from 0 to 255"));
         } catch (MalformedException e) {
-            settings.problems().add(setting.problem(e.getMessage() + Setting.remedyFor(setting.value())));
+            settings.problems().add(setting.problem(e.getMessage() + Key.remedyFor(setting.value())));
         }
     }
 
@@ -90,11 +134,11 @@ final class EnsembleReader {
     }
 
     private void readEnsemble(boolean mayBeAlone) {
-        values.initLimit = limit("initLimit", values.initLimit);
-        values.syncLimit = limit("syncLimit", values.syncLimit);
+        readLimit(ConfigKeys.INIT_LIMIT);
+        readLimit(ConfigKeys.SYNC_LIMIT);
         own.readMember();
         if (values.leadership.algorithm().isOverDatagrams()) {
-            settings.warn(ElectionRules.KEY, ElectionRules.purpose());
+            settings.warn(ConfigKeys.ELECTION_ALGORITHM, ElectionRules.purpose());
         }
         warnOfHostlessClientPart();
         long participants =
@@ -116,12 +160,13 @@ final class EnsembleReader {
     }
 
     private void readOracle(long participants) {
-        values.oracleFile = new PathSettingReader(settings).readFile("oraclePath");
+        values.oracleFile = new PathSettingReader(settings).readFile(ConfigKeys.ORACLE_PATH);
         if (values.oracleFile == null) {
             return;
         }
         if (values.groups != null) {
-            settings.add("oraclePath", "cannot be combined with groups; remove either the oracle or the groups");
+            settings.add(
+                    ConfigKeys.ORACLE_PATH, "cannot be combined with groups; remove either the oracle or the groups");
         } else if (participants != 2) {
             // Compat: as in ZooKeeper, a majority decides in this case.
             settings.warnings()
@@ -134,7 +179,7 @@ final class EnsembleReader {
     private void warnOfHostlessClientPart() {
         for (MemberConfig member : values.members) {
             HostPort client = member.client();
-            if (client != null && client.host().equals(ClientReader.ANY_HOST)) {
+            if (client != null && client.host().equals(ConfigKeys.ANY_HOST)) {
                 settings.warn(
                         "server." + member.sid(),
                         "clients that read /zookeeper/config will see the address " + client.host() + ":"
@@ -144,12 +189,12 @@ final class EnsembleReader {
         }
     }
 
-    private int limit(String key, int otherwise) {
+    private void readLimit(Key<Integer> key) {
         if (!settings.has(key)) {
             settings.problems()
                     .add(settings.file() + ": " + key
                             + " is missing; an ensemble requires it, as a number of ticks of at least 1");
         }
-        return settings.number(key, otherwise);
+        settings.parse(key);
     }
 }

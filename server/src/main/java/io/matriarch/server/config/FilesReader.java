@@ -1,5 +1,6 @@
 package io.matriarch.server.config;
 
+import io.matriarch.server.config.internal.ConfigKeys;
 import io.matriarch.storage.TextFileDecoder;
 import java.io.IOException;
 import java.io.InputStream;
@@ -65,7 +66,7 @@ final class FilesReader {
         // has no effect.
         String meant = key.startsWith(Settings.PREFIX) ? key.substring(Settings.PREFIX.length()) : key;
         settings.addWithoutEffect(key);
-        if (!ConfigKeys.isHarmless(key, setting.value())) {
+        if (!IgnoredZooKeeperKeys.isHarmless(key, setting.value())) {
             settings.warnings().add(setting.problem(withoutEffect(setting, meant)));
         }
     }
@@ -83,7 +84,7 @@ final class FilesReader {
         if (meaning != null) {
             return "has no effect: " + meaning;
         }
-        String nearest = ConfigKeys.nearest(key);
+        String nearest = KeySpelling.suggestionFor(key);
         if (nearest != null) {
             settings.addMisspelled(nearest, setting);
         }
@@ -92,13 +93,13 @@ final class FilesReader {
     }
 
     private void readDynamicFile(ConfigValues values) {
-        Path file = new PathSettingReader(settings).readFile("dynamicConfigFile");
+        Path file = new PathSettingReader(settings).readFile(ConfigKeys.DYNAMIC_FILE);
         if (file == null) {
             return;
         }
         if (!settings.memberSettings().isEmpty()) {
             settings.add(
-                    "dynamicConfigFile",
+                    ConfigKeys.DYNAMIC_FILE,
                     "server lines must be either in this file or in the dynamic configuration" + " file, not in both");
         }
         if (!readFile(file, true)) {
@@ -107,7 +108,7 @@ final class FilesReader {
         if (settings.memberSettings().isEmpty()) {
             // Deviation: ZooKeeper starts standalone in this case, with the ensemble's data.
             settings.add(
-                    "dynamicConfigFile",
+                    ConfigKeys.DYNAMIC_FILE,
                     "the file lists no servers, which can happen after a full disk; restore it, or copy it from"
                             + " another server");
         }
@@ -118,7 +119,7 @@ final class FilesReader {
                 values.configVersion = Long.parseUnsignedLong(suffix, 16);
             } catch (NumberFormatException e) {
                 settings.add(
-                        "dynamicConfigFile",
+                        ConfigKeys.DYNAMIC_FILE,
                         "the file name must end with the configuration version in" + " hexadecimal");
             }
         }

@@ -1,6 +1,7 @@
 package io.matriarch.server.config;
 
 import io.matriarch.core.request.ThrottleRules;
+import io.matriarch.server.config.internal.ConfigKeys;
 
 /**
  * The request and connection throttling settings (SURFACE-1.3, CLIENT-17).
@@ -13,14 +14,13 @@ import io.matriarch.core.request.ThrottleRules;
  */
 public record FloodSettings(
         int outstandingRequests, ThrottleRules requests, HandshakeLimits handshakes, int sessionlessTimeoutMillis) {
-    private static final int DEFAULT_SESSIONLESS_TIMEOUT_MILLIS = 10_000;
 
     /** The zoo.cfg defaults. */
-    public static final FloodSettings DEFAULT = new FloodSettings(1000, ThrottleRules.DEFAULT, HandshakeLimits.NONE);
+    public static final FloodSettings DEFAULT = read(Settings.unset());
 
     /** Creates settings with the default timeout for connections without a session. */
     public FloodSettings(int outstandingRequests, ThrottleRules requests, HandshakeLimits handshakes) {
-        this(outstandingRequests, requests, handshakes, DEFAULT_SESSIONLESS_TIMEOUT_MILLIS);
+        this(outstandingRequests, requests, handshakes, ConfigKeys.SESSIONLESS_TIMEOUT.defaultValue());
     }
 
     /** Returns one server's share of globalOutstandingLimit. Compat: the limit is divided among the followers, excluding the leader. */
@@ -29,21 +29,20 @@ public record FloodSettings(
     }
 
     static FloodSettings read(Settings settings) {
-        ThrottleRules usual = ThrottleRules.DEFAULT;
-        // Compat: here and below, a value less than 1 disables the limit.
-        int writes = Math.max(0, settings.number("request_throttle_max_requests", usual.maxWritesInFlight()));
-        boolean dropsStale = settings.lenientBoolean("request_throttle_drop_stale", true);
-        boolean closesStale = settings.lenientBoolean("request_stale_latency_check", false) && dropsStale && writes > 0;
-        int largeBytes = settings.number("largeRequestThreshold", usual.largeBytes());
-        int largeBytesInAll = settings.number("largeRequestMaxBytes", (int) usual.largeBytesInAll());
+        int writes = settings.get(ConfigKeys.MAX_WRITES);
+        boolean dropsStale = settings.get(ConfigKeys.DROP_STALE);
+        boolean closesStale = settings.get(ConfigKeys.STALE_CHECK) && dropsStale && writes > 0;
+        int largeBytes = settings.get(ConfigKeys.LARGE_THRESHOLD);
+        int largeBytesInAll = settings.get(ConfigKeys.LARGE_TOTAL);
+        // Compat: a threshold below 1 disables the limit, and a total below 1 selects the default.
         ThrottleRules rules = new ThrottleRules(
                 writes,
-                Math.max(0, settings.number("throttled_op_wait_time", usual.waitMillis())),
+                settings.get(ConfigKeys.MAX_QUEUE_TIME),
                 closesStale,
                 largeBytes > 0 ? largeBytes : -1,
-                largeBytesInAll > 0 ? largeBytesInAll : usual.largeBytesInAll());
-        int outstanding = settings.number("globalOutstandingLimit", DEFAULT.outstandingRequests);
-        int sessionlessMillis = settings.atLeast(1, "nio.sessionlessCnxnTimeout", DEFAULT_SESSIONLESS_TIMEOUT_MILLIS);
-        return new FloodSettings(Math.max(1, outstanding), rules, HandshakeLimits.read(settings), sessionlessMillis);
+                largeBytesInAll > 0 ? largeBytesInAll : ConfigKeys.LARGE_TOTAL.defaultValue());
+        int outstanding = settings.get(ConfigKeys.OUTSTANDING_LIMIT);
+        int sessionlessMillis = settings.get(ConfigKeys.SESSIONLESS_TIMEOUT);
+        return new FloodSettings(outstanding, rules, HandshakeLimits.read(settings), sessionlessMillis);
     }
 }

@@ -1,5 +1,7 @@
 package io.matriarch.server.config;
 
+import io.matriarch.server.config.internal.ConfigKeys;
+
 /**
  * The token bucket that limits the rate at which connections create or resume a session (CLIENT-17). Each connection takes tokens, which
  * are refilled at a fixed rate. A connection that finds no tokens is closed. After that has happened, some connections are also dropped at
@@ -26,30 +28,28 @@ public record HandshakeLimits(
         int localCost,
         int returnCost) {
     /** Compat: ZooKeeper's defaults, which impose no limit. */
-    public static final HandshakeLimits NONE = new HandshakeLimits(0, 1, 1, -1, 0.02, 0.002, 0, 1, 1, 1);
-
-    private static final String PREFIX = "connection_throttle_";
+    public static final HandshakeLimits NONE = read(Settings.unset());
 
     static HandshakeLimits read(Settings settings) {
         int newCost = 1;
         int localCost = 1;
         int returnCost = 1;
-        if (settings.lenientBoolean(PREFIX + "weight_enabled", false)) {
-            localCost = settings.atLeast(1, PREFIX + "local_session_weight", 1);
+        if (settings.get(ConfigKeys.WEIGHTED_TOKENS)) {
+            localCost = settings.get(ConfigKeys.LOCAL_WEIGHT);
             // Compat: no session costs less than a local session.
-            newCost = Math.max(localCost, settings.atLeast(1, PREFIX + "global_session_weight", 3));
-            returnCost = Math.max(localCost, settings.atLeast(1, PREFIX + "renew_session_weight", 2));
+            newCost = Math.max(localCost, settings.get(ConfigKeys.GLOBAL_WEIGHT));
+            returnCost = Math.max(localCost, settings.get(ConfigKeys.RENEW_WEIGHT));
         }
         return new HandshakeLimits(
                 // Compat: the configured token counts are in units of new global sessions, so they are scaled by that
                 // cost.
-                product(newCost, settings.atLeast(0, PREFIX + "tokens", NONE.tokens)),
-                settings.atLeast(1, PREFIX + "fill_time", NONE.fillMillis),
-                product(newCost, settings.atLeast(0, PREFIX + "fill_count", NONE.fillCount)),
-                settings.atLeast(-1, PREFIX + "freeze_time", NONE.freezeMillis),
-                settings.fraction(PREFIX + "drop_increase", NONE.chanceStep),
-                settings.fraction(PREFIX + "drop_decrease", NONE.chanceBackStep),
-                settings.fraction(PREFIX + "decrease_ratio", NONE.calmShare),
+                product(newCost, settings.get(ConfigKeys.TOKENS)),
+                settings.get(ConfigKeys.FILL_TIME),
+                product(newCost, settings.get(ConfigKeys.FILL_COUNT)),
+                settings.get(ConfigKeys.FREEZE_TIME),
+                settings.get(ConfigKeys.DROP_INCREASE),
+                settings.get(ConfigKeys.DROP_DECREASE),
+                settings.get(ConfigKeys.DECREASE_RATIO),
                 newCost,
                 localCost,
                 returnCost);

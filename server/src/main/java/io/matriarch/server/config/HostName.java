@@ -1,5 +1,6 @@
 package io.matriarch.server.config;
 
+import io.matriarch.server.config.internal.Key;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,6 @@ final class HostName {
         }
         return host.equals("*")
                 ? "* is not a valid address; use 0.0.0.0 for all addresses of this machine"
-                : host + " is not a valid host name or IP address" + Setting.remedyFor(host);
+                : host + " is not a valid host name or IP address" + Key.remedyFor(host);
     }
 }

@@ -1,6 +1,7 @@
 package io.matriarch.server.config;
 
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,21 @@ final class IgnoredZooKeeperKeys {
             controllerPort configuration version = it is internal to ZooKeeper
             """;
 
+    /** Settings that match Matriarch's built-in behavior and therefore need no warning. */
+    private static final Set<String> HARMLESS = Set.of("""
+            admin.httpVersion=11 serializeLastProcessedZxid.enabled=true flushDelay=0 forceSnapshotSync=false
+            leaderServes=yes clientTcpKeepAlive=false tcpKeepAlive=false enableEagerACLCheck=false
+            request_stale_connection_check=true closeSessionTxn.enabled=true emulate353TTLNodes=false
+            connectToLearnerMasterLimit=0 tcpKeepAlive=true ssl.sslProvider=JDK jmx.log4j.disable=true
+            jvm.pause.monitor=false pathStats.enabled=false messageTracker.Enabled=false learner.asyncSending=false
+            learner.closeSocketAsync=false leader.closeSocketAsync=false readonlymode.enabled=false
+            serverCnxnFactory=org.apache.zookeeper.server.NIOServerCnxnFactory
+            serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory
+            """.replace('\n', ' ').split(" "));
+
+    /** Keys that are common in old files but have no effect in any ZooKeeper release (SURFACE-8.2). */
+    private static final Set<String> OBSOLETE = Set.of("requireClientAuthScheme", "jaasLoginRenew");
+
     private static final Set<String> FOR_CLIENTS_TOO = Set.of(
             "client", "disableAutoWatchReset", "kerberos.", "kinit", "request.timeout", "sasl.", "server.", "ssl.");
 
@@ -91,5 +107,17 @@ final class IgnoredZooKeeperKeys {
     /** Returns the keys that are listed by full name, not by prefix. */
     static Set<String> names() {
         return EXACT.keySet();
+    }
+
+    /** Returns whether the setting is obsolete or matches the built-in behavior. */
+    static boolean isHarmless(String key, String value) {
+        return OBSOLETE.contains(key)
+                || HARMLESS.contains(key + "=" + value.toLowerCase(Locale.ROOT))
+                || HARMLESS.contains(key + "=" + value);
+    }
+
+    /** Returns whether the key has no effect in any ZooKeeper release either. */
+    static boolean isObsolete(String key) {
+        return OBSOLETE.contains(key);
     }
 }

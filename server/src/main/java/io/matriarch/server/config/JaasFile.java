@@ -1,5 +1,7 @@
 package io.matriarch.server.config;
 
+import io.matriarch.server.config.internal.ConfigKeys;
+import io.matriarch.server.config.internal.Key;
 import io.matriarch.server.config.internal.ReloadableJaas;
 import io.matriarch.storage.TextFileDecoder;
 import java.io.IOException;
@@ -23,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * an embedding application installed, comes from the JVM and is read once.
  */
 final class JaasFile {
-    static final String OPTION = "java.security.auth.login.config";
+    static final String OPTION = ConfigKeys.JAAS_FILE.name();
 
     private final JaasCredentials credentials;
     private final Configuration sections;
@@ -32,7 +34,7 @@ final class JaasFile {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Source(Path file, byte[] content, UnaryOperator<String> properties) {}
 
-    private JaasFile(Settings settings, String key, Configuration sections, @Nullable Source source) {
+    private JaasFile(Settings settings, Key<?> key, Configuration sections, @Nullable Source source) {
         this.sections = sections;
         this.source = source;
         this.credentials =
@@ -40,11 +42,12 @@ final class JaasFile {
     }
 
     /**
-     * Loads the configuration, or returns null if it is unreadable. That is an error unless the configuration is optional and no file is set.
+     * Loads the configuration, or returns null if it is unreadable. That is an error unless the configuration is optional and no file is
+     * set.
      *
      * @param key the setting against which errors are reported
      */
-    static @Nullable JaasFile load(Settings settings, String key, boolean isRequired) {
+    static @Nullable JaasFile load(Settings settings, Key<?> key, boolean isRequired) {
         String option = settings.systemProperty(OPTION);
         String problem;
         try {

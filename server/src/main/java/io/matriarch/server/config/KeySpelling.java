@@ -1,12 +1,14 @@
 package io.matriarch.server.config;
 
+import io.matriarch.server.config.internal.ConfigKeys;
+import io.matriarch.server.config.internal.Key;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the protective key that an unknown key was meant to be. Case, punctuation and invisible characters are disregarded. */
+/** Finds the key that an unknown key was meant to be. For protective keys, case, punctuation and invisible characters are disregarded. */
 final class KeySpelling {
     private static final Pattern NOISE = Pattern.compile("[^a-z0-9]+");
     /** The prefixes of JVM options and environment variables, including common misspellings of "zookeeper". */
@@ -18,12 +20,40 @@ final class KeySpelling {
 
     private KeySpelling() {}
 
+    /** Returns the known key that is most similar to {@code key}, or null if none is similar. */
+    static @Nullable String suggestionFor(String key) {
+        int dot = key.indexOf('.');
+        if (dot > 0 && key.substring(dot + 1).matches("\\d+")) {
+            String kind = key.substring(0, dot).toLowerCase(Locale.ROOT);
+            for (String known : List.of("server", "group", "weight")) {
+                if (distance(kind, known) <= 1) {
+                    return known + key.substring(dot);
+                }
+            }
+        }
+        String nearest = null;
+        int least = Math.max(1, key.length() / 4) + 1;
+        for (Set<String> known : List.of(ConfigKeys.supported(), IgnoredZooKeeperKeys.names())) {
+            for (String candidate : known) {
+                if (candidate.endsWith("." + key)) {
+                    return candidate;
+                }
+                int distance = distance(key.toLowerCase(Locale.ROOT), candidate.toLowerCase(Locale.ROOT));
+                if (distance < least) {
+                    least = distance;
+                    nearest = candidate;
+                }
+            }
+        }
+        return nearest;
+    }
+
     /** Returns the protective key that an unsupported key in zoo.cfg resembles, or null. */
-    static @Nullable ProtectiveKey ofFileKey(String key) {
+    static @Nullable Key<?> ofFileKey(String key) {
         if (KAFKA_KEYS.contains(key)) {
             return null;
         }
-        for (ProtectiveKey candidate : ProtectiveKey.ALL) {
+        for (Key<?> candidate : ConfigKeys.protective()) {
             if (candidate.name().endsWith("." + key)) {
                 return candidate;
             }
@@ -32,7 +62,7 @@ final class KeySpelling {
     }
 
     /** Returns the protective key that a system property resembles without being a working option, or null. */
-    static @Nullable ProtectiveKey ofProperty(String name) {
+    static @Nullable Key<?> ofProperty(String name) {
         boolean isPrefixed = name.startsWith(Settings.PREFIX);
         String key = isPrefixed ? name.substring(Settings.PREFIX.length()) : name;
         if (KAFKA_KEYS.contains(name) || name.equals(JaasFile.OPTION)) {
@@ -50,11 +80,11 @@ final class KeySpelling {
     }
 
     /** Returns the protective key that {@code text} ends with, or null. */
-    static @Nullable ProtectiveKey atEndOf(String text) {
-        ProtectiveKey found = null;
-        for (ProtectiveKey candidate : ProtectiveKey.ALL) {
-            boolean isMatch = text.endsWith(candidate.name())
-                    || (candidate.name().endsWith(".") && text.contains(candidate.name()));
+    static @Nullable Key<?> atEndOf(String text) {
+        Key<?> found = null;
+        for (Key<?> candidate : ConfigKeys.protective()) {
+            boolean isMatch =
+                    text.endsWith(candidate.name()) || (candidate.isPrefix() && text.contains(candidate.name()));
             if (isMatch
                     && (found == null
                             || candidate.name().length() > found.name().length())) {
@@ -64,13 +94,13 @@ final class KeySpelling {
         return found;
     }
 
-    private static @Nullable ProtectiveKey nearest(String prefixed) {
+    private static @Nullable Key<?> nearest(String prefixed) {
         String typed = PREFIXES.matcher(prefixed).replaceFirst("");
-        ProtectiveKey nearest = null;
+        Key<?> nearest = null;
         int least = Integer.MAX_VALUE;
-        for (ProtectiveKey candidate : ProtectiveKey.ALL) {
+        for (Key<?> candidate : ConfigKeys.protective()) {
             String known = letters(candidate.name());
-            boolean takesSuffix = candidate.name().endsWith(".");
+            boolean takesSuffix = candidate.isPrefix();
             int distance =
                     distance(takesSuffix ? typed.substring(0, Math.min(typed.length(), known.length())) : typed, known);
             if (distance <= tolerance(known) && distance < least) {

@@ -1,6 +1,7 @@
 package io.matriarch.server.config;
 
 import io.matriarch.core.quorum.MemberAddress;
+import io.matriarch.server.config.internal.ConfigKeys;
 import io.matriarch.storage.TextFileDecoder;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.HostPort;
@@ -44,8 +45,10 @@ final class LocalMemberReader {
             takeClientPart(own);
             checkPeerType(own);
             // A wildcard host means that the committed configuration can list this server at an address behind NAT.
-            values.listensOnAllAddresses |= own.addresses().stream().anyMatch(MemberAddress::isWildcard);
-            if (!values.listensOnAllAddresses) {
+            if (own.addresses().stream().anyMatch(MemberAddress::isWildcard)) {
+                values.set(ConfigKeys.LISTEN_ON_ALL, true);
+            }
+            if (!values.get(ConfigKeys.LISTEN_ON_ALL)) {
                 for (MemberAddress address : own.addresses()) {
                     checkIsOurs(
                             "server." + own.sid(),
@@ -129,7 +132,7 @@ final class LocalMemberReader {
         // Compat: clientPort without clientPortAddress accepts the host in the server line.
         boolean isRepeated = fixed == null
                 || (fixed.port() == part.port()
-                        && (fixed.host().equals(ClientReader.ANY_HOST)
+                        && (fixed.host().equals(ConfigKeys.ANY_HOST)
                                 || fixed.host().equals(part.host())));
         if (fixed != null && !isRepeated) {
             settings.add(
@@ -141,13 +144,13 @@ final class LocalMemberReader {
     }
 
     private void checkPeerType(MemberConfig own) {
-        Setting peerType = settings.line("peerType");
+        Setting peerType = settings.line(ConfigKeys.PEER_TYPE);
         if (peerType == null) {
             return;
         }
         String type = peerType.value().toLowerCase(Locale.ROOT);
         if (!type.equals("participant") && !type.equals("observer")) {
-            settings.add("peerType", "must be participant or observer");
+            settings.add(ConfigKeys.PEER_TYPE, "must be participant or observer");
         } else if (type.equals("participant") != own.isParticipant()) {
             // Compat: the server line takes precedence.
             settings.warnings()
@@ -160,7 +163,8 @@ final class LocalMemberReader {
         HostPort client = values.clientAddress;
         HostPort secure = values.secureClientAddress();
         if (secure != null) {
-            checkIsOurs("secureClientPortAddress", secure.host(), "or remove the key to listen on all addresses");
+            checkIsOurs(
+                    ConfigKeys.SECURE_ADDRESS.name(), secure.host(), "or remove the key to listen on all addresses");
         }
         if (client == null && secure == null) {
             settings.warnings().add(settings.file() + ": clientPort is missing; no client can connect to this server");
@@ -169,7 +173,8 @@ final class LocalMemberReader {
         } else if (own != null && own.client() != null) {
             checkIsOurs("server." + own.sid(), client.host(), "or remove the host from the client address");
         } else {
-            checkIsOurs("clientPortAddress", client.host(), "or remove the key to listen on all addresses");
+            checkIsOurs(
+                    ConfigKeys.CLIENT_ADDRESS.name(), client.host(), "or remove the key to listen on all addresses");
         }
     }
 

@@ -1,5 +1,7 @@
 package io.matriarch.server.config;
 
+import io.matriarch.server.config.internal.ConfigKeys;
+
 /**
  * The Prometheus settings, from the {@code metricsProvider.*} keys (SURFACE-5.1).
  *
@@ -11,35 +13,29 @@ package io.matriarch.server.config;
  */
 public record MetricsSettings(boolean isPrometheus, String host, int port, boolean exportsJvm) {
     /** Compat: ZooKeeper's default, which existing scrape configurations use. */
-    public static final int DEFAULT_PORT = 7000;
+    public static final int DEFAULT_PORT = ConfigKeys.DEFAULT_METRICS_PORT;
 
-    static final MetricsSettings DEFAULT = new MetricsSettings(false, ClientReader.ANY_HOST, DEFAULT_PORT, true);
+    static final MetricsSettings DEFAULT = new MetricsSettings(false, ConfigKeys.ANY_HOST, DEFAULT_PORT, true);
 
     private static final String PACKAGE = "org.apache.zookeeper.metrics.";
-    private static final String CLASS = "metricsProvider.className";
-    private static final String PORT = "metricsProvider.httpPort";
 
     static MetricsSettings read(Settings settings) {
-        String provider = settings.textOr(CLASS, "").strip();
+        String provider = settings.get(ConfigKeys.METRICS_PROVIDER);
         boolean isPrometheus = provider.equals(PACKAGE + "prometheus.PrometheusMetricsProvider");
         if (!isPrometheus && !provider.isEmpty() && !provider.startsWith(PACKAGE + "impl.")) {
             settings.warn(
-                    CLASS,
+                    ConfigKeys.METRICS_PROVIDER,
                     "has no effect: custom metrics providers are not loaded; the admin port serves all Prometheus"
                             + " metrics at /metrics");
         }
-        int port = settings.number(PORT, DEFAULT_PORT);
-        if (port < 0 || port > 65_535) {
-            settings.add(PORT, "must be a port from 0 to 65535");
+        int port = settings.get(ConfigKeys.METRICS_PORT);
+        String error = ConfigKeys.METRICS_PORT.rangeError(port);
+        if (error != null) {
+            settings.add(ConfigKeys.METRICS_PORT, error);
         }
-        String host = settings.textOr("metricsProvider.httpHost", "").strip();
-        String exportsJvm =
-                settings.textOr("metricsProvider.exportJvmInfo", "true").strip();
+        String host = settings.get(ConfigKeys.METRICS_ADDRESS);
+
         return new MetricsSettings(
-                isPrometheus,
-                host.isEmpty() ? ClientReader.ANY_HOST : host,
-                port,
-                // Compat: any value other than true means false.
-                exportsJvm.equalsIgnoreCase("true"));
+                isPrometheus, host.isEmpty() ? ConfigKeys.ANY_HOST : host, port, settings.get(ConfigKeys.JVM_METRICS));
     }
 }

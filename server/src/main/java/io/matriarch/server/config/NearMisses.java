@@ -1,6 +1,10 @@
 package io.matriarch.server.config;
 
+import io.matriarch.server.config.internal.ConfigKeys;
+import io.matriarch.server.config.internal.Key;
 import java.util.Collection;
+import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +20,9 @@ final class NearMisses {
     /** A key and a value separated by a non-ASCII character, such as a non-breaking space. */
     private static final Pattern GLUED = Pattern.compile("(\\p{Graph}+)\\P{ASCII}+(\\p{Graph}+)");
 
+    private static final Set<String> ON = Set.of("true", "yes", "on", "1", "enabled", "need", "required");
+    private static final Set<String> OFF = Set.of("false", "no", "off", "0", "disabled", "none", "want", "requested");
+
     private final Settings settings;
     private final ConfigValues values;
 
@@ -28,18 +35,18 @@ final class NearMisses {
     void check(Collection<String> options) {
         settings.lines().forEach(this::checkLine);
         options.stream().sorted().forEach(this::checkOption);
-        for (ProtectiveKey key : ProtectiveKey.ALL) {
+        for (Key<?> key : ConfigKeys.protective()) {
             String option = settings.systemProperty(Settings.PREFIX + key.name());
-            if (key.isFileOnly() && option != null && isLost(key, option)) {
+            if (key.source() == Key.Source.FILE && option != null && isLost(key, option)) {
                 // The name is spelled correctly and may be meant for other code in this process.
                 settings.warn(key.name(), "has no effect as a JVM option; " + remedy(key, true));
             }
-            if (key.isRelevant().test(values) && key.hasUnsafeValue(settings)) {
+            if (values.uses(key.feature()) && hasUnsafeValue(key)) {
                 String value = settings.textOr(key.name(), "");
                 Setting line = settings.line(key.name());
                 refuse(
                         line != null ? line.problem("") : Settings.optionText(Settings.PREFIX + key.name(), value, ""),
-                        "the value must be true or false" + Setting.remedyFor(value));
+                        "the value must be true or false" + Key.remedyFor(value));
             }
         }
     }
@@ -51,12 +58,12 @@ final class NearMisses {
         if (!ConfigKeys.isSupported(line.key()) && !ConfigKeys.isMembership(line.key())) {
             Matcher glued = GLUED.matcher(line.key());
             boolean isGlued = line.value().isEmpty() && glued.matches();
-            ProtectiveKey meant = KeySpelling.ofFileKey(isGlued ? glued.group(1) : line.key());
+            Key<?> meant = KeySpelling.ofFileKey(isGlued ? glued.group(1) : line.key());
             if (isLost(meant, isGlued ? glued.group(2) : line.value())) {
-                refuse(line.problem(""), remedy(meant, false) + Setting.remedyFor(line.key()));
+                refuse(line.problem(""), remedy(meant, false) + Key.remedyFor(line.key()));
             }
         }
-        ProtectiveKey inner = lostInside(line.value());
+        Key<?> inner = lostInside(line.value());
         if (inner != null) {
             refuse(
                     line.problem(""),
@@ -70,11 +77,11 @@ final class NearMisses {
         if (value == null) {
             return;
         }
-        ProtectiveKey meant = KeySpelling.ofProperty(name);
+        Key<?> meant = KeySpelling.ofProperty(name);
         if (isLost(meant, value)) {
-            refuse(Settings.optionText(name, value, ""), remedy(meant, true) + Setting.remedyFor(name));
+            refuse(Settings.optionText(name, value, ""), remedy(meant, true) + Key.remedyFor(name));
         }
-        ProtectiveKey inner = name.startsWith(Settings.PREFIX) ? lostInside(value) : null;
+        Key<?> inner = name.startsWith(Settings.PREFIX) ? lostInside(value) : null;
         if (inner != null) {
             refuse(
                     Settings.optionText(name, value, ""),
@@ -82,11 +89,11 @@ final class NearMisses {
         }
     }
 
-    private @Nullable ProtectiveKey lostInside(String value) {
+    private @Nullable Key<?> lostInside(String value) {
         int comment = value.indexOf('#');
         Matcher assignment = ASSIGNMENT.matcher(comment < 0 ? value : value.substring(0, comment));
         while (assignment.find()) {
-            ProtectiveKey key = KeySpelling.atEndOf(assignment.group(1));
+            Key<?> key = KeySpelling.atEndOf(assignment.group(1));
             if (isLost(key, assignment.group(2))) {
                 return key;
             }
@@ -94,16 +101,63 @@ final class NearMisses {
         return null;
     }
 
-    private boolean isLost(@Nullable ProtectiveKey key, String intended) {
-        return key != null && key.isRelevant().test(values) && key.isLost(intended, settings);
+    /** Returns whether the server is less protected because a setting with the value {@code intended} is ignored. */
+    private boolean isLost(@Nullable Key<?> key, String intended) {
+        if (key == null || !values.uses(key.feature())) {
+            return false;
+        }
+        String meant = bare(intended);
+        if (key.isPrefix()) {
+            return !meant.isEmpty()
+                    && settings.keysFrom(key.name()).stream()
+                            .noneMatch(name -> bare(settings.textOr(name, "")).equals(meant));
+        }
+        String actual = actualValue(key);
+        String defaultValue = key.defaultValue().toString();
+        if (key.protectiveState() == null) {
+            return actual == null && !meant.isEmpty() && !meant.equalsIgnoreCase(defaultValue);
+        }
+        return !isOpen(key, meant) && isOpen(key, bare(actual == null ? defaultValue : actual));
     }
 
-    private static String remedy(ProtectiveKey key, boolean isOption) {
-        String name = key.name().endsWith(".") ? key.name() + "NAME" : key.name();
-        if (name.equals(JaasFile.OPTION)) {
+    /** Returns whether the key is set to an invalid value that falls back to the unprotected default, unless that was intended. */
+    private boolean hasUnsafeValue(Key<?> key) {
+        String actual = actualValue(key);
+        String text = actual == null ? "" : actual.strip();
+        return isOpen(key, key.defaultValue().toString())
+                && !text.isEmpty()
+                && !text.equalsIgnoreCase("true")
+                && !text.equalsIgnoreCase("false")
+                && !isOpen(key, bare(text));
+    }
+
+    private static boolean isOpen(Key<?> key, String bareValue) {
+        Boolean protects = key.protectiveState();
+        return protects != null && (protects ? OFF : ON).contains(bareValue);
+    }
+
+    private @Nullable String actualValue(Key<?> key) {
+        if (key.source() == Key.Source.JVM_OPTION) {
+            return settings.systemProperty(key.name());
+        }
+        Setting line = settings.line(key);
+        if (line != null) {
+            return line.value();
+        }
+        return key.source() == Key.Source.FILE ? null : settings.systemProperty(Settings.PREFIX + key);
+    }
+
+    /** Returns the first word of a value in lowercase, without quotes, comments and invisible characters. */
+    private static String bare(String value) {
+        return value.toLowerCase(Locale.ROOT).replaceFirst("^[^a-z0-9]+", "").replaceFirst("(?s)[^a-z0-9.].*", "");
+    }
+
+    private static String remedy(Key<?> key, boolean isOption) {
+        String name = key.isPrefix() ? key.name() + "NAME" : key.name();
+        if (key.source() == Key.Source.JVM_OPTION) {
             return "pass it to the JVM as -D" + name;
         }
-        if (isOption && key.isFileOnly()) {
+        if (isOption && key.source() == Key.Source.FILE) {
             return "set " + name + " in the configuration file";
         }
         return isOption ? "write the option as -D" + Settings.PREFIX + name : "write the key as " + name;

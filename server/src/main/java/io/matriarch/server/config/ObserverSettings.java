@@ -1,6 +1,7 @@
 package io.matriarch.server.config;
 
 import io.matriarch.core.zab.ObserverConfig;
+import io.matriarch.server.config.internal.ConfigKeys;
 
 /**
  * The observer settings (SURFACE-1.2, SURFACE-1.3).
@@ -13,9 +14,6 @@ public record ObserverSettings(int masterPort, ObserverConfig core) {
     /** The zoo.cfg defaults. */
     public static final ObserverSettings DEFAULT = new ObserverSettings(0, ObserverConfig.DEFAULT);
 
-    /** Compat: the default of observer.election.DelayMs. */
-    private static final int ELECTION_DELAY_MILLIS = 200;
-
     /** Returns settings with which followers also serve observers, on the given port. */
     public static ObserverSettings atPort(int masterPort) {
         return DEFAULT.withMasterPort(masterPort);
@@ -26,20 +24,23 @@ public record ObserverSettings(int masterPort, ObserverConfig core) {
     }
 
     static ObserverSettings read(Settings settings) {
-        ObserverConfig usual = ObserverConfig.DEFAULT;
-        int port = settings.number("observerMasterPort", 0);
-        if (settings.has("observerMasterPort") && (port < 1 || port > 65535)) {
-            settings.add("observerMasterPort", "must be a port from 1 to 65535, the same on every server");
+
+        int port = settings.get(ConfigKeys.OBSERVER_MASTER_PORT);
+        String error = ConfigKeys.OBSERVER_MASTER_PORT.rangeError(port);
+        if (error != null && settings.has(ConfigKeys.OBSERVER_MASTER_PORT)) {
+            settings.add(ConfigKeys.OBSERVER_MASTER_PORT, error);
             port = 0;
         }
         // Deviation: the delay spreads out reconnects to observer masters. Without them, it defaults to 0.
-        int electionDelay = settings.atLeast(0, "observer.election.DelayMs", port > 0 ? ELECTION_DELAY_MILLIS : 0);
+        int electionDelay = port > 0
+                ? settings.get(ConfigKeys.OBSERVER_ELECTION_DELAY)
+                : settings.get(ConfigKeys.OBSERVER_ELECTION_DELAY, 0);
         ObserverConfig core = new ObserverConfig(
                 port > 0,
-                settings.atLeast(0, "observerMaster.sizeLimit", (int) usual.heldBackBytes()),
-                settings.atLeast(1, "leader.maxConcurrentSnapSyncs", usual.maxSnapSyncs()),
-                settings.atLeast(1, "leader.maxConcurrentDiffSyncs", usual.maxDiffSyncs()),
-                settings.atLeast(0, "observer.reconnectDelayMs", usual.reconnectDelayMillis()),
+                settings.get(ConfigKeys.OBSERVER_SIZE_LIMIT),
+                settings.get(ConfigKeys.MAX_SNAP_SYNCS),
+                settings.get(ConfigKeys.MAX_DIFF_SYNCS),
+                settings.get(ConfigKeys.OBSERVER_RECONNECT_DELAY),
                 electionDelay,
                 isLogging(settings));
         return new ObserverSettings(port, core);
@@ -47,11 +48,12 @@ public record ObserverSettings(int masterPort, ObserverConfig core) {
 
     private static boolean isLogging(Settings settings) {
         // Compat: observer.syncEnabled is the system property for the key syncEnabled. Both names are accepted.
-        boolean isLogging =
-                settings.lenientBoolean("observer.syncEnabled", settings.strictBoolean("syncEnabled", true));
-        if (!isLogging && settings.strictBoolean("reconfigEnabled", false)) {
+        boolean isLogging = settings.get(ConfigKeys.OBSERVER_SYNC_ENABLED, settings.get(ConfigKeys.SYNC_ENABLED));
+        if (!isLogging && settings.get(ConfigKeys.RECONFIG)) {
             settings.warn(
-                    settings.has("observer.syncEnabled") ? "observer.syncEnabled" : "syncEnabled",
+                    settings.has(ConfigKeys.OBSERVER_SYNC_ENABLED)
+                            ? ConfigKeys.OBSERVER_SYNC_ENABLED
+                            : ConfigKeys.SYNC_ENABLED,
                     "has no effect with reconfigEnabled=true: an observer logs every transaction because it can"
                             + " become a participant");
             return true;

@@ -1,5 +1,6 @@
 package io.matriarch.server.config;
 
+import io.matriarch.server.config.internal.Key;
 import java.io.File;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -55,7 +56,7 @@ final class PathSettingReader {
 
     /** Returns the directory. Returns null if the key is missing or empty, or after reporting an invalid path. */
     @Nullable
-    Path read(String key) {
+    Path read(Key<String> key) {
         Path literal = settings.path(key);
         Setting setting = settings.line(key);
         if (literal == null || setting == null) {
@@ -86,7 +87,7 @@ final class PathSettingReader {
 
     /** Returns the path of a file that another program writes. Returns null if the key is missing, or after reporting an invalid path. */
     @Nullable
-    Path readFile(String key) {
+    Path readFile(Key<String> key) {
         Path literal = settings.path(key);
         Setting setting = settings.line(key);
         if (literal == null || setting == null || Files.exists(literal)) {

@@ -1,6 +1,7 @@
 package io.matriarch.server.config;
 
 import io.matriarch.core.quorum.MemberAddress;
+import io.matriarch.server.config.internal.ConfigKeys;
 import io.matriarch.wire.election.HostPort;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,11 +47,11 @@ final class PortRules {
         values.members.forEach(this::addObserverPort);
         HostPort client = values.clientAddress;
         if (client != null && !hasOwnClientPart) {
-            addOwn("clientPort", "client port", client);
+            addOwn(ConfigKeys.CLIENT_PORT.name(), "client port", client);
         }
         HostPort secure = values.secureClientAddress();
         if (secure != null) {
-            addOwn("secureClientPort", "secure client port", secure);
+            addOwn(ConfigKeys.SECURE_PORT.name(), "secure client port", secure);
         }
     }
 
@@ -68,7 +69,7 @@ final class PortRules {
     private void addMember(MemberConfig member) {
         String key = "server." + member.sid();
         String machine = canonical(member.host());
-        boolean isOnAll = member.sid().equals(values.self) && values.listensOnAllAddresses;
+        boolean isOnAll = member.sid().equals(values.self) && values.get(ConfigKeys.LISTEN_ON_ALL);
         for (MemberAddress at : member.addresses()) {
             String address = isOnAll ? "0.0.0.0" : canonical(at.host());
             add(new ListenSocket(key, "quorum port", canonical(at.host()), address, at.quorumPort()));
@@ -85,8 +86,9 @@ final class PortRules {
         int port = values.observers.masterPort();
         if (port > 0 && member.isParticipant() && member.sid().equals(values.self)) {
             String machine = canonical(member.host());
-            String address = values.listensOnAllAddresses ? "0.0.0.0" : machine;
-            add(new ListenSocket("observerMasterPort", "observer master port", machine, address, port));
+            String address = values.get(ConfigKeys.LISTEN_ON_ALL) ? "0.0.0.0" : machine;
+            add(new ListenSocket(
+                    ConfigKeys.OBSERVER_MASTER_PORT.name(), "observer master port", machine, address, port));
         }
     }
 

@@ -1,5 +1,7 @@
 package io.matriarch.server.config;
 
+import io.matriarch.server.config.internal.ConfigKeys;
+import io.matriarch.server.config.internal.Key;
 import java.security.Security;
 import java.util.List;
 import java.util.function.Function;
@@ -7,9 +9,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the settings for SASL between servers: quorum.auth.* and the JAAS sections (SURFACE-8.4, ELECTION-1.10). */
 final class QuorumSaslReader {
-    private static final String PREFIX = "quorum.auth.";
-    private static final String ENABLE = PREFIX + "enableSasl";
-    private static final String PRINCIPAL = PREFIX + "kerberos.servicePrincipal";
 
     private final Settings settings;
 
@@ -20,28 +19,28 @@ final class QuorumSaslReader {
     /** Returns null if SASL is disabled or if the settings are invalid. */
     @Nullable
     QuorumSasl read() {
-        boolean isEnabled = settings.strictBoolean(ENABLE, false);
-        boolean authenticates = settings.strictBoolean(PREFIX + "learnerRequireSasl", false);
-        boolean requires = settings.strictBoolean(PREFIX + "serverRequireSasl", false);
+        boolean isEnabled = settings.get(ConfigKeys.QUORUM_SASL);
+        boolean authenticates = settings.get(ConfigKeys.LEARNER_SASL);
+        boolean requires = settings.get(ConfigKeys.SERVER_SASL);
         if (!isEnabled) {
-            complainIfRequired("learnerRequireSasl", authenticates);
-            complainIfRequired("serverRequireSasl", requires);
+            complainIfRequired(ConfigKeys.LEARNER_SASL, authenticates);
+            complainIfRequired(ConfigKeys.SERVER_SASL, requires);
             return null;
         }
         if (requires && !authenticates) {
             settings.add(
-                    PREFIX + "serverRequireSasl",
-                    "requires " + PREFIX + "learnerRequireSasl=true as well, or the servers reject each other");
+                    ConfigKeys.SERVER_SASL,
+                    "requires " + ConfigKeys.LEARNER_SASL + "=true as well, or the servers reject each other");
         }
         int problems = settings.problems().size();
-        JaasFile file = JaasFile.load(settings, ENABLE, true);
+        JaasFile file = JaasFile.load(settings, ConfigKeys.QUORUM_SASL, true);
         if (file == null) {
             return null;
         }
-        String server = serverSection(settings);
-        String learner = learnerSection();
+        String server = settings.get(ConfigKeys.SERVER_SECTION);
+        String learner = settings.get(ConfigKeys.LEARNER_SECTION);
         QuorumSasl.Ticket ticket =
-                file.credentials().isKerberos(learner) ? ticket() : new QuorumSasl.Ticket(learner, "", "");
+                file.credentials().isKerberos(learner) ? ticket(learner) : new QuorumSasl.Ticket(learner, "", "");
         Function<JaasCredentials, @Nullable QuorumSasl> reader = credentials -> {
             QuorumSasl.Acceptor acceptor = credentials.acceptor(server, true);
             if (!credentials.check(learner, false)) {
@@ -70,40 +69,34 @@ final class QuorumSaslReader {
     }
 
     private void complainWithoutDigest() {
-        if (settings.strictBoolean("fips-mode", false)) {
+        if (settings.get(ConfigKeys.FIPS_MODE)) {
             settings.add(
-                    ENABLE,
+                    ConfigKeys.QUORUM_SASL,
                     "DIGEST-MD5 is not allowed with fips-mode=true; use Kerberos or TLS between servers instead");
         }
         if (Security.getProviders("SaslServerFactory.DIGEST-MD5") == null) {
-            settings.add(ENABLE, "this JVM does not support the SASL mechanism DIGEST-MD5 (module java.security.sasl)");
+            settings.add(
+                    ConfigKeys.QUORUM_SASL,
+                    "this JVM does not support the SASL mechanism DIGEST-MD5 (module java.security.sasl)");
         }
     }
 
     /** Compat: a realm in the value is accepted but ignored. The realm of a host-based principal comes from krb5.conf. */
-    private QuorumSasl.Ticket ticket() {
-        String text = settings.textOr(PRINCIPAL, "zkquorum/localhost").strip();
+    private QuorumSasl.Ticket ticket(String learner) {
+        String text = settings.get(ConfigKeys.SERVICE_PRINCIPAL);
         int realm = text.indexOf('@');
         String name = realm < 0 ? text : text.substring(0, realm);
         int slash = name.indexOf('/');
         if (slash < 1 || slash != name.lastIndexOf('/') || slash == name.length() - 1) {
-            settings.add(PRINCIPAL, "must be name/host, such as zkquorum/_HOST");
-            return new QuorumSasl.Ticket(learnerSection(), "", "");
+            settings.add(ConfigKeys.SERVICE_PRINCIPAL, "must be name/host, such as zkquorum/_HOST");
+            return new QuorumSasl.Ticket(learner, "", "");
         }
-        return new QuorumSasl.Ticket(learnerSection(), name.substring(0, slash), name.substring(slash + 1));
+        return new QuorumSasl.Ticket(learner, name.substring(0, slash), name.substring(slash + 1));
     }
 
-    static String serverSection(Settings settings) {
-        return settings.textOr(PREFIX + "server.saslLoginContext", "QuorumServer");
-    }
-
-    private String learnerSection() {
-        return settings.textOr(PREFIX + "learner.saslLoginContext", "QuorumLearner");
-    }
-
-    private void complainIfRequired(String key, boolean isRequired) {
+    private void complainIfRequired(Key<?> key, boolean isRequired) {
         if (isRequired) {
-            settings.add(PREFIX + key, "requires " + ENABLE + "=true");
+            settings.add(key, "requires " + ConfigKeys.QUORUM_SASL + "=true");
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.matriarch.server.config;
 
+import io.matriarch.server.config.internal.ConfigKeys;
+import io.matriarch.server.config.internal.Key;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
@@ -12,9 +14,6 @@ public final class Secrets {
     private static final int LONGEST_SHOWN = 5;
 
     private static final Pattern SECRET = Pattern.compile("pass|pas+w|pwd|pw$|secret|credential|digest|auth.?token");
-    /** Keys that match {@link #SECRET} but hold no secret. */
-    private static final Pattern OPEN =
-            Pattern.compile("digest\\.enabled|digestauthenticationprovider\\.(enabled|digestalg)");
 
     /** Key groups that include secrets. An unknown key in such a group could be a misspelled secret. */
     private static final Pattern WITH_SECRETS = Pattern.compile("^ssl\\.|^admin\\.|AuthenticationProvider\\.");
@@ -70,23 +69,35 @@ public final class Secrets {
 
     private static boolean isOpen(String key, String value) {
         String name = key.toLowerCase(Locale.ROOT);
-        if (value.isEmpty() || OPEN.matcher(name).matches()) {
+        if (value.isEmpty()) {
             return true;
         }
         if (name.endsWith("passwordpath")) {
             // A value without a path separator could be the password itself, entered by mistake.
             return value.indexOf('/') >= 0 || value.indexOf('\\') >= 0;
         }
-        if (SECRET.matcher(name).find()) {
+        for (Key<?> declared : ConfigKeys.all()) {
+            if (declared.name().equalsIgnoreCase(key)
+                    && (declared.isSecret() || SECRET.matcher(name).find())) {
+                return !declared.isSecret();
+            }
+        }
+        if (SECRET.matcher(name).find() || isDeclaredSecret(key)) {
             return false;
         }
         if (isKnown(key)) {
             return true;
         }
-        String meant = ConfigKeys.nearest(key);
+        String meant = KeySpelling.suggestionFor(key);
         return meant == null
                 ? value.length() <= LONGEST_SHOWN
-                : !SECRET.matcher(meant.toLowerCase(Locale.ROOT)).find();
+                : !isDeclaredSecret(meant)
+                        && !SECRET.matcher(meant.toLowerCase(Locale.ROOT)).find();
+    }
+
+    private static boolean isDeclaredSecret(String name) {
+        Key<?> key = ConfigKeys.find(name);
+        return key != null && key.isSecret();
     }
 
     private static boolean isKnown(String key) {

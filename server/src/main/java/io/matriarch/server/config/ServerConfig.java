@@ -5,6 +5,8 @@ import io.matriarch.core.quorum.QuorumGroups;
 import io.matriarch.core.request.ZnodeConfig;
 import io.matriarch.core.session.SessionRules;
 import io.matriarch.core.zab.ReplicationConfig;
+import io.matriarch.server.config.internal.ConfigKeys;
+import io.matriarch.server.config.internal.Key;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.HostPort;
 import java.nio.file.Path;
@@ -22,7 +24,7 @@ import java.util.TreeSet;
  */
 public final class ServerConfig {
     /** Compat: the default of jute.maxbuffer, in bytes. A larger request is rejected (CLIENT-2). */
-    public static final int DEFAULT_JUTE_MAX_BUFFER = 1_048_575;
+    public static final int DEFAULT_JUTE_MAX_BUFFER = ConfigKeys.DEFAULT_JUTE_MAX_BUFFER;
 
     private final ConfigValues values;
 
@@ -45,6 +47,14 @@ public final class ServerConfig {
     /** Returns a builder. At least {@link Builder#dataDir} must be set. */
     public static Builder builder() {
         return new Builder();
+    }
+
+    /**
+     * Returns the value of a setting that has no accessor of its own. It is the default if the setting's feature is off, or if the
+     * configuration was built in code. This method is for Matriarch itself and is not part of the supported API.
+     */
+    public <T> T get(Key<T> key) {
+        return values.get(key);
     }
 
     /** Returns this server's id: the content of myid in an ensemble, or 1 for a standalone server. */
@@ -94,47 +104,47 @@ public final class ServerConfig {
 
     /** Returns the accept backlog of the client port; -1 for the system default. */
     public int clientPortListenBacklog() {
-        return values.clientPortListenBacklog;
+        return values.get(ConfigKeys.LISTEN_BACKLOG);
     }
 
     /** Returns the maximum number of connections per client address; 0 for no limit. */
     public int maxClientConnections() {
-        return values.maxClientConnections;
+        return values.get(ConfigKeys.MAX_CLIENT_CONNECTIONS);
     }
 
     /** Returns the maximum total number of client connections; 0 for no limit. */
     public int maxConnections() {
-        return values.maxConnections;
+        return values.get(ConfigKeys.MAX_CONNECTIONS);
     }
 
     /** Returns the length of a tick, the base unit of timeouts, in milliseconds. */
     public int tickMillis() {
-        return values.tickMillis;
+        return values.get(ConfigKeys.TICK_TIME);
     }
 
     /** Returns the timeout, in ticks, for a learner to connect and synchronize. */
     public int initLimit() {
-        return values.initLimit;
+        return values.get(ConfigKeys.INIT_LIMIT);
     }
 
     /** Returns the timeout, in ticks, after which an unresponsive learner is disconnected. */
     public int syncLimit() {
-        return values.syncLimit;
+        return values.get(ConfigKeys.SYNC_LIMIT);
     }
 
     /** Returns the minimum session timeout, in milliseconds. */
     public int minSessionTimeoutMillis() {
-        return values.grantedMillis(values.minSessionTimeoutMillis, 2);
+        return values.grantedMillis(values.get(ConfigKeys.MIN_SESSION_TIMEOUT), 2);
     }
 
     /** Returns the maximum session timeout, in milliseconds. */
     public int maxSessionTimeoutMillis() {
-        return values.grantedMillis(values.maxSessionTimeoutMillis, 20);
+        return values.grantedMillis(values.get(ConfigKeys.MAX_SESSION_TIMEOUT), 20);
     }
 
     /** Returns the maximum number of transactions between two snapshots. */
     public int snapCount() {
-        return values.snapCount;
+        return values.get(ConfigKeys.SNAP_COUNT);
     }
 
     /** Returns the step, in bytes, by which a log file is preallocated once it has reached that size. */
@@ -144,7 +154,7 @@ public final class ServerConfig {
 
     /** Returns whether writes are fsynced before they are acknowledged. Without fsync, a power failure can lose data. */
     public boolean fsyncsLog() {
-        return values.fsyncsLog;
+        return values.get(ConfigKeys.FORCE_SYNC);
     }
 
     /**
@@ -185,7 +195,7 @@ public final class ServerConfig {
 
     /** Returns the maximum size of a client frame, in bytes. */
     public int juteMaxBuffer() {
-        return values.juteMaxBuffer;
+        return values.get(ConfigKeys.JUTE_MAX_BUFFER);
     }
 
     /** Returns the maximum size of a transaction, in bytes. */
@@ -195,12 +205,12 @@ public final class ServerConfig {
 
     /** Returns the number of attempts to bind the election port at startup; 0 for no limit. */
     public int electionPortBindRetry() {
-        return values.electionPortBindRetry;
+        return values.get(ConfigKeys.BIND_RETRIES);
     }
 
     /** Returns the timeout for connecting to another server, in milliseconds. */
     public int connectTimeoutMillis() {
-        return values.connectTimeoutMillis;
+        return values.get(ConfigKeys.CONNECT_TIMEOUT);
     }
 
     /** Returns the timeout for a peer to identify itself on a new connection, in milliseconds. The default is syncLimit ticks. */
@@ -220,17 +230,17 @@ public final class ServerConfig {
 
     /** Returns whether the quorum and election ports listen on all addresses instead of only the configured one. */
     public boolean listensOnAllAddresses() {
-        return values.listensOnAllAddresses;
+        return values.get(ConfigKeys.LISTEN_ON_ALL);
     }
 
     /** Returns whether dynamic reconfiguration is enabled. If it is, {@link #configFile} is present. */
     public boolean isReconfigEnabled() {
-        return values.isReconfigEnabled;
+        return values.get(ConfigKeys.RECONFIG);
     }
 
     /** Returns whether a single server runs standalone. If so, a reconfiguration must leave more than one voter. */
     public boolean isStandaloneEnabled() {
-        return values.isStandaloneEnabled;
+        return values.get(ConfigKeys.STANDALONE);
     }
 
     /** Returns the absolute path of the zoo.cfg; empty if the configuration was built in code. */
@@ -245,7 +255,7 @@ public final class ServerConfig {
 
     /** Returns whether the audit log is enabled. */
     public boolean isAudited() {
-        return values.isAudited;
+        return values.get(ConfigKeys.AUDIT);
     }
 
     /** Returns the client authentication settings. */
@@ -337,34 +347,34 @@ public final class ServerConfig {
 
         /** Sets the length of a tick, the base unit of timeouts, in milliseconds. It must be at least 1. */
         public Builder tickMillis(int millis) {
-            values.tickMillis = millis;
+            values.set(ConfigKeys.TICK_TIME, millis);
             return this;
         }
 
         /** Sets initLimit and syncLimit, in ticks. Each must be at least 1. */
         public Builder limits(int initTicks, int syncTicks) {
-            values.initLimit = initTicks;
-            values.syncLimit = syncTicks;
+            values.set(ConfigKeys.INIT_LIMIT, initTicks);
+            values.set(ConfigKeys.SYNC_LIMIT, syncTicks);
             return this;
         }
 
         /** Sets the minimum and maximum session timeout, in milliseconds. -1 selects the defaults of 2 and 20 ticks. */
         public Builder sessionTimeouts(int minMillis, int maxMillis) {
-            values.minSessionTimeoutMillis = minMillis;
-            values.maxSessionTimeoutMillis = maxMillis;
+            values.set(ConfigKeys.MIN_SESSION_TIMEOUT, minMillis);
+            values.set(ConfigKeys.MAX_SESSION_TIMEOUT, maxMillis);
             return this;
         }
 
         /** Sets the connection limits per client address and in total. 0 means no limit. */
         public Builder maxConnections(int perAddress, int together) {
-            values.maxClientConnections = perAddress;
-            values.maxConnections = together;
+            values.set(ConfigKeys.MAX_CLIENT_CONNECTIONS, perAddress);
+            values.set(ConfigKeys.MAX_CONNECTIONS, together);
             return this;
         }
 
         /** Sets the maximum number of transactions between two snapshots. It must be at least 2. */
         public Builder snapCount(int count) {
-            values.snapCount = count;
+            values.set(ConfigKeys.SNAP_COUNT, count);
             return this;
         }
 
@@ -382,7 +392,7 @@ public final class ServerConfig {
 
         /** Enables or disables the audit log. */
         public Builder audited(boolean isWanted) {
-            values.isAudited = isWanted;
+            values.set(ConfigKeys.AUDIT, isWanted);
             return this;
         }
 
@@ -400,7 +410,7 @@ public final class ServerConfig {
 
         /** Sets whether the transaction log is fsynced. False is faster, but a power failure can then lose acknowledged writes. */
         public Builder fsyncsLog(boolean isEnabled) {
-            values.fsyncsLog = isEnabled;
+            values.set(ConfigKeys.FORCE_SYNC, isEnabled);
             return this;
         }
 
@@ -447,13 +457,13 @@ public final class ServerConfig {
 
         /** Sets the maximum size of a client frame, in bytes. */
         public Builder juteMaxBuffer(int bytes) {
-            values.juteMaxBuffer = bytes;
+            values.set(ConfigKeys.JUTE_MAX_BUFFER, bytes);
             return this;
         }
 
         /** Sets the number of attempts to bind the election port at startup. 0 means no limit. */
         public Builder electionPortBindRetry(int tries) {
-            values.electionPortBindRetry = tries;
+            values.set(ConfigKeys.BIND_RETRIES, tries);
             return this;
         }
 
@@ -471,7 +481,7 @@ public final class ServerConfig {
 
         /** Sets the timeout for connecting to another server, in milliseconds. */
         public Builder connectTimeoutMillis(int millis) {
-            values.connectTimeoutMillis = millis;
+            values.set(ConfigKeys.CONNECT_TIMEOUT, millis);
             return this;
         }
 

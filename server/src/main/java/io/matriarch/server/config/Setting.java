@@ -19,17 +19,6 @@ record Setting(String file, int line, String key, String value) {
         }
     }
 
-    /** Returns a hint to append to an error if {@code value} contains quotes, a trailing comment or a character outside ASCII. */
-    static String remedyFor(String value) {
-        if (value.startsWith("\"") || value.startsWith("'")) {
-            return "; remove the quotes";
-        }
-        if (value.contains("#")) {
-            return "; put the comment on a separate line";
-        }
-        return value.chars().anyMatch(c -> c > '~') ? "; retype it without invisible or non-ASCII characters" : "";
-    }
-
     /** Formats a message about this setting: file, line, key, value and {@code text}. */
     String problem(String text) {
         return file + ":" + line + ": " + key + "=" + Secrets.shown(key, value) + ": " + text;

@@ -1,9 +1,10 @@
 package io.matriarch.server.config;
 
+import io.matriarch.server.config.internal.ConfigKeys;
+import io.matriarch.server.config.internal.Key;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -15,27 +16,23 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the settings of a configuration by key, and the errors and warnings found so far. System properties serve as fallbacks for missing
- * keys. The reader of each group of keys takes its values from here.
+ * keys. {@link #get} parses a value as its declaration in {@link ConfigKeys} specifies.
  */
-final class Settings implements ConfigErrorSink {
+final class Settings implements ConfigErrorSink, Key.Reporter {
     /** Compat: the prefix of the system property that corresponds to a key. */
     static final String PREFIX = "zookeeper.";
 
     private static final int DECIMAL = 10;
-    private static final Pattern WHOLE_NUMBER = Pattern.compile("[+-]?[0-9]+");
-    private static final BigInteger MOST = BigInteger.valueOf(Integer.MAX_VALUE);
-    private static final BigInteger LEAST = BigInteger.valueOf(Integer.MIN_VALUE);
 
     private final Path file;
     private final UnaryOperator<String> systemProperties;
@@ -49,6 +46,7 @@ final class Settings implements ConfigErrorSink {
     private final List<String> warnings = new ArrayList<>();
     private final Set<String> withoutEffect = new HashSet<>();
     private final Map<String, Setting> misspelt = new HashMap<>();
+    private final Map<Key<?>, Object> parsed = new HashMap<>();
     private int directoryProblems;
 
     /**
@@ -59,6 +57,11 @@ final class Settings implements ConfigErrorSink {
     Settings(Path file, UnaryOperator<String> systemProperties) {
         this.file = file;
         this.systemProperties = systemProperties;
+    }
+
+    /** Returns settings in which no key is set, so that a reader produces its defaults. */
+    static Settings unset() {
+        return new Settings(Path.of(""), name -> null);
     }
 
     /** Returns the path of zoo.cfg. */
@@ -165,7 +168,7 @@ final class Settings implements ConfigErrorSink {
 
     /** Returns whether the file has a line for {@code key}, even one without effect. */
     boolean isInFile(String key) {
-        return has(key) || withoutEffect.contains(key);
+        return settings.containsKey(key) || withoutEffect.contains(key);
     }
 
     /** Returns the server, group and weight lines, in order. */
@@ -179,8 +182,23 @@ final class Settings implements ConfigErrorSink {
         return settings.getOrDefault(key, memberSettings.get(key));
     }
 
+    @Nullable
+    Setting line(Key<?> key) {
+        return line(key.name());
+    }
+
     @Override
-    public void addDirectory(String key, String text) {
+    public void add(Key<?> key, String text) {
+        add(key.name(), text);
+    }
+
+    @Override
+    public void warn(Key<?> key, String text) {
+        warn(key.name(), text);
+    }
+
+    @Override
+    public void addDirectory(Key<?> key, String text) {
         directoryProblems++;
         add(key, text);
     }
@@ -195,8 +213,9 @@ final class Settings implements ConfigErrorSink {
         return directoryProblems == problems.size();
     }
 
-    boolean has(String key) {
-        return settings.containsKey(key);
+    /** Returns whether the file sets the key. */
+    boolean has(Key<?> key) {
+        return settings.containsKey(key.name());
     }
 
     /** Adds an error about {@code key}, with its line or JVM option if it has one. */
@@ -239,13 +258,13 @@ final class Settings implements ConfigErrorSink {
         }
         String meaning = IgnoredZooKeeperKeys.meaningOf(key);
         boolean isSilent = ConfigKeys.isSupported(key)
-                || ConfigKeys.isHarmless(key, value)
+                || IgnoredZooKeeperKeys.isHarmless(key, value)
                 || IgnoredZooKeeperKeys.isForClientsToo(key);
         if (meaning != null && !isSilent) {
             warnings.add(optionText(property, value, "has no effect: " + meaning));
         } else if (meaning == null && !isSilent && !key.contains("log")) {
             // The logging options that ZooKeeper's scripts set are not reported.
-            String nearest = ConfigKeys.nearest(key);
+            String nearest = KeySpelling.suggestionFor(key);
             if (nearest != null) {
                 warnings.add(optionText(
                         property, value, "is unknown and has no effect; did you mean " + PREFIX + nearest + "?"));
@@ -253,87 +272,65 @@ final class Settings implements ConfigErrorSink {
         }
     }
 
-    /** Returns the value in the file, or else the system property {@code zookeeper.<key>}, or else {@code otherwise}. */
-    String textOr(String key, String otherwise) {
+    /** Returns the value in the file, or else the system property {@code zookeeper.<key>}, or else null. */
+    @Nullable
+    String text(String key) {
         Setting setting = settings.get(key);
         if (setting != null) {
             return setting.value();
         }
         String property = systemProperty(PREFIX + key);
-        if (property == null) {
-            return otherwise;
+        if (property != null) {
+            usedProperties.add(PREFIX + key);
         }
-        usedProperties.add(PREFIX + key);
         return property;
     }
 
-    /** Reads an integer, and reports any other value as an error. */
-    int number(String key, int otherwise) {
-        String text = textOr(key, "").strip();
-        if (text.isEmpty() && !has(key)) {
-            return otherwise;
-        }
-        if (!WHOLE_NUMBER.matcher(text).matches()) {
-            add(key, "must be a whole number" + Setting.remedyFor(text));
-            return otherwise;
-        }
-        // Clamp on overflow: such a count or timeout is never reached anyway.
-        BigInteger value = new BigInteger(text);
-        return value.min(MOST).max(LEAST).intValue();
+    String textOr(String key, String otherwise) {
+        return Objects.requireNonNullElse(text(key), otherwise);
     }
 
-    /** Reads an integer, and also reports a value below {@code least} as an error. */
-    int atLeast(int least, String key, int otherwise) {
-        int value = number(key, otherwise);
-        if (value < least) {
-            add(key, "must be at least " + least);
-            return otherwise;
+    /** Returns whether the key has a value that is not blank. */
+    boolean isGiven(Key<?> key) {
+        return !textOr(key.name(), "").isBlank();
+    }
+
+    /** Parses a setting and reports an invalid value. */
+    <T> T get(Key<T> key) {
+        return get(key, key.defaultValue());
+    }
+
+    /** Like {@link #get(Key)}, with a default that depends on other settings. */
+    <T> T get(Key<T> key, T otherwise) {
+        String text;
+        if (key.source() == Key.Source.JVM_OPTION) {
+            text = systemProperty(key.name());
+        } else {
+            text = key.source() == Key.Source.FILE && !has(key) ? null : text(key.name());
         }
+        T value = text == null && key.source() == Key.Source.ANY
+                ? key.parseUnprefixed(systemProperty(key.name()), this)
+                : key.parse(text, has(key), otherwise, this);
+        parsed.put(key, value);
         return value;
     }
 
-    /** Reads a decimal number, and reports any other value as an error. */
-    double fraction(String key, double otherwise) {
-        String text = textOr(key, "").strip();
-        if (text.isEmpty() && !has(key)) {
-            return otherwise;
+    /** Parses these settings now, even if their feature is off. Messages appear in the order in which settings are parsed. */
+    void parse(Key<?>... keys) {
+        for (Key<?> key : keys) {
+            get(key);
         }
-        try {
-            double value = Double.parseDouble(text);
-            if (!Double.isNaN(value)) {
-                return value;
-            }
-        } catch (NumberFormatException e) {
-            // Reported below.
-        }
-        add(key, "must be a decimal number such as 0.33");
-        return otherwise;
     }
 
-    /** Reads true or false, ignoring case, and reports any other value as an error. */
-    boolean strictBoolean(String key, boolean otherwise) {
-        String text = textOr(key, String.valueOf(otherwise)).toLowerCase(Locale.ROOT);
-        if (!text.equals("true") && !text.equals("false")) {
-            add(key, "must be true or false" + Setting.remedyFor(text));
-        }
-        return text.equals("true");
-    }
-
-    /**
-     * Reads a lenient boolean. Compat: as in ZooKeeper, any value other than "true" means false. An invalid value only causes a warning.
-     */
-    boolean lenientBoolean(String key, boolean otherwise) {
-        String text = textOr(key, String.valueOf(otherwise)).strip().toLowerCase(Locale.ROOT);
-        if (!text.equals("true") && !text.equals("false")) {
-            warn(key, "is treated as false, like any value other than true in ZooKeeper; use true or false");
-        }
-        return text.equals("true");
+    /** Returns the mutable map of the values that have been parsed so far. */
+    Map<Key<?>, Object> parsed() {
+        return parsed;
     }
 
     /** Reads a path. Returns null if the key is missing, empty or invalid. */
     @Nullable
-    Path path(String key) {
-        Setting setting = settings.get(key);
+    Path path(Key<String> key) {
+        Setting setting = line(key);
         if (setting == null || setting.value().isEmpty()) {
             return null;
         }

@@ -1,6 +1,6 @@
 package io.matriarch.server.config;
 
-import io.matriarch.storage.Purge;
+import io.matriarch.server.config.internal.ConfigKeys;
 import io.matriarch.storage.SnapshotCompression;
 
 /**
@@ -26,8 +26,31 @@ public record StorageConfig(
         int retainedSnapshots,
         int purgeIntervalHours) {
     /** The zoo.cfg defaults. */
-    public static final StorageConfig DEFAULT =
-            new StorageConfig(0, 4L << 30, SnapshotCompression.NONE, 1000, true, false, Purge.MIN_RETAINED, 0);
+    public static final StorageConfig DEFAULT = read(Settings.unset());
+
+    static StorageConfig read(Settings settings) {
+        return new StorageConfig(
+                1024L * settings.get(ConfigKeys.LOG_SIZE_LIMIT),
+                1024L * settings.get(ConfigKeys.SNAP_SIZE_LIMIT),
+                readCompression(settings),
+                settings.get(ConfigKeys.FSYNC_WARNING),
+                settings.get(ConfigKeys.CREATE_DATABASE),
+                settings.get(ConfigKeys.TRUST_EMPTY),
+                settings.get(ConfigKeys.RETAINED_SNAPSHOTS),
+                settings.get(ConfigKeys.PURGE_INTERVAL));
+    }
+
+    private static SnapshotCompression readCompression(Settings settings) {
+        return switch (settings.get(ConfigKeys.COMPRESSION)) {
+            case "" -> SnapshotCompression.NONE;
+            case "gz" -> SnapshotCompression.GZIP;
+            case "snappy" -> SnapshotCompression.SNAPPY;
+            default -> {
+                settings.add(ConfigKeys.COMPRESSION, "must be gz, snappy or empty");
+                yield SnapshotCompression.NONE;
+            }
+        };
+    }
 
     /** Returns a copy with different purge settings. An interval of 0 disables purging. */
     public StorageConfig withPurge(int retained, int intervalHours) {

@@ -1,6 +1,8 @@
 package io.matriarch.server.config;
 
 import io.matriarch.server.config.QuorumTls.Use;
+import io.matriarch.server.config.internal.ConfigKeys;
+import io.matriarch.server.config.internal.Key;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -17,17 +19,19 @@ final class TlsReader {
 
     private final Settings settings;
     private final Use use;
+    private final ConfigKeys.Tls tls;
 
     TlsReader(Settings settings, Use use) {
         this.settings = settings;
         this.use = use;
+        this.tls = use == Use.SERVERS ? ConfigKeys.SSL_QUORUM : ConfigKeys.SSL;
     }
 
     /** Reads the settings for TLS between servers. Returns null if sslQuorum and portUnification are off, or if a store is invalid. */
     static @Nullable QuorumTls readForServers(Settings settings) {
-        boolean isSpoken = settings.strictBoolean("sslQuorum", false);
-        boolean isUnified = settings.strictBoolean("portUnification", false);
-        boolean isReloaded = settings.strictBoolean("sslQuorumReloadCertFiles", false);
+        boolean isSpoken = settings.get(ConfigKeys.SSL_QUORUM_ENABLED);
+        boolean isUnified = settings.get(ConfigKeys.QUORUM_UNIFICATION);
+        boolean isReloaded = settings.get(ConfigKeys.QUORUM_RELOAD);
         return isSpoken || isUnified
                 ? new TlsReader(settings, Use.SERVERS).read(isSpoken, isUnified, isReloaded)
                 : null;
@@ -36,23 +40,17 @@ final class TlsReader {
     /** Reads the stores and options for this kind of port. Returns null if a store is invalid. */
     @Nullable
     QuorumTls read(boolean isSpoken, boolean isUnified, boolean isReloaded) {
-        if (!text("context.supplier.class", "").isEmpty()) {
-            settings.add(use.key("context.supplier.class"), "is not supported; remove this key");
+        if (!settings.get(tls.contextSupplier).isEmpty()) {
+            settings.add(tls.contextSupplier, "is not supported; remove this key");
         }
         QuorumTls.ClientAuth clientAuth = clientAuth();
-        KeyStoreFile keys = store("keyStore");
+        KeyStoreFile keys = store(tls.keyStore);
         boolean isTrustNeeded = clientAuth != QuorumTls.ClientAuth.NONE || use == Use.SERVERS;
-        KeyStoreFile trusted = isTrustNeeded ? store("trustStore") : keys;
-        int detectionTimeoutMillis = settings.number(use.key("handshakeDetectionTimeoutMillis"), 5000);
-        if (detectionTimeoutMillis < 1) {
-            settings.add(use.key("handshakeDetectionTimeoutMillis"), "must be at least 1");
-        }
-        // Compat: host name verification is on by default for servers, whose hosts are known, and off for clients.
-        boolean areHostsKnown = use == Use.SERVERS;
-        boolean verifiesServers = settings.strictBoolean(use.key("hostnameVerification"), true);
-        boolean verifiesClients =
-                settings.strictBoolean(use.key("clientHostnameVerification"), areHostsKnown) && verifiesServers;
-        boolean allowsReverseLookup = settings.strictBoolean(use.key("allowReverseDnsLookup"), areHostsKnown);
+        KeyStoreFile trusted = isTrustNeeded ? store(tls.trustStore) : keys;
+        int detectionTimeoutMillis = settings.get(tls.detectionTimeout);
+        boolean verifiesServers = settings.get(tls.hostnameVerification);
+        boolean verifiesClients = settings.get(tls.clientHostnameVerification) && verifiesServers;
+        boolean allowsReverseLookup = settings.get(tls.reverseLookup);
         if (keys == null || trusted == null) {
             return null;
         }
@@ -63,7 +61,7 @@ final class TlsReader {
                 keys,
                 trusted,
                 protocols(),
-                words("ciphersuites"),
+                words(tls.cipherSuites),
                 clientAuth,
                 verifiesServers,
                 verifiesClients,
@@ -75,20 +73,16 @@ final class TlsReader {
 
     /** Compat: OCSP falls back to CRLs if the responder is unreachable, whether or not crl is set. */
     private QuorumTls.Revocation revocation() {
-        boolean byList = settings.strictBoolean(use.key("crl"), false);
-        boolean byAnswer = settings.strictBoolean(use.key("ocsp"), false);
+        boolean byList = settings.get(tls.crl);
+        boolean byAnswer = settings.get(tls.ocsp);
         if (byAnswer) {
             return QuorumTls.Revocation.OCSP;
         }
         return byList ? QuorumTls.Revocation.CRL : QuorumTls.Revocation.UNCHECKED;
     }
 
-    private String text(String key, String otherwise) {
-        return settings.textOr(use.key(key), otherwise).strip();
-    }
-
-    private List<String> words(String key) {
-        String text = text(key, "");
+    private List<String> words(Key<String> key) {
+        String text = settings.get(key);
         return text.isEmpty() ? List.of() : Arrays.asList(text.split("\\s*,\\s*"));
     }
 
@@ -97,33 +91,33 @@ final class TlsReader {
      * TLSv1.2, the only version that ZooKeeper's Java clients up to 3.9.1 enable.
      */
     private List<String> protocols() {
-        List<String> enabled = words("enabledProtocols");
+        List<String> enabled = words(tls.enabledProtocols);
         if (!enabled.isEmpty()) {
             return enabled;
         }
-        String protocol = text("protocol", "");
+        String protocol = settings.get(tls.protocol);
         return protocol.isEmpty() || protocol.equalsIgnoreCase("TLS")
                 ? List.of("TLSv1.3", "TLSv1.2")
                 : List.of(protocol);
     }
 
     private QuorumTls.ClientAuth clientAuth() {
-        String text = text("clientAuth", "need");
+        String text = settings.get(tls.clientAuth);
         try {
             return QuorumTls.ClientAuth.valueOf(text.toUpperCase(Locale.ROOT));
         } catch (IllegalArgumentException e) {
-            settings.add(use.key("clientAuth"), "must be need, want or none");
+            settings.add(tls.clientAuth, "must be need, want or none");
             return QuorumTls.ClientAuth.NEED;
         }
     }
 
-    private @Nullable KeyStoreFile store(String which) {
-        String location = text(which + ".location", "");
+    private @Nullable KeyStoreFile store(ConfigKeys.Store store) {
+        String location = settings.get(store.location);
         if (location.isEmpty()) {
             settings.add(
-                    use.key(which + ".location"),
+                    store.location,
                     "is missing; " + use + " needs "
-                            + (which.equals("keyStore")
+                            + (store == tls.keyStore
                                     ? "this server's key and certificate"
                                     : "the trusted certificates"
                                             + (use == Use.CLIENTS ? ", or ssl.clientAuth=none" : "")));
@@ -133,31 +127,31 @@ final class TlsReader {
         try {
             path = Path.of(location);
         } catch (InvalidPathException e) {
-            settings.add(use.key(which + ".location"), "is not a valid path: " + e.getReason());
+            settings.add(store.location, "is not a valid path: " + e.getReason());
             return null;
         }
         if (!Files.isReadable(path)) {
-            settings.add(use.key(which + ".location"), "cannot be read: " + path);
+            settings.add(store.location, "cannot be read: " + path);
             return null;
         }
-        KeyStoreFile.Type type = type(which, location);
-        String password = password(which);
+        KeyStoreFile.Type type = type(store, location);
+        String password = password(store);
         if (type == null || password == null) {
             return null;
         }
-        String passwordPath = text(which + ".passwordPath", "");
+        String passwordPath = settings.get(store.passwordPath);
         return new KeyStoreFile(path, password, type, passwordPath.isEmpty() ? null : Path.of(passwordPath));
     }
 
-    private KeyStoreFile.@Nullable Type type(String which, String location) {
-        String text = text(which + ".type", "");
+    private KeyStoreFile.@Nullable Type type(ConfigKeys.Store store, String location) {
+        String text = settings.get(store.type);
         if (text.isEmpty()) {
             KeyStoreFile.Type type = KeyStoreFile.Type.ofFile(location);
             if (type == null && location.toLowerCase(Locale.ROOT).endsWith(".bcfks")) {
-                settings.add(use.key(which + ".location"), NO_BCFKS);
+                settings.add(store.location, NO_BCFKS);
             } else if (type == null) {
                 settings.add(
-                        use.key(which + ".type"),
+                        store.type,
                         "is missing, and the file name " + location + " does not end in .jks, .p12 or .pem");
             }
             return type;
@@ -166,24 +160,24 @@ final class TlsReader {
             return KeyStoreFile.Type.valueOf(text.toUpperCase(Locale.ROOT));
         } catch (IllegalArgumentException e) {
             settings.add(
-                    use.key(which + ".type"),
+                    store.type,
                     text.equalsIgnoreCase("BCFKS") ? NO_BCFKS : "must be JKS, PKCS12 or PEM; others are not supported");
             return null;
         }
     }
 
     /** Compat: passwordPath takes precedence over password. */
-    private @Nullable String password(String which) {
-        String path = text(which + ".passwordPath", "");
+    private @Nullable String password(ConfigKeys.Store store) {
+        String path = settings.get(store.passwordPath);
         if (path.isEmpty()) {
-            return settings.textOr(use.key(which + ".password"), "");
+            return settings.get(store.password);
         }
         try {
             return KeyStoreFile.readPassword(Path.of(path));
         } catch (IOException | InvalidPathException e) {
             // Omit the exception's message, which quotes the path. The value could be a password entered by mistake.
             settings.add(
-                    use.key(which + ".passwordPath"),
+                    store.passwordPath,
                     "cannot be read: " + e.getClass().getSimpleName() + "; must be the path of a file that contains"
                             + " the password");
             return null;

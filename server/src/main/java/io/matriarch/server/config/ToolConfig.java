@@ -1,5 +1,6 @@
 package io.matriarch.server.config;
 
+import io.matriarch.server.config.internal.ConfigKeys;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -23,11 +24,11 @@ public final class ToolConfig {
     public static Directories directories(Path zooCfg) {
         Settings settings = load(zooCfg);
         PathSettingReader paths = new PathSettingReader(settings);
-        Path dataDir = paths.read("dataDir");
-        Path dataLogDir = paths.read("dataLogDir");
+        Path dataDir = paths.read(ConfigKeys.DATA_DIR);
+        Path dataLogDir = paths.read(ConfigKeys.DATA_LOG_DIR);
         if (dataDir == null) {
             if (settings.problems().isEmpty()) {
-                settings.add("dataDir", "is missing; specify the zoo.cfg of a server");
+                settings.add(ConfigKeys.DATA_DIR, "is missing; specify the zoo.cfg of a server");
             }
             throw refusal(settings);
         }
@@ -37,14 +38,14 @@ public final class ToolConfig {
     /** Returns the TLS settings for outgoing connections to servers; empty if those use plaintext. */
     public static Optional<QuorumTls> outgoingTls(Path zooCfg) {
         Settings settings = load(zooCfg);
-        boolean isUsed = settings.strictBoolean("sslQuorum", false);
+        boolean isUsed = settings.get(ConfigKeys.SSL_QUORUM_ENABLED);
         return valid(settings, Optional.ofNullable(isUsed ? TlsReader.readForServers(settings) : null));
     }
 
     /** Returns the SASL settings for outgoing connections to servers; empty if those do not authenticate. */
     public static Optional<QuorumSasl> outgoingSasl(Path zooCfg) {
         Settings settings = load(zooCfg);
-        boolean isUsed = settings.strictBoolean("quorum.auth.learnerRequireSasl", false);
+        boolean isUsed = settings.get(ConfigKeys.LEARNER_SASL);
         return valid(settings, Optional.ofNullable(isUsed ? new QuorumSaslReader(settings).read() : null));
     }
 

@@ -1,5 +1,7 @@
 package io.matriarch.server.config;
 
+import io.matriarch.server.config.internal.ConfigKeys;
+import io.matriarch.server.config.internal.Key;
 import io.matriarch.storage.TextFileDecoder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -17,9 +19,6 @@ import org.jspecify.annotations.Nullable;
 final class UnreadJvmFlags {
     private static final List<String> FILES = List.of("java.env", "zookeeper-env.sh");
     private static final Pattern OPTION = Pattern.compile("-D([\\w.-]+)=(\"[^\"]*\"|'[^']*'|[^\\s\"']*)");
-    /** Supported options that lack the {@code zookeeper.} prefix. */
-    private static final Pattern PLAIN =
-            Pattern.compile("jute\\.maxbuffer|readonlymode\\.enabled|znode\\.container\\..*|java\\.security\\..*");
 
     private final Settings settings;
 
@@ -64,14 +63,20 @@ final class UnreadJvmFlags {
             return;
         }
         String shown = where + ": -D" + name + "=" + Secrets.shown(name, value) + ": ";
-        if (SecurityRules.restrictsAccess(key, value)) {
+        Key<?> declared = ConfigKeys.find(key);
+        if (declared != null && declared.rejectsClientsWith(value)) {
             settings.problems()
                     .add(shown + "Matriarch does not read options from here, so it would serve clients that this"
                             + " setting rejects; move it to JVMFLAGS");
-        } else if (ConfigKeys.isSupported(key) || PLAIN.matcher(name).matches()) {
+        } else if (ConfigKeys.isSupported(key) || (ConfigKeys.isJvmOption(name) && !isForTheJvm(name))) {
             settings.warnings()
                     .add(shown + "has no effect because Matriarch does not read options from here; move"
                             + " it to JVMFLAGS");
         }
+    }
+
+    /** Of the JVM's own options, only the security options affect how the server behaves. */
+    private static boolean isForTheJvm(String name) {
+        return name.startsWith("java.") && !name.startsWith("java.security.");
     }
 }

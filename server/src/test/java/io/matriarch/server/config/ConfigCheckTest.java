@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.matriarch.server.config.ConfigLine.Effect;
+import io.matriarch.server.config.internal.ConfigKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -131,12 +132,11 @@ class ConfigCheckTest {
         assertThat(check.problems()).singleElement().asString().contains("there is no such file");
     }
 
-    /** A key that gets an effect needs words in KeyMeanings. */
     @Test
     void everyKeyWithAnEffectHasAMeaning() {
-        assertThat(ConfigKeys.supported()).allMatch(KeyDescriptions::isKnown);
-        ServerConfig alone = ServerConfig.builder().dataDir(dir).build();
+        KeyEffects alone = new KeyEffects(ServerConfig.builder().dataDir(dir).build());
         assertThat(ConfigKeys.supported())
-                .allSatisfy(key -> assertThat(KeyDescriptions.of(key, alone)).isNotBlank());
+                .allSatisfy(
+                        key -> assertThat(alone.of(key)).as(key).isNotBlank().isNotEqualTo(KeyEffects.UNEXPLAINED));
     }
 }
