@@ -81,7 +81,7 @@ final class KeyEffects {
             return "snapshots are in "
                     + config.dataDir().toAbsolutePath().normalize().resolve("version-2");
         }
-        return config.dataLogDir().equals(config.dataDir())
+        return config.isLogWithSnapshots()
                 ? "transaction logs are stored with the snapshots; a dedicated disk makes writes faster"
                 : "transaction logs are in "
                         + config.dataLogDir().toAbsolutePath().normalize().resolve("version-2");

@@ -92,6 +92,11 @@ public final class ServerConfig {
         return values.dataLogDir != null ? values.dataLogDir : dataDir();
     }
 
+    /** Unlike a comparison with {@link #dataDir}, this also works for an invalid configuration that has no dataDir. */
+    boolean isLogWithSnapshots() {
+        return values.dataLogDir == null || values.dataLogDir.equals(values.dataDir);
+    }
+
     /** Returns the client address, where port 0 selects a free port; empty if there is no regular client port. */
     public Optional<HostPort> clientAddress() {
         return Optional.ofNullable(values.clientAddress);

@@ -133,6 +133,15 @@ class ConfigCheckTest {
     }
 
     @Test
+    void invalidDataDir_isReportedAlthoughDataLogDirIsSet() throws IOException {
+        Path file =
+                Files.writeString(dir.resolve("zoo.cfg"), "dataDir=~/data\ndataLogDir=" + dir.resolve("log") + "\n");
+        ConfigCheck check = ConfigCheck.of(file, Map.of(), Map.of());
+        assertThat(line(check, 1).effect()).isEqualTo(Effect.REFUSED);
+        assertThat(line(check, 2).meaning()).contains(dir.resolve("log").toString());
+    }
+
+    @Test
     void everyKeyWithAnEffectHasAMeaning() {
         KeyEffects alone = new KeyEffects(ServerConfig.builder().dataDir(dir).build());
         assertThat(ConfigKeys.supported())
