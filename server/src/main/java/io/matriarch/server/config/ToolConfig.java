@@ -8,7 +8,12 @@ import java.util.Optional;
  * Reads single groups of settings from a server's zoo.cfg for the command-line tools, with the server's own readers and this process's
  * system properties. Errors in other settings are ignored, and no myid file is needed, so a tool can run on another machine. Each method
  * throws {@link ConfigException} if the file is unreadable or the requested settings are invalid.
+ *
+ * <p>Not public API. The class is in this package because it calls the package-private readers.
+ *
+ * @hidden
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that @hidden applies to classes
 public final class ToolConfig {
     private ToolConfig() {}
 
@@ -17,6 +22,7 @@ public final class ToolConfig {
      *
      * @param dataDir the directory whose version-2 holds the snapshots
      * @param dataLogDir the directory whose version-2 holds the transaction logs; equal to {@code dataDir} unless it is configured
+     * @hidden
      */
     public record Directories(Path dataDir, Path dataLogDir) {}
 
