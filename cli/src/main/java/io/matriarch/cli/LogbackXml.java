@@ -3,7 +3,6 @@ package io.matriarch.cli;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.joran.JoranConfigurator;
-import ch.qos.logback.core.joran.GenericXMLConfigurator;
 import ch.qos.logback.core.joran.spi.JoranException;
 import ch.qos.logback.core.model.Model;
 import ch.qos.logback.core.status.Status;
@@ -106,11 +105,11 @@ final class LogbackXml {
         long begin = System.currentTimeMillis();
         URI place = file.toUri();
         try {
+            configurator.setTopURL(place.toURL());
             Model model = configurator.buildModelFromSaxEventList(configurator
                     .populateSaxEventRecorder(new InputSource(place.toString()))
                     .getSaxEventList());
             context.reset();
-            GenericXMLConfigurator.informContextOfURLUsedForConfiguration(context, place.toURL());
             configurator.processModel(model);
             configurator.registerSafeConfiguration(model);
             new LoggerAliases(context).apply();
