@@ -32,7 +32,7 @@ final class ClientSocket {
      *
      * @param what the port's name in log lines
      * @param accepted called for each new connection before any data is read
-     * @param direct called instead if the transport can bypass Netty's channels; null to always use channels
+     * @param direct called instead, for a socket that bypasses Netty's channels; null to use channels
      */
     ClientSocket(
             Transport transport,
@@ -45,7 +45,7 @@ final class ClientSocket {
         this.events = events;
         this.what = what;
         this.backlog = backlog;
-        this.direct = transport.isDirect() ? direct : null;
+        this.direct = direct;
         this.accepted = new ChannelInitializer<>() {
             @Override
             protected void initChannel(Channel channel) {

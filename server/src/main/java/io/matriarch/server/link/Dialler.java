@@ -30,11 +30,6 @@ public final class Dialler {
     /** The earliest that a kernel gives up on a connect: Linux with {@code tcp_syn_retries=1}. The usual time is 21 to 127 seconds. */
     private static final long MIN_KERNEL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-    /** Netty's own text before the error number, which no locale changes. */
-    private static final String EPOLL_ERROR = "failed with error(";
-
-    private static final String EPOLL_REFUSED = EPOLL_ERROR + "-111)"; // ECONNREFUSED
-
     private static final AttributeKey<InetSocketAddress> DIALLED = AttributeKey.valueOf(Dialler.class, "dialled");
 
     private final Transport transport;
@@ -190,11 +185,6 @@ public final class Dialler {
     public static boolean isRefusal(Throwable failure, long elapsedNanos) {
         if (!(failure instanceof ConnectException) || failure instanceof ConnectTimeoutException) {
             return false;
-        }
-        // The epoll transport uses this type for other errors too, but it includes the error number.
-        String message = String.valueOf(failure.getMessage());
-        if (message.contains(EPOLL_ERROR)) {
-            return message.contains(EPOLL_REFUSED);
         }
         return elapsedNanos < MIN_KERNEL_TIMEOUT_NANOS;
     }

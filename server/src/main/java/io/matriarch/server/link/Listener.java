@@ -78,7 +78,7 @@ public final class Listener {
         this(transport, names, events, spec, address -> bindServer(transport.server(accepted), spec, address), outcome);
     }
 
-    /** Creates a listener for direct sockets, which {@code accepted} must start. Requires {@link Transport#isDirect}. */
+    /** Creates a listener for direct sockets, which {@code accepted} must start. */
     public static Listener ofDirect(
             Transport transport,
             NameLookup names,

@@ -14,11 +14,6 @@ import io.netty.channel.IoEventLoop;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.ServerChannel;
-import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollDatagramChannel;
-import io.netty.channel.epoll.EpollIoHandler;
-import io.netty.channel.epoll.EpollServerSocketChannel;
-import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioDatagramChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -35,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /** A server's event loop: a single thread that owns all sockets and the core. A request changes threads only for the log write. */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write or close closes the channel, which is handled
 public final class Transport {
-    /** System property: {@code nio} or {@code epoll}; epoll falls back to nio where it is not available. */
+    /** A system property that is accepted and has no effect. The server always uses the JDK's selector (ADR 13). */
     public static final String KIND_PROPERTY = "matriarch.transport";
 
     private final EventLoopGroup group;
@@ -47,11 +42,7 @@ public final class Transport {
     /** Event loop only. */
     private boolean isEnding;
 
-    private final ChannelFactory<? extends ServerChannel> serverChannel;
-    private final ChannelFactory<? extends Channel> channel;
     private final ByteBuffer scratch = PlainSocket.newScratch();
-    private final boolean isEpoll;
-    private final Class<? extends Channel> datagramChannel;
     private final @Nullable RoutedAddresses routed;
 
     /** Starts the event loop on a daemon thread named {@code threadName}. */
@@ -62,14 +53,9 @@ public final class Transport {
     /** Like {@link #Transport(String)}, and redirects outbound connections through {@code route} unless it is null. */
     public Transport(String threadName, @Nullable Route route) {
         routed = route == null ? null : new RoutedAddresses(route);
-        isEpoll = "epoll".equals(System.getProperty(KIND_PROPERTY, "nio")) && Epoll.isAvailable();
-        IoHandlerFactory factory =
-                isEpoll ? EpollIoHandler.newFactory() : SleepingHandler.factory(NioIoHandler.newFactory());
+        IoHandlerFactory factory = SleepingHandler.factory(NioIoHandler.newFactory());
         group = new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory(threadName, true), factory);
         loop = group.next();
-        serverChannel = isEpoll ? EpollServerSocketChannel::new : () -> new PlainSocket.Listening(scratch);
-        channel = isEpoll ? EpollSocketChannel::new : () -> new PlainSocket(scratch);
-        datagramChannel = isEpoll ? EpollDatagramChannel.class : NioDatagramChannel.class;
     }
 
     /** Returns the event loop, whose thread is the core thread. */
@@ -79,15 +65,12 @@ public final class Transport {
 
     /** Returns a bootstrap for a listening socket. {@code accepted} is added to each accepted channel and must be sharable. */
     public ServerBootstrap server(ChannelHandler accepted) {
-        return listening(serverChannel)
+        return listening(() -> new PlainSocket.Listening(scratch))
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childHandler(tracked(accepted));
     }
 
-    /**
-     * Returns a bootstrap that accepts direct sockets. {@code accepted} must start them and close them {@link #atEnd}. Requires {@link
-     * #isDirect}.
-     */
+    /** Returns a bootstrap that accepts direct sockets. {@code accepted} must start them and close them {@link #atEnd}. */
     ServerBootstrap server(Consumer<DirectSocket> accepted) {
         return listening(() -> new DirectAcceptor((IoEventLoop) loop, scratch, accepted))
                 // Netty requires a child handler, although no child channel is ever created.
@@ -102,13 +85,20 @@ public final class Transport {
                 .handler(tracked(null));
     }
 
-    /** Returns whether connections can bypass Netty's channels. */
+    /**
+     * Returns true.
+     *
+     * @deprecated connections can always bypass Netty's channels
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public boolean isDirect() {
-        return !isEpoll;
+        return true;
     }
 
     /** Returns a bootstrap for one outbound connection with the given connect timeout. */
     public Bootstrap client(int timeoutMillis, ChannelHandler handler) {
+        ChannelFactory<Channel> channel = () -> new PlainSocket(scratch);
         Bootstrap bootstrap = new Bootstrap()
                 .group(group)
                 .channelFactory(channel)
@@ -120,7 +110,7 @@ public final class Transport {
 
     /** Returns a bootstrap for a UDP socket. */
     public Bootstrap datagrams(ChannelHandler handler) {
-        return new Bootstrap().group(group).channel(datagramChannel).handler(tracked(handler));
+        return new Bootstrap().group(group).channel(NioDatagramChannel.class).handler(tracked(handler));
     }
 
     private ChannelHandler tracked(@Nullable ChannelHandler handler) {
