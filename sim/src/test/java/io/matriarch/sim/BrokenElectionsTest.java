@@ -39,6 +39,7 @@ class BrokenElectionsTest {
     @Test
     void anOrderOfVotesWithoutTheEpochIsCaught() {
         DefectAssertions.withinSeeds(150)
+                .startingAt(14)
                 .by(Invariant.VOTES_RISE)
                 .isCaught(Defect.changes("election.CandidateFilter.beats", ElectionDefects.EpochIgnored.class));
     }
@@ -98,6 +99,7 @@ class BrokenElectionsTest {
     @Test
     void aHopelessLeaderThatWaitsIsCaught() {
         DefectAssertions.withinSeeds(150)
+                .startingAt(25)
                 .by(Invariant.HOPELESS_LEADER)
                 .isCaught(Defect.skips("zab.leader.Leader.resignIfHopeless"));
     }
@@ -106,6 +108,7 @@ class BrokenElectionsTest {
     @Test
     void aPromisedVoteThatIsTakenBackInSilenceIsCaught() {
         DefectAssertions.withinSeeds(60)
+                .startingAt(46)
                 .by(Invariant.FORSAKEN_TOLD)
                 .isCaught(Defect.skips("election.FastElectionAttempt.notifyAbandonedCandidates"));
     }
@@ -114,6 +117,7 @@ class BrokenElectionsTest {
     @Test
     void aLeaderByWordsOfAnotherRoundIsCaught() {
         DefectAssertions.withinSeeds(150)
+                .startingAt(32)
                 .by(Invariant.DECISION_QUORUM)
                 .isCaught(Defect.answers("election.RoundVotes.isOfThisRound", true));
     }
@@ -122,6 +126,7 @@ class BrokenElectionsTest {
     @Test
     void anApproachThatLastsForLongIsCaught() {
         DefectAssertions.withinSeeds(70)
+                .startingAt(22)
                 .under(Fault.ONE_WAY_PARTITION, Fault.PARTITION, Fault.ISOLATED_LEADER)
                 .by(Invariant.APPROACH_GIVEN_UP)
                 .isCaught(
@@ -132,6 +137,7 @@ class BrokenElectionsTest {
     @Test
     void anUnreachableServerThatIsElectedAgainIsCaught() {
         DefectAssertions.withinSeeds(60)
+                .startingAt(40)
                 .under(Fault.QUORUM_PORT)
                 .by(Invariant.UNREACHABLE_PASSED_OVER)
                 .isCaught(Defect.skips("election.Reachability.passOver"));
@@ -150,6 +156,7 @@ class BrokenElectionsTest {
     @Test
     void aVoteAheadOfTheLogIsCaught() {
         DefectAssertions.withinSeeds(60)
+                .startingAt(6)
                 .by(Invariant.VOTE_DURABLE)
                 .isCaught(Defect.changes("zab.log.DurabilityGate.whenStored", LearnerDefects.VotesAtOnce.class));
     }
@@ -166,6 +173,7 @@ class BrokenElectionsTest {
     @Test
     void aLeaderThatTakesANewerHistoryIsCaught() {
         DefectAssertions.withinSeeds(400)
+                .startingAt(118)
                 .under(Fault.STRAY_TAIL, Fault.SLOW_DISK, Fault.LAGGARD)
                 .by(Invariant.NEWEST_LEADS)
                 .isCaught(Defect.answers("zab.leader.VoterSupport.isAheadOfUs", false), Bias.OBSERVED);

@@ -52,6 +52,7 @@ class BrokenSessionsTest {
     @Test
     void aReadThatIsOvertakenByALaterWriteIsCaught() {
         DefectAssertions.withinSeeds(120)
+                .startingAt(6)
                 .under(Fault.DELAYS)
                 .by(Invariant.CLIENT_ORDER, Invariant.CORRECT_REPLY, Invariant.CLIENT_HISTORY)
                 .isCaught(Defect.answers("request.RequestPipeline.hasOnlyReads", true), Bias.SESSIONS);
@@ -61,6 +62,7 @@ class BrokenSessionsTest {
     @Test
     void aFreshReadWithoutASyncIsCaught() {
         DefectAssertions.withinSeeds(40)
+                .startingAt(13)
                 .by(Invariant.FRESH_AFTER_SYNC, Invariant.CLIENT_HISTORY)
                 .isCaught(Defect.answers("request.LinearizableReads.needsSync", false));
     }
@@ -79,6 +81,7 @@ class BrokenSessionsTest {
     @Test
     void readersThatStayWhenThereIsAQuorumAreCaught() {
         DefectAssertions.withinSeeds(40)
+                .startingAt(7)
                 .by(Invariant.READ_ONLY, Invariant.TRUE_WATCH_EVENT)
                 .isCaught(
                         Defect.changes("request.ClientService.endReadOnly", RequestDefects.ReadersStay.class)

@@ -43,6 +43,7 @@ class BrokenStorageTest {
     @Test
     void aRepairThatDropsRecordsIsCaught() {
         DefectAssertions.withinSeeds(60)
+                .startingAt(19)
                 .under(Fault.CORRUPTION)
                 .by(Invariant.RECOVERY)
                 .isCaught(

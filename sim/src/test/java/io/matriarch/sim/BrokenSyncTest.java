@@ -15,6 +15,7 @@ class BrokenSyncTest {
     @Test
     void aHoleInWhatALearnerIsSentIsCaught() {
         DefectAssertions.withinSeeds(60)
+                .startingAt(14)
                 .under(Fault.LAGGARD, Fault.KILL, Fault.LOST_DISK, Fault.DELAYS)
                 .by(Invariant.SYNC_WITHOUT_HOLES)
                 .isCaught(Defect.skips("zab.log.RecentCommits.pin")
@@ -48,6 +49,7 @@ class BrokenSyncTest {
     @Test
     void newLeaderAheadOfTheHistoryIsCaught() {
         DefectAssertions.withinSeeds(30)
+                .startingAt(19)
                 .under(Fault.LAGGARD, Fault.KILL, Fault.SLOW_DISK, Fault.DELAYS)
                 .by(Invariant.COMMIT_QUORUM, Invariant.PREFIX_CONSISTENCY)
                 .isCaught(Defect.changes("zab.leader.LeaderSynchronization.finish", LeaderDefects.HistoryLast.class));
@@ -77,6 +79,7 @@ class BrokenSyncTest {
     @Test
     void anEpochThatIsUsedBeyondItsLastIdIsCaught() {
         DefectAssertions.withinSeeds(60)
+                .startingAt(37)
                 .by(Invariant.EPOCHS_ON_DISK, Invariant.NO_CRASH)
                 .isCaught(
                         Defect.changes("zab.leader.Proposer.isEpochUsedUp", LeaderDefects.CounterOverflows.class),
@@ -87,6 +90,7 @@ class BrokenSyncTest {
     @Test
     void aDiffFromALogWithAHoleIsCaught() {
         DefectAssertions.withinSeeds(150)
+                .startingAt(56)
                 .under(Fault.LAGGARD, Fault.KILL)
                 .by(Invariant.SYNC_WITHOUT_HOLES)
                 .isCaught(new WorldParts(

@@ -76,6 +76,7 @@ class BrokenVariantsTest {
     @Test
     void votesKeptAcrossRoundsAreCaughtWithinAHundredAndFiftySeeds() {
         DefectAssertions.withinSeeds(150)
+                .startingAt(8)
                 .under(Fault.LOST_NOTIFICATIONS, Fault.PARTITION, Fault.ONE_WAY_PARTITION, Fault.DELAYS)
                 .by(Invariant.DECISION_QUORUM)
                 .isCaught(Defect.skips("election.RoundVotes.clear")

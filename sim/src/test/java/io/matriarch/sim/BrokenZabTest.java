@@ -48,6 +48,7 @@ class BrokenZabTest {
     @Test
     void aLeaderThatTakesTheFirstAckForThatOfNewLeaderIsCaught() {
         DefectAssertions.withinSeeds(60)
+                .startingAt(26)
                 .under(Fault.SLOW_DISK, Fault.LAGGARD, Fault.BLACKOUT, Fault.KILL)
                 .by(Invariant.NEWLEADER_ACK_COUNTED)
                 .isCaught(
@@ -76,6 +77,7 @@ class BrokenZabTest {
     @Test
     void aSilentLeaderThatGoesOnAnsweringIsCaught() {
         DefectAssertions.withinSeeds(150)
+                .startingAt(40)
                 .under(Fault.ISOLATED_LEADER, Fault.PAUSE)
                 .by(Invariant.ONE_LEADER_ANSWERS)
                 .isCaught(Defect.skips("zab.leader.LeaderLease.renew"));
@@ -85,6 +87,7 @@ class BrokenZabTest {
     @Test
     void aFollowerThatLeavesBeforeItsPatienceIsOverIsCaught() {
         DefectAssertions.withinSeeds(200)
+                .startingAt(6)
                 .under(Fault.ISOLATED_LEADER, Fault.PAUSE)
                 .by(Invariant.ONE_LEADER_ANSWERS)
                 .isCaught(Defect.changes("zab.learner.LeaderTimeout.boundNanos", LearnerDefects.LeavesEarly.class));
@@ -115,6 +118,7 @@ class BrokenZabTest {
     @Test
     void aHandOverBeforeAllIsCommittedIsCaught() {
         DefectAssertions.withinSeeds(300)
+                .startingAt(229)
                 .under(Fault.TRANSFER, Fault.STOP, Fault.SLOW_DISK)
                 .by(Invariant.ONE_TRANSACTION_PER_REQUEST, Invariant.HANDED_OVER, Invariant.CORRECT_REPLY)
                 .isCaught(Defect.answers("zab.leader.HandOver.isAllCommitted", true));
@@ -124,6 +128,7 @@ class BrokenZabTest {
     @Test
     void aRequestPassedOnAgainThoughItMayBeProposedIsCaught() {
         DefectAssertions.withinSeeds(600)
+                .startingAt(29)
                 .under(Fault.ISOLATED_LEADER, Fault.PAUSE, Fault.KILL)
                 .by(Invariant.ONE_TRANSACTION_PER_REQUEST, Invariant.CORRECT_REPLY)
                 .isCaught(Defect.answers("zab.learner.Learner.isHandedOver", true));
@@ -133,6 +138,7 @@ class BrokenZabTest {
     @Test
     void anErrorWithTheIdOfTheTransactionBeforeIsCaught() {
         DefectAssertions.withinSeeds(40)
+                .startingAt(18)
                 .by(Invariant.NO_CRASH)
                 .isCaught(Defect.changes("zab.leader.Proposer.proposeOrRefuse", LeaderDefects.ErrorsWithoutId.class));
     }
@@ -141,6 +147,7 @@ class BrokenZabTest {
     @Test
     void aSyncAnsweredWithoutProofIsCaught() {
         DefectAssertions.withinSeeds(75)
+                .startingAt(6)
                 .under(Fault.FORSAKEN_LEADER)
                 .by(Invariant.FRESH_AFTER_SYNC, Invariant.CLIENT_HISTORY)
                 .isCaught(

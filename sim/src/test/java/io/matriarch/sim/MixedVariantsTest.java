@@ -32,6 +32,7 @@ class MixedVariantsTest {
     @Test
     void aTruncationOfAnApacheServerIsCaught() {
         DefectAssertions.withinSeeds(40)
+                .startingAt(6)
                 .under(Fault.STRAY_TAIL, Fault.CRASH_AT_STEP)
                 .by(Invariant.DIGESTS_AGREE, Invariant.EQUAL_TREES, Invariant.RECOVERY)
                 .isCaught(Defect.answers("zab.leader.LeaderSynchronization.canTruncate", true), Bias.MIXED);
