@@ -225,8 +225,8 @@
           <version>2.46.1</version>
           <configuration>
             <java>
+              <!-- The formatter also removes unused imports. -->
               <palantirJavaFormat><version>${palantir.version}</version></palantirJavaFormat>
-              <removeUnusedImports/>
               <trimTrailingWhitespace/>
               <endWithNewline/>
             </java>
@@ -371,6 +371,12 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- Fuzz tests that run for minutes cover more inputs with the optimizing compiler. -->
+      <id>long-tests</id>
+      <activation><property><name>matriarch.minutes</name></property></activation>
+      <properties><test.jvm.compiler/></properties>
     </profile>
     <profile>
       <!-- Writes a coverage report to each module's target/site/jacoco/index.html. -->

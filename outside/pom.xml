@@ -29,6 +29,7 @@
           <localRepositoryPath>${project.build.directory}/repository</localRepositoryPath>
           <settingsFile>settings.xml</settingsFile>
           <mavenOpts>-Daether.offline.protocols=file -XX:TieredStopAtLevel=1</mavenOpts>
+          <properties><argLine>${test.jvm.compiler} ${test.jvm.memory}</argLine></properties>
           <cloneClean>true</cloneClean>
           <pomIncludes><pomInclude>pom.xml</pomInclude></pomIncludes>
           <goals><goal>test</goal></goals>
