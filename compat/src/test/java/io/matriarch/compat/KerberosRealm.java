@@ -1,9 +1,8 @@
 package io.matriarch.compat;
 
 import io.matriarch.harness.ensemble.EnsembleOptions;
+import io.matriarch.harness.ensemble.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -33,9 +32,7 @@ public final class KerberosRealm implements AutoCloseable {
         kdc.setKdcRealm("EXAMPLE.COM");
         kdc.setKdcHost("127.0.0.1");
         kdc.setAllowUdp(false);
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            kdc.setKdcTcpPort(free.getLocalPort());
-        }
+        kdc.setKdcTcpPort(FreePorts.next());
         kdc.init();
         kdc.start();
         // The KDC takes its own away when it stops.

@@ -7,11 +7,10 @@ import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.FourLetterWord;
+import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.harness.ensemble.ServerProcess;
 import io.matriarch.harness.ensemble.ServerStatus;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,21 +82,13 @@ class ObserverMasterEnsembleMatrix {
 
     private static EnsembleOptions withObserversAtFollowers(EnsembleOptions options) {
         EnsembleOptions result =
-                options.withObservers(Set.of(4, 5)).withSetting("observerMasterPort", String.valueOf(freePort()));
+                options.withObservers(Set.of(4, 5)).withSetting("observerMasterPort", String.valueOf(FreePorts.next()));
         for (int sid = 1; sid <= 5; sid++) {
             String role = sid < 4 ? "participant" : "observer";
             result = result.withSetting(
-                    "server." + sid, "127.0.0.1" + sid + ":" + freePort() + ":" + freePort() + ":" + role);
+                    "server." + sid, "127.0.0.1" + sid + ":" + FreePorts.next() + ":" + FreePorts.next() + ":" + role);
         }
         return result;
-    }
-
-    private static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private static void killAndRestart(EnsembleProcess ensemble, ServerProcess victim, Writer... writers) {

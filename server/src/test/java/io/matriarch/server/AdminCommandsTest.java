@@ -3,6 +3,7 @@ package io.matriarch.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.server.admin.JsonValue;
 import io.matriarch.server.config.AdminSettings;
 import io.matriarch.server.config.MemberConfig;
@@ -15,8 +16,6 @@ import io.matriarch.wire.client.Request;
 import io.matriarch.wire.election.HostPort;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -98,20 +97,13 @@ class AdminCommandsTest {
     }
 
     /** The last one observes. */
-    private static List<MemberConfig> members(int count) throws IOException {
-        List<ServerSocket> held = new ArrayList<>();
-        for (int i = 0; i < 2 * count; i++) {
-            held.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-        }
+    private static List<MemberConfig> members(int count) {
         List<MemberConfig> members = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            int quorumPort = held.get(2 * i).getLocalPort();
-            int electionPort = held.get(2 * i + 1).getLocalPort();
+            int quorumPort = FreePorts.next();
+            int electionPort = FreePorts.next();
             members.add(new MemberConfig(
                     new ServerId(i + 1L), HOST, quorumPort, electionPort, i + 1 < count, (HostPort) null));
-        }
-        for (ServerSocket socket : held) {
-            socket.close();
         }
         return members;
     }

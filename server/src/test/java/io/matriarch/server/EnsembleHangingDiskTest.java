@@ -2,6 +2,7 @@ package io.matriarch.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.Acl;
@@ -11,8 +12,6 @@ import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Request;
 import io.matriarch.wire.election.PeerState;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -66,19 +65,12 @@ class EnsembleHangingDiskTest {
         }
     }
 
-    private static List<MemberConfig> members() throws IOException {
-        List<ServerSocket> held = new ArrayList<>();
-        for (int i = 0; i < 6; i++) {
-            held.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-        }
+    private static List<MemberConfig> members() {
         List<MemberConfig> members = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
-            int quorumPort = held.get(2 * i).getLocalPort();
-            int electionPort = held.get(2 * i + 1).getLocalPort();
+            int quorumPort = FreePorts.next();
+            int electionPort = FreePorts.next();
             members.add(new MemberConfig(new ServerId(i + 1L), "127.0.0.1", quorumPort, electionPort, true, null));
-        }
-        for (ServerSocket socket : held) {
-            socket.close();
         }
         return members;
     }

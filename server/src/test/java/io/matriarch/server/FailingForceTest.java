@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.TraceEvent;
+import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.internal.host.StopReason;
@@ -15,8 +16,6 @@ import io.matriarch.wire.client.Request;
 import io.matriarch.wire.election.PeerState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -146,21 +145,10 @@ class FailingForceTest {
         }
     }
 
-    private static List<MemberConfig> members() throws IOException {
-        List<ServerSocket> held = new ArrayList<>();
-        for (int i = 0; i < 2 * SERVERS; i++) {
-            held.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-        }
+    private static List<MemberConfig> members() {
         List<MemberConfig> drawn = new ArrayList<>();
         for (int i = 0; i < SERVERS; i++) {
-            drawn.add(MemberConfig.participant(
-                    i + 1L,
-                    "127.0.0.1",
-                    held.get(2 * i).getLocalPort(),
-                    held.get(2 * i + 1).getLocalPort()));
-        }
-        for (ServerSocket socket : held) {
-            socket.close();
+            drawn.add(MemberConfig.participant(i + 1L, "127.0.0.1", FreePorts.next(), FreePorts.next()));
         }
         return drawn;
     }

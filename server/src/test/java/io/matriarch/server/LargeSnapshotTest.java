@@ -3,6 +3,7 @@ package io.matriarch.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.zab.ReplicationConfig;
+import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.Acl;
@@ -12,8 +13,6 @@ import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Request;
 import io.matriarch.wire.election.PeerState;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -132,17 +131,9 @@ class LargeSnapshotTest {
 
     // --- servers -----------------------------------------------------------------------------------------------------
 
-    private void takePorts() throws IOException {
-        List<ServerSocket> held = new ArrayList<>();
-        for (int i = 0; i < 10; i++) {
-            held.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-        }
+    private void takePorts() {
         for (int i = 0; i < 5; i++) {
-            members.add(member(
-                    i + 1L, held.get(2 * i).getLocalPort(), held.get(2 * i + 1).getLocalPort()));
-        }
-        for (ServerSocket socket : held) {
-            socket.close();
+            members.add(member(i + 1L, FreePorts.next(), FreePorts.next()));
         }
     }
 

@@ -2,6 +2,7 @@ package io.matriarch.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.client.OpCode;
@@ -9,7 +10,6 @@ import io.matriarch.wire.client.Request;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.file.Files;
@@ -33,7 +33,7 @@ class OutOfDescriptorsTest {
 
     @Test
     void theLogGetsTheLastOnes() throws Exception {
-        int port = freePort();
+        int port = FreePorts.next();
         Path config = Files.writeString(
                 dir.resolve("zoo.cfg"),
                 "tickTime=2000\ndataDir=" + dir + "/data\nclientPort=" + port + "\nsnapCount=20\nmaxClientCnxns=0\n"
@@ -88,11 +88,5 @@ class OutOfDescriptorsTest {
             }
         }
         throw new IOException("the server ended without saying " + part);
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 }

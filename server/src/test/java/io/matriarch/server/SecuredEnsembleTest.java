@@ -3,6 +3,7 @@ package io.matriarch.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.server.config.KeyStoreFile;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.QuorumSasl;
@@ -12,8 +13,6 @@ import io.matriarch.server.tls.Certificates;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.PeerState;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,20 +50,9 @@ class SecuredEnsembleTest {
     }
 
     @BeforeEach
-    void takeFreePorts() throws IOException {
-        List<ServerSocket> held = new ArrayList<>();
-        for (int i = 0; i < 6; i++) {
-            held.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-        }
+    void takeFreePorts() {
         for (int i = 0; i < 3; i++) {
-            members.add(MemberConfig.participant(
-                    i + 1L,
-                    "127.0.0.1",
-                    held.get(2 * i).getLocalPort(),
-                    held.get(2 * i + 1).getLocalPort()));
-        }
-        for (ServerSocket socket : held) {
-            socket.close();
+            members.add(MemberConfig.participant(i + 1L, "127.0.0.1", FreePorts.next(), FreePorts.next()));
         }
     }
 

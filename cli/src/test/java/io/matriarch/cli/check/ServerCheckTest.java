@@ -3,6 +3,7 @@ package io.matriarch.cli.check;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.server.config.ConfigException;
 import io.matriarch.server.config.ConfigLine.Effect;
@@ -13,7 +14,6 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -35,12 +35,6 @@ class ServerCheckTest {
 
     @TempDir
     private Path dir;
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
-    }
 
     private Path save(String text, Charset charset) throws IOException {
         return Files.write(dir.resolve("zoo.cfg"), text.getBytes(charset));
@@ -73,9 +67,9 @@ class ServerCheckTest {
     @ParameterizedTest
     @ValueSource(strings = {"US-ASCII \n", "UTF-8 \uFEFF", "UTF-16 \r\n", "ISO-8859-1 \r\n"})
     void aServerListensAndWritesWhereItIsSaid(String saved) throws Exception {
-        int port = freePort();
-        int adminPort = freePort();
-        int metricsPort = freePort();
+        int port = FreePorts.next();
+        int adminPort = FreePorts.next();
+        int metricsPort = FreePorts.next();
         String end = saved.endsWith("\r\n") ? "\r\n" : "\n";
         String mark = saved.endsWith("\uFEFF") ? "\uFEFF" : "";
         Path file = save(
@@ -112,7 +106,7 @@ class ServerCheckTest {
 
     @Test
     void aMemberListensOnThePortsThatAreSaid() throws Exception {
-        int[] ports = {freePort(), freePort(), freePort(), freePort(), freePort()};
+        int[] ports = {FreePorts.next(), FreePorts.next(), FreePorts.next(), FreePorts.next(), FreePorts.next()};
         Files.createDirectories(dir.resolve("data"));
         Files.writeString(dir.resolve("data/myid"), "2\n");
         Path file = save(
@@ -162,7 +156,7 @@ class ServerCheckTest {
                 "ssl.keyStore.password=hunter22\nsecureClientPort=2281"
             })
     void aKeyThatIsRefused_isTheOneThatStopsTheServer(String setting) throws IOException {
-        int port = freePort();
+        int port = FreePorts.next();
         Path file = save(
                 String.join("\n", "dataDir=" + dir.resolve("data"), "clientPort=" + port, setting),
                 StandardCharsets.UTF_8);

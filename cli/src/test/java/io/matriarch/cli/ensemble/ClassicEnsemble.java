@@ -3,6 +3,7 @@ package io.matriarch.cli.ensemble;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.server.config.ServerConfig;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** Three in-process servers on 127.0.0.1 to 127.0.0.3 whose server lines have no client address. */
 public final class ClassicEnsemble implements AutoCloseable {
@@ -54,19 +56,12 @@ public final class ClassicEnsemble implements AutoCloseable {
     }
 
     private static int[] freePorts() throws IOException {
-        List<ServerSocket> sockets = new ArrayList<>();
         try {
-            for (int i = 0; i < 5; i++) {
-                sockets.add(new ServerSocket(0, 1, InetAddress.getByName("127.0.0.2")));
-            }
-            return sockets.stream().mapToInt(ServerSocket::getLocalPort).toArray();
+            new ServerSocket(0, 1, InetAddress.getByName("127.0.0.2")).close();
         } catch (BindException e) {
             return abort("this test needs the loopback address 127.0.0.2");
-        } finally {
-            for (ServerSocket socket : sockets) {
-                socket.close();
-            }
         }
+        return IntStream.generate(FreePorts::next).limit(5).toArray();
     }
 
     private int clientPort(int sid) {

@@ -3,6 +3,7 @@ package io.matriarch.server.election;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.Event;
+import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.link.AddressBook;
@@ -50,19 +51,8 @@ class ElectionPortTest {
 
     @BeforeEach
     void open() throws IOException {
-        List<ServerSocket> held = new ArrayList<>();
-        for (int i = 0; i < 6; i++) {
-            held.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-        }
         for (int i = 0; i < 3; i++) {
-            members.add(MemberConfig.participant(
-                    i + 1L,
-                    "127.0.0.1",
-                    held.get(2 * i).getLocalPort(),
-                    held.get(2 * i + 1).getLocalPort()));
-        }
-        for (ServerSocket socket : held) {
-            socket.close();
+            members.add(MemberConfig.participant(i + 1L, "127.0.0.1", FreePorts.next(), FreePorts.next()));
         }
         ServerConfig config = ServerConfig.builder()
                 .dataDir(dir)

@@ -2,6 +2,7 @@ package io.matriarch.server.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.wire.election.HostPort;
 import io.netty.channel.Channel;
 import java.io.IOException;
@@ -97,10 +98,7 @@ class DiallerTest {
 
     @Test
     void serverIsRefusingOnlyIfAllItsAddressesRefuse() throws Exception {
-        int closed;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            closed = free.getLocalPort();
-        }
+        int closed = FreePorts.next();
         assertThat(dial(new HostPort("127.0.0.1", closed), new HostPort("127.0.0.2", closed))
                         .get()
                         .toString())

@@ -2,6 +2,7 @@ package io.matriarch.server.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.wire.election.HostPort;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
@@ -39,10 +40,8 @@ class ListenersTest {
     private int port;
 
     @BeforeEach
-    void takeAFreePort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0)) {
-            port = free.getLocalPort();
-        }
+    void takeAFreePort() {
+        port = FreePorts.next();
     }
 
     @AfterEach

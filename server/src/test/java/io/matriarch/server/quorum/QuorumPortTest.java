@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.quorum.MemberAddress;
+import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.link.AddressBook;
 import io.matriarch.server.link.LinkTable;
@@ -70,10 +71,8 @@ class QuorumPortTest {
     }
 
     @BeforeEach
-    void takeAFreePort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            own = MemberConfig.participant(1, "127.0.0.1", free.getLocalPort(), free.getLocalPort() + 1);
-        }
+    void takeAFreePort() {
+        own = MemberConfig.participant(1, "127.0.0.1", FreePorts.next(), FreePorts.next());
         quorum = portFor(own);
     }
 
@@ -245,10 +244,7 @@ class QuorumPortTest {
     void changedOwnAddressIsBoundAnewAndTheOldOneClosed() throws Exception {
         onLoop(quorum::listen);
         int old = own.quorumPort();
-        MemberConfig moved;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            moved = MemberConfig.participant(1, "127.0.0.1", free.getLocalPort(), free.getLocalPort() + 1);
-        }
+        MemberConfig moved = MemberConfig.participant(1, "127.0.0.1", FreePorts.next(), FreePorts.next());
         onLoop(() -> book.replace(List.of(moved), List.of()));
         try (Socket learner = new Socket(InetAddress.getLoopbackAddress(), moved.quorumPort())) {
             assertThat(events.next(Event.LearnerLinkUp.class).address()).endsWith(":" + learner.getLocalPort());

@@ -1,5 +1,6 @@
 package io.matriarch.server.sasl;
 
+import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.QuorumSasl;
 import io.matriarch.server.config.ServerConfig;
@@ -16,11 +17,10 @@ import io.matriarch.server.link.Transport;
 import io.matriarch.server.quorum.QuorumPort;
 import io.matriarch.wire.ServerId;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The quorum and election ports of servers 1 and 2, with SASL or without, on free ports and on one event loop. */
@@ -43,21 +43,10 @@ final class PeerPorts implements AutoCloseable {
         this.dir = dir;
         this.syncLimit = syncLimit;
         this.openingTimeoutMillis = openingTimeoutMillis;
-        int[] ports = freePorts();
+        int[] ports = IntStream.generate(FreePorts::next).limit(4).toArray();
         members = List.of(
                 MemberConfig.participant(1, host, ports[0], ports[1]),
                 MemberConfig.participant(2, host, ports[2], ports[3]));
-    }
-
-    /** Four that differ: each is held until all are known. */
-    private static int[] freePorts() throws IOException {
-        InetAddress loopback = InetAddress.getLoopbackAddress();
-        try (ServerSocket one = new ServerSocket(0, 1, loopback);
-                ServerSocket two = new ServerSocket(0, 1, loopback);
-                ServerSocket three = new ServerSocket(0, 1, loopback);
-                ServerSocket four = new ServerSocket(0, 1, loopback)) {
-            return new int[] {one.getLocalPort(), two.getLocalPort(), three.getLocalPort(), four.getLocalPort()};
-        }
     }
 
     MemberConfig member(int sid) {

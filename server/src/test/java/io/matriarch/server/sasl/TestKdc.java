@@ -1,9 +1,8 @@
 package io.matriarch.server.sasl;
 
+import io.matriarch.harness.ensemble.FreePorts;
 import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -29,9 +28,7 @@ final class TestKdc implements AutoCloseable {
         kdc.setKdcRealm("EXAMPLE.COM");
         kdc.setKdcHost("localhost");
         kdc.setAllowUdp(false);
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            kdc.setKdcTcpPort(free.getLocalPort());
-        }
+        kdc.setKdcTcpPort(FreePorts.next());
         kdc.init();
         kdc.start();
         keyTab = dir.resolve("keys").toFile();

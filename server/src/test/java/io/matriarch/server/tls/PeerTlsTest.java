@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
+import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.server.config.KeyStoreFile;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.QuorumTls;
@@ -289,13 +290,10 @@ class PeerTlsTest {
     /** ELECTION-1.3: the smaller server asks to be called back, and hangs up right behind its opening. */
     @Test
     void c2RequestForACallBackIsHeardThoughItsSenderHangsUpAtOnce() throws Exception {
-        int electionPort;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            electionPort = free.getLocalPort();
-        }
+        int electionPort = FreePorts.next();
         List<MemberConfig> members = List.of(
                 MemberConfig.participant(1, "localhost", 1, 2),
-                MemberConfig.participant(2, "127.0.0.1", electionPort + 1, electionPort));
+                MemberConfig.participant(2, "127.0.0.1", FreePorts.next(), electionPort));
         ServerConfig config = ServerConfig.builder()
                 .dataDir(dir)
                 .limits(5, 5)
@@ -343,9 +341,7 @@ class PeerTlsTest {
     }
 
     private void listen(QuorumTls tls) throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            own = MemberConfig.participant(1, "127.0.0.1", free.getLocalPort(), free.getLocalPort() + 1);
-        }
+        own = MemberConfig.participant(1, "127.0.0.1", FreePorts.next(), FreePorts.next());
         QuorumPort quorum = port(tls);
         onLoop(quorum::listen);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
+import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.server.config.KeyStoreFile;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.QuorumTls;
@@ -25,7 +26,6 @@ import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -175,9 +175,7 @@ class RevocationTest {
     }
 
     private void listen(KeyStoreFile key, KeyStoreFile trusted) throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            own = MemberConfig.participant(1, "127.0.0.1", free.getLocalPort(), free.getLocalPort() + 1);
-        }
+        own = MemberConfig.participant(1, "127.0.0.1", FreePorts.next(), FreePorts.next());
         MemberConfig other = MemberConfig.participant(3, "localhost", 1, 2);
         QuorumPort quorum = port(key, trusted, new AddressBook(own.sid(), List.of(own, other)));
         onLoop(quorum::listen);

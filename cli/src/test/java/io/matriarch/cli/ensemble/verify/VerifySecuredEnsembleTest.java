@@ -3,18 +3,18 @@ package io.matriarch.cli.ensemble.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.cli.ensemble.QuorumStores;
+import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.server.MatriarchServer;
 import io.matriarch.server.config.ConfigCheck;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import javax.security.auth.login.Configuration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -80,18 +80,8 @@ class VerifySecuredEnsembleTest {
         Configuration.setConfiguration(null);
     }
 
-    private static int[] freePorts(int count) throws IOException {
-        List<ServerSocket> sockets = new ArrayList<>();
-        try {
-            while (sockets.size() < count) {
-                sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-            }
-            return sockets.stream().mapToInt(ServerSocket::getLocalPort).toArray();
-        } finally {
-            for (ServerSocket socket : sockets) {
-                socket.close();
-            }
-        }
+    private static int[] freePorts(int count) {
+        return IntStream.generate(FreePorts::next).limit(count).toArray();
     }
 
     @ParameterizedTest
