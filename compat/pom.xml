@@ -88,13 +88,11 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- These tests mostly wait for processes, so two JVMs run in parallel, each with its own ports (FreePorts). -->
+        <!-- These tests mostly wait for processes, so several JVMs run in parallel. FreePorts gives each its own ports. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <forkCount>2</forkCount>
-          <!-- The prefix 1 is needed because Maven drops a Surefire expression that stands alone. -->
-          <systemPropertyVariables><matriarch.fork>1${surefire.forkNumber}</matriarch.fork></systemPropertyVariables>
+          <forkCount>4</forkCount>
         </configuration>
       </plugin>
     </plugins>

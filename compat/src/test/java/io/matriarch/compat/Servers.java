@@ -3,8 +3,8 @@ package io.matriarch.compat;
 import io.matriarch.harness.ensemble.EnsembleOptions;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
-import io.matriarch.harness.ensemble.Installation;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -56,13 +56,34 @@ public final class Servers implements BeforeAllCallback, AfterAllCallback, TestE
 
     /** Lays out further servers in a directory of this name, and starts none. */
     public EnsembleProcess create(String name, List<Flavor> ofFlavors, UnaryOperator<EnsembleOptions> options) {
-        // Servers that live for seconds do best with the first compiler and the simplest collector.
-        EnsembleOptions small = EnsembleOptions.of(directory.resolve(name), ofFlavors)
-                .withJvmFlag("-XX:TieredStopAtLevel=1")
-                .withJvmFlag("-XX:+UseSerialGC");
-        EnsembleProcess ensemble = EnsembleProcess.create(options.apply(small));
+        EnsembleOptions chosen = options.apply(shortLived(EnsembleOptions.of(directory.resolve(name), ofFlavors)));
+        EnsembleProcess ensemble = EnsembleProcess.create(withZooKeeperArchive(chosen));
         started.add(ensemble);
         return ensemble;
+    }
+
+    /** Servers that live for seconds use the least CPU with the C1 compiler, the serial collector and no election warm-up. */
+    static EnsembleOptions shortLived(EnsembleOptions options) {
+        return options.withJvmFlag("-XX:TieredStopAtLevel=1")
+                .withJvmFlag("-XX:+UseSerialGC")
+                .withJvmFlag(Flavor.MATRIARCH, "-Dmatriarch.rehearsal=false");
+    }
+
+    private static EnsembleOptions withZooKeeperArchive(EnsembleOptions options) {
+        if (!options.flavors().contains(Flavor.APACHE)
+                || !options.apacheLibraries().isEmpty()) {
+            return options;
+        }
+        try {
+            return ClassArchives.ofZooKeeper()
+                    .map(archive -> options.withJvmFlag(Flavor.APACHE, "-XX:SharedArchiveFile=" + archive))
+                    .orElse(options);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot create ZooKeeper's class archive", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while creating ZooKeeper's class archive", e);
+        }
     }
 
     /** Starts further servers and waits until they serve. */
@@ -74,11 +95,11 @@ public final class Servers implements BeforeAllCallback, AfterAllCallback, TestE
     }
 
     @Override
-    public void beforeAll(ExtensionContext context) throws IOException {
+    public void beforeAll(ExtensionContext context) throws IOException, InterruptedException {
         directory = directory.resolve(context.getRequiredTestClass().getSimpleName());
         delete(directory);
         if (underTest() == Flavor.MATRIARCH) {
-            Installation.prepare(line -> {});
+            ClassArchives.prepareMatriarch();
         }
         if (!flavors.isEmpty()) {
             EnsembleProcess ensemble = create("ensemble", flavors, UnaryOperator.identity());

@@ -16,6 +16,7 @@ import java.util.Set;
  * @param heapMegabytes minimum and maximum heap size per server
  * @param settings zoo.cfg entries that extend or override the defaults
  * @param jvmFlags additional flags for each server's JVM
+ * @param flavorJvmFlags additional flags for the JVMs of one implementation
  * @param apacheLogLevel log level of ZooKeeper servers: WARN for low overhead, INFO for diagnosis
  * @param apacheLibraries by server id, the directory with the jars of a ZooKeeper release; the default is the release that the build copied
  */
@@ -26,6 +27,7 @@ public record EnsembleOptions(
         int heapMegabytes,
         Map<String, String> settings,
         List<String> jvmFlags,
+        Map<Flavor, List<String>> flavorJvmFlags,
         String apacheLogLevel,
         Map<Integer, Path> apacheLibraries) {
 
@@ -37,7 +39,7 @@ public record EnsembleOptions(
     /** Returns options for servers 1, 2, 3… of these implementations, with the defaults of {@link #of(Path, Flavor, int)}. */
     public static EnsembleOptions of(Path directory, List<Flavor> flavors) {
         return new EnsembleOptions(
-                directory, List.copyOf(flavors), Set.of(), 256, Map.of(), List.of(), "INFO", Map.of());
+                directory, List.copyOf(flavors), Set.of(), 256, Map.of(), List.of(), Map.of(), "INFO", Map.of());
     }
 
     /** Returns a copy in which these servers are observers. */
@@ -49,6 +51,7 @@ public record EnsembleOptions(
                 heapMegabytes,
                 settings,
                 jvmFlags,
+                flavorJvmFlags,
                 apacheLogLevel,
                 apacheLibraries);
     }
@@ -56,7 +59,15 @@ public record EnsembleOptions(
     /** Returns a copy with another heap size. */
     public EnsembleOptions withHeapMegabytes(int megabytes) {
         return new EnsembleOptions(
-                directory, flavors, observers, megabytes, settings, jvmFlags, apacheLogLevel, apacheLibraries);
+                directory,
+                flavors,
+                observers,
+                megabytes,
+                settings,
+                jvmFlags,
+                flavorJvmFlags,
+                apacheLogLevel,
+                apacheLibraries);
     }
 
     /** Returns a copy with an additional zoo.cfg entry. */
@@ -64,7 +75,15 @@ public record EnsembleOptions(
         Map<String, String> more = new LinkedHashMap<>(settings);
         more.put(key, value);
         return new EnsembleOptions(
-                directory, flavors, observers, heapMegabytes, more, jvmFlags, apacheLogLevel, apacheLibraries);
+                directory,
+                flavors,
+                observers,
+                heapMegabytes,
+                more,
+                jvmFlags,
+                flavorJvmFlags,
+                apacheLogLevel,
+                apacheLibraries);
     }
 
     /** Returns a copy with an additional JVM flag for every server. */
@@ -72,13 +91,47 @@ public record EnsembleOptions(
         List<String> more = new ArrayList<>(jvmFlags);
         more.add(flag);
         return new EnsembleOptions(
-                directory, flavors, observers, heapMegabytes, settings, more, apacheLogLevel, apacheLibraries);
+                directory,
+                flavors,
+                observers,
+                heapMegabytes,
+                settings,
+                more,
+                flavorJvmFlags,
+                apacheLogLevel,
+                apacheLibraries);
+    }
+
+    /** Returns a copy with an additional JVM flag that a server gets while it runs as this implementation. */
+    public EnsembleOptions withJvmFlag(Flavor flavor, String flag) {
+        List<String> flags = new ArrayList<>(flavorJvmFlags.getOrDefault(flavor, List.of()));
+        flags.add(flag);
+        Map<Flavor, List<String>> more = new LinkedHashMap<>(flavorJvmFlags);
+        more.put(flavor, flags);
+        return new EnsembleOptions(
+                directory,
+                flavors,
+                observers,
+                heapMegabytes,
+                settings,
+                jvmFlags,
+                more,
+                apacheLogLevel,
+                apacheLibraries);
     }
 
     /** Returns a copy with another log level for ZooKeeper servers. */
     public EnsembleOptions withApacheLogLevel(String level) {
         return new EnsembleOptions(
-                directory, flavors, observers, heapMegabytes, settings, jvmFlags, level, apacheLibraries);
+                directory,
+                flavors,
+                observers,
+                heapMegabytes,
+                settings,
+                jvmFlags,
+                flavorJvmFlags,
+                level,
+                apacheLibraries);
     }
 
     /** Returns a copy in which all ZooKeeper servers run the release in this directory of jars. */
@@ -95,6 +148,6 @@ public record EnsembleOptions(
         Map<Integer, Path> more = new LinkedHashMap<>(apacheLibraries);
         more.put(sid, library.toAbsolutePath());
         return new EnsembleOptions(
-                directory, flavors, observers, heapMegabytes, settings, jvmFlags, apacheLogLevel, more);
+                directory, flavors, observers, heapMegabytes, settings, jvmFlags, flavorJvmFlags, apacheLogLevel, more);
     }
 }

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,7 @@ public final class ServerProcess implements AutoCloseable {
     private final int clientPort;
     private final Optional<Path> apacheLibrary;
     private final List<String> jvmFlags;
+    private final Map<Flavor, List<String>> flavorJvmFlags;
     private Flavor flavor;
     private @Nullable Process process;
     private boolean isEndWanted;
@@ -40,6 +42,7 @@ public final class ServerProcess implements AutoCloseable {
         this.flavor = options.flavors().get(sid - 1);
         this.apacheLibrary = Optional.ofNullable(options.apacheLibraries().get(sid));
         this.jvmFlags = jvmFlags;
+        this.flavorJvmFlags = options.flavorJvmFlags();
     }
 
     /** Returns the server id; 1 for a standalone server. */
@@ -77,12 +80,14 @@ public final class ServerProcess implements AutoCloseable {
         if (isAlive()) {
             throw new IllegalStateException(this + " already runs as process " + pid());
         }
+        List<String> flags = new ArrayList<>(jvmFlags);
+        flags.addAll(flavorJvmFlags.getOrDefault(flavor, List.of()));
         List<String> command = new ArrayList<>(words);
-        command.addAll(flavor.command(configFile(), directory, apacheLibrary, jvmFlags));
+        command.addAll(flavor.command(configFile(), directory, apacheLibrary, flags));
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.directory(directory.toFile());
         builder.environment().keySet().removeAll(List.of("JVMFLAGS", "SERVER_JVMFLAGS", "JAVA_TOOL_OPTIONS"));
-        builder.environment().putAll(flavor.environment(jvmFlags));
+        builder.environment().putAll(flavor.environment(flags));
         builder.redirectErrorStream(true);
         builder.redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
         try {
