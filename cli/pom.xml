@@ -31,6 +31,12 @@
   <build>
     <plugins>
       <plugin>
+        <!-- Many tests wait for processes and timeouts, so several JVMs run in parallel. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration><forkCount>3</forkCount></configuration>
+      </plugin>
+      <plugin>
         <!-- Copies the libraries to target/lib, so that bin/matriarch needs neither Maven nor the local repository. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

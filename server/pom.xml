@@ -37,5 +37,25 @@
     <resources>
       <resource><directory>src/main/resources</directory><filtering>true</filtering></resource>
     </resources>
+    <plugins>
+      <plugin>
+        <!--
+          Many tests wait for timeouts, so several JVMs run in parallel. Each runs one class at a time, because tests change system
+          properties and capture logs. A class annotated with @Execution(CONCURRENT) also runs its methods in parallel.
+        -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <forkCount>3</forkCount>
+          <properties>
+            <configurationParameters>
+              junit.jupiter.execution.parallel.enabled=true
+              junit.jupiter.execution.parallel.config.strategy=fixed
+              junit.jupiter.execution.parallel.config.fixed.parallelism=6
+            </configurationParameters>
+          </properties>
+        </configuration>
+      </plugin>
+    </plugins>
   </build>
 </project>

@@ -43,6 +43,8 @@ class OutOfDescriptorsTest {
                         "-c",
                         "ulimit -n " + LIMIT + "; exec \"$0\" \"$@\"",
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
                         "-cp",
                         System.getProperty("java.class.path"),
                         ServerProcess.class.getName(),

@@ -35,9 +35,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A server that waits says for what: each reason that keeps an ensemble from having a leader, on real sockets. */
 @Timeout(120)
+@Execution(ExecutionMode.CONCURRENT) // each test waits three seconds for the first report
 class WaitingServerTest {
     private static final String SAME_LINES = "; use the same server lines on all servers";
 

@@ -24,6 +24,8 @@ class ShutdownHooksTest {
     void aProcessThatEndsTakesNoHookAndGivesNoneBack() throws Exception {
         Process ending = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
                         "-cp",
                         System.getProperty("java.class.path"),
                         Ending.class.getName())

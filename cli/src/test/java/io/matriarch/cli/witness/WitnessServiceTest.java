@@ -219,6 +219,8 @@ class WitnessServiceTest {
     private Process candidate(Path socket) throws IOException {
         return new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
                         "-Dmatriarch.witness=" + socket,
                         "-cp",
                         System.getProperty("java.class.path"),

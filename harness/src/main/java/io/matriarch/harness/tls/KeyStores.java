@@ -10,6 +10,7 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
@@ -23,6 +24,14 @@ import javax.net.ssl.TrustManagerFactory;
 public final class KeyStores {
     /** The password of every store and key. */
     public static final String PASSWORD = "changeit-1";
+
+    static {
+        // By default, each write and read of a PKCS12 store derives three keys with 10,000 iterations each. The
+        // password is no secret.
+        for (String count : List.of("keyPbeIterationCount", "certPbeIterationCount", "macIterationCount")) {
+            System.setProperty("keystore.pkcs12." + count, "100");
+        }
+    }
 
     private KeyStores() {}
 

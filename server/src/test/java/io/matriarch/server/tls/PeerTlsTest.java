@@ -348,7 +348,7 @@ class PeerTlsTest {
 
     private QuorumPort port(QuorumTls tls) {
         book = new AddressBook(own.sid(), List.of(own, MemberConfig.participant(3, "localhost", 1, 2)));
-        PeerTls gate = new PeerTls(new TlsContext(tls), transport.loop(), book, new RepeatedWarnings(events), 1000);
+        PeerTls gate = new PeerTls(new TlsContext(tls), transport.loop(), book, new RepeatedWarnings(events), 5000);
         gates.add(gate);
         return new QuorumPort(
                 transport,
