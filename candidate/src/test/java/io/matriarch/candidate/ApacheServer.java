@@ -18,6 +18,11 @@ import org.apache.zookeeper.server.watch.IWatchManager;
 final class ApacheServer implements AutoCloseable {
     private static final int TICK_MILLIS = 500;
 
+    static {
+        // No test crashes the machine, so an fsync for each transaction would only cost time.
+        System.setProperty("zookeeper.forceSync", "no");
+    }
+
     private final ZooKeeperServer server;
     private final ServerCnxnFactory connections;
 

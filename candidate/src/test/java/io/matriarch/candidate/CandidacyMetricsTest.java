@@ -9,9 +9,11 @@ import java.lang.ref.WeakReference;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** The gauges of an election path outlive the candidacies that are bound to them. */
 @Timeout(60)
+@Isolated("pauses all threads for full garbage collections")
 class CandidacyMetricsTest extends TwoSessions {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

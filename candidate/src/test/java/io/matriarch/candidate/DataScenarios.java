@@ -107,7 +107,7 @@ final class DataScenarios {
         trial.close(trial.retry(() -> victim.take(TIMEOUT)).orElseThrow());
         List<Character> consumed = new ArrayList<>();
         while (rival.size() > 0 || trial.children(trial.root + "/items") > 0 || (isAdded && consumed.size() < 3)) {
-            Optional<WorkQueue.Item> item = rival.take(Duration.ofMillis(100));
+            Optional<WorkQueue.Item> item = rival.take(Duration.ofMillis(500));
             if (item.isPresent() && item.get().done()) {
                 consumed.add(item.get().id().charAt(0));
             }
@@ -139,7 +139,7 @@ final class DataScenarios {
         rival.close();
     }
 
-    private static void awaitContent(FaultTrial trial, String path, int content) {
+    private static void awaitContent(FaultTrial trial, String path, int content) throws Exception {
         trial.until("the content is " + content, () -> {
             try {
                 return trial.observer.getData(path, false, null)[0] == content;

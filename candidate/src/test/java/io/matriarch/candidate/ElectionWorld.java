@@ -30,8 +30,13 @@ final class ElectionWorld {
         HASTY
     }
 
-    /** One thing that can happen now, and how often it should be chosen against others. */
-    record Move(String name, int weight, Runnable run) {}
+    /** One thing that can happen now, and how often it should be chosen against others. Its name is built only for a failure. */
+    record Move(long number, String text, int weight, Runnable run) {
+        @Override
+        public String toString() {
+            return number + text;
+        }
+    }
 
     private record Node(long czxid, long session) {}
 
@@ -93,7 +98,7 @@ final class ElectionWorld {
         for (Candidate candidate : candidates) {
             candidate.addMoves(moves);
         }
-        moves.add(new Move(tickMillis + " ms pass", 4, () -> pass(tickMillis)));
+        moves.add(new Move(tickMillis, " ms pass", 4, () -> pass(tickMillis)));
         return moves;
     }
 
@@ -103,13 +108,28 @@ final class ElectionWorld {
 
     /** Throws AssertionError if two lead, a token fell, or a session has two znodes. */
     void check() {
-        if (nodes.values().stream().map(Node::session).distinct().count() < nodes.size()) {
-            throw new AssertionError("a session has two znodes: " + nodes);
+        // Runs tens of millions of times, so it uses no streams.
+        int count = 0;
+        long[] owners = new long[nodes.size()];
+        for (Node node : nodes.values()) {
+            for (int i = 0; i < count; i++) {
+                if (owners[i] == node.session()) {
+                    throw new AssertionError("a session has two znodes: " + nodes);
+                }
+            }
+            owners[count++] = node.session();
         }
-        long leaders = candidates.stream().filter(Candidate::isLeading).count();
-        if (leaders > 1) {
+        if (leaders() > 1) {
             throw new AssertionError("two lead: " + nodes);
         }
+    }
+
+    private int leaders() {
+        int leaders = 0;
+        for (Candidate candidate : candidates) {
+            leaders += candidate.isLeading() ? 1 : 0;
+        }
+        return leaders;
     }
 
     /** Connects everybody, lets everything arrive, and says whether exactly one leads in the end. */
@@ -120,7 +140,7 @@ final class ElectionWorld {
                 check();
             }
             pass(round % 10 == 9 ? 500 : 1);
-            if (candidates.stream().filter(Candidate::isLeading).count() == 1 && round > 60) {
+            if (round > 60 && leaders() == 1) {
                 return true;
             }
         }
@@ -171,43 +191,44 @@ final class ElectionWorld {
 
         void addMoves(List<Move> moves) {
             if (witnesses != Witnesses.NONE) {
-                moves.add(new Move(number + " is killed", 1, this::die));
+                moves.add(new Move(number, " is killed", 1, this::die));
             }
             if (witnesses == Witnesses.HASTY && isPaused && session != 0) {
-                moves.add(new Move(number + "'s witness closes its session", 5, this::expire));
+                moves.add(new Move(number, "'s witness closes its session", 5, this::expire));
             }
             if (!isConnected && !isExpiryUnheard) {
-                moves.add(new Move(number + " connects", 10, this::connect));
+                moves.add(new Move(number, " connects", 10, this::connect));
             } else if (isConnected) {
                 if (!inFlight.isEmpty() && !isCoarse) {
-                    moves.add(new Move(number + "'s request is carried out", 15, this::carryOut));
+                    moves.add(new Move(number, "'s request is carried out", 15, this::carryOut));
                 }
-                moves.add(new Move(number + " is cut off", 1, this::cutOff));
+                moves.add(new Move(number, " is cut off", 1, this::cutOff));
                 if (!inFlight.isEmpty()) {
-                    moves.add(new Move(number + " is cut off behind its request", 1, () -> {
+                    moves.add(new Move(number, " is cut off behind its request", 1, () -> {
                         carryOut();
                         cutOff();
                     }));
                 }
             }
             if (isCoarse && !isPaused && (!arrived.isEmpty() || !inFlight.isEmpty() || isDue())) {
-                moves.add(new Move(number + " gets on", 1, this::getOn));
+                moves.add(new Move(number, " gets on", 1, this::getOn));
             } else if (!isPaused && (!arrived.isEmpty() || isDue())) {
-                moves.add(new Move(number + " goes on", 15, this::goOn));
+                moves.add(new Move(number, " goes on", 15, this::goOn));
             }
-            moves.add(new Move(number + (isPaused ? " wakes" : " is paused"), 1, () -> isPaused = !isPaused));
+            moves.add(new Move(number, (isPaused ? " wakes" : " is paused"), 1, () -> isPaused = !isPaused));
             if (session != 0 && nowNanos - lastSignNanos >= shortestLifeNanos) {
-                moves.add(new Move(number + "'s session expires", 10, this::expire));
+                moves.add(new Move(number, "'s session expires", 10, this::expire));
             }
             if (!isPaused && isLeading()) {
                 moves.add(new Move(
-                        number + " resigns",
+                        number,
+                        " resigns",
                         1,
                         () -> step(new CampaignEvent.ResignRequested(TimeUnit.SECONDS.toNanos(1)))));
             }
             if (isMakingWay && !isPaused && isLeading() && nodes.size() > 1) {
                 moves.add(new Move(
-                        number + " steps aside", 1, () -> step(new CampaignEvent.StepAsideRequested(lastInLine()))));
+                        number, " steps aside", 1, () -> step(new CampaignEvent.StepAsideRequested(lastInLine()))));
             }
         }
 
@@ -345,7 +366,8 @@ final class ElectionWorld {
             boolean isDone = code == Code.OK;
             if (effect instanceof CampaignEffect.CreateNode e) {
                 if (isDone) {
-                    String path = e.pathPrefix() + String.format("%010d", sequence++);
+                    String path = e.pathPrefix()
+                            + Long.toString(10_000_000_000L + sequence++).substring(1);
                     nodes.put(path, new Node(++zxid, session));
                     return new CampaignEvent.NodeCreated(e.generation(), code, path);
                 }

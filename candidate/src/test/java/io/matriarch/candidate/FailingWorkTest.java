@@ -1,7 +1,7 @@
 package io.matriarch.candidate;
 
+import static io.matriarch.candidate.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -94,9 +94,7 @@ class FailingWorkTest extends TwoSessions {
                 throw new IOException("thrown on purpose");
             });
             assertThat(warnings.take()).contains("/s", "thrown on purpose");
-            await().dontCatchUncaughtExceptions()
-                    .atMost(Duration.ofSeconds(30))
-                    .until(() -> sound.parts().size() == 4);
+            await().atMost(Duration.ofSeconds(30)).until(() -> sound.parts().size() == 4);
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.harness.proxy.ClientProxy;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -22,8 +23,6 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
-import org.awaitility.Awaitility;
-import org.awaitility.core.ThrowingRunnable;
 
 /**
  * One run of a {@link RecipeScenario} with a plan of faults. The faults hit the {@link #victim} session; the {@link #rival} session
@@ -83,7 +82,7 @@ final class FaultTrial {
             Candidacy bystander = victim.candidacy(unrelated).start();
             long token = bystander.awaitLeadership(TIMEOUT).orElseThrow().fencingToken();
             scenario.run(this);
-            eventually("nothing is left behind", this::assertNothingLeft);
+            untilEmpty("nothing is left behind", this::leftovers);
             isOver = true;
             long tokenAfter = bystander.awaitLeadership(TIMEOUT).orElseThrow().fencingToken();
             check(faults.hasExpired() || tokenAfter == token, "the unrelated election kept its leader");
@@ -91,32 +90,36 @@ final class FaultTrial {
                 task.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             }
         }
-        eventually(
-                "all threads end with the session", () -> assertThat(threads()).isEmpty());
+        untilEmpty("all threads end with the session", this::threads);
         assertThat(violations).isEmpty();
     }
 
-    private void assertNothingLeft() throws Exception {
+    /** Describes the temporary znodes, watches and busy threads that still exist. */
+    private List<String> leftovers() throws Exception {
         List<String> znodes;
         try {
             znodes = ZKUtil.listSubTreeBFS(observer, root);
         } catch (KeeperException.NoNodeException e) {
-            assertThat(observer.exists(root, false))
-                    .as("znodes are still changing")
-                    .isNull();
+            if (observer.exists(root, false) != null) {
+                return List.of("znodes are still changing");
+            }
             znodes = List.of();
         }
         for (String path : znodes) {
             Stat stat = observer.exists(path, false);
-            assertThat(stat != null
-                            && stat.getEphemeralOwner() == 0
-                            && !TEMPORARY.matcher(path).find())
-                    .as("znode %s may stay", path)
-                    .isTrue();
+            if (stat == null
+                    || stat.getEphemeralOwner() != 0
+                    || TEMPORARY.matcher(path).find()) {
+                return List.of("znode " + path);
+            }
         }
-        assertThat(client.get().watchedPaths(root)).as("watchers in the client").isEmpty();
-        assertThat(server.watchedPaths(root)).as("watches on the server").isEmpty();
-        assertThat(victim.userThreads().activeCount()).as("busy threads").isZero();
+        List<String> left = new ArrayList<>();
+        client.get().watchedPaths(root).forEach(path -> left.add("watcher in the client for " + path));
+        server.watchedPaths(root).forEach(path -> left.add("watch on the server for " + path));
+        if (victim.userThreads().activeCount() != 0) {
+            left.add("busy threads");
+        }
+        return left;
     }
 
     private List<String> threads() {
@@ -202,18 +205,20 @@ final class FaultTrial {
         }
     }
 
-    void until(String what, Callable<Boolean> condition) {
-        eventually(what, () -> assertThat(condition.call()).isTrue());
+    void until(String what, Callable<Boolean> condition) throws Exception {
+        assertThat(Polling.poll(TIMEOUT, condition, holds -> holds)).as(what).isTrue();
     }
 
-    void eventually(String what, ThrowingRunnable assertion) {
-        Awaitility.await(what)
-                .dontCatchUncaughtExceptions()
-                .pollInSameThread()
-                .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(40))
-                .atMost(TIMEOUT)
-                .untilAsserted(assertion);
+    private static void untilEmpty(String what, Callable<List<String>> source) throws Exception {
+        assertThat(Polling.poll(TIMEOUT, source, List::isEmpty)).as(what).isEmpty();
+    }
+
+    void eventually(String what, Polling.Assertion assertion) throws Exception {
+        try {
+            Polling.untilAsserted(TIMEOUT, assertion);
+        } catch (AssertionError e) {
+            throw new AssertionError(what + ": " + e.getMessage(), e);
+        }
     }
 
     /** Bounds a loop in a scenario. */

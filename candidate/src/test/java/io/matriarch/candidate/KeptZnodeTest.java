@@ -1,7 +1,7 @@
 package io.matriarch.candidate;
 
+import static io.matriarch.candidate.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.matriarch.harness.proxy.ClientProxy;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +17,6 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -80,7 +79,7 @@ class KeptZnodeTest {
 
     /** Polls, because a content watch may miss a znode that is deleted and recreated with the same content. */
     private void awaitSuccessorOf(Stat previous, String content) {
-        Awaitility.await()
+        Polling.await()
                 .atMost(Duration.ofSeconds(30))
                 .ignoreException(KeeperException.NoNodeException.class)
                 .until(() -> {
@@ -103,7 +102,7 @@ class KeptZnodeTest {
         server.expire(second.getEphemeralOwner());
         awaitSuccessorOf(second, "2");
         znode.close();
-        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> other.exists(PATH, false) == null);
+        Polling.await().atMost(Duration.ofSeconds(30)).until(() -> other.exists(PATH, false) == null);
     }
 
     @Test

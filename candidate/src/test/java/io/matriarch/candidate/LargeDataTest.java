@@ -1,8 +1,8 @@
 package io.matriarch.candidate;
 
+import static io.matriarch.candidate.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.matriarch.harness.proxy.ClientProxy;
 import java.time.Duration;

@@ -97,6 +97,7 @@ class LastWillTest {
     private List<String> javaCommand(List<String> javaOptions) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
         command.addAll(javaOptions);
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), MortalCandidate.class.getName()));
         command.addAll(List.of(server.address(), RACE, Integer.toString(TIMEOUT_MILLIS)));

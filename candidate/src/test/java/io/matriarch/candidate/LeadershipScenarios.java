@@ -106,7 +106,7 @@ final class LeadershipScenarios {
                 .job(trial.root, schedule)
                 .missedRuns(ScheduledJob.MissedRuns.ALL)
                 .start((due, leadership) -> started.add(due));
-        trial.eventually("the last time has run", () -> assertThat(started).contains(times.get(2)));
+        trial.until("the last time has run", () -> started.contains(times.get(2)));
         trial.eventually(
                 "each time has run once", () -> assertThat(started).containsExactlyInAnyOrderElementsOf(times));
         trial.eventually("each outcome is recorded", () -> assertThat(rival.runs())

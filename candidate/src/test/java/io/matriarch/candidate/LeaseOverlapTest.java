@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** Two candidates never lead together, whatever is lost, late, paused or cut off between them and the ensemble. */
@@ -28,27 +29,34 @@ class LeaseOverlapTest {
             Random random = new Random(seed);
             ElectionWorld world = new ElectionWorld(
                     candidates, shortestLifeMillis, ElectionWorld.TIMEOUT_MILLIS / 16, false, isMakingWay, witnesses);
-            List<String> story = new ArrayList<>();
+            List<ElectionWorld.Move> story = new ArrayList<>();
             try {
                 for (int i = 0; i < 250; i++) {
                     List<ElectionWorld.Move> moves = world.moves();
                     ElectionWorld.Move move = choose(moves, random);
-                    story.add(move.name());
+                    story.add(move);
                     move.run().run();
                     world.check();
                 }
                 assertThat(world.heals()).as("exactly one leads in the end").isTrue();
             } catch (AssertionError e) {
-                throw new AssertionError("seed " + seed + ": " + String.join("; ", story), e);
+                throw new AssertionError("seed " + seed + ": " + describe(story), e);
             }
             grants[0] += world.grants();
             grants[1] += world.readyGrants();
         }
     }
 
+    private static String describe(List<ElectionWorld.Move> story) {
+        return story.stream().map(ElectionWorld.Move::toString).collect(Collectors.joining("; "));
+    }
+
     private static ElectionWorld.Move choose(List<ElectionWorld.Move> moves, Random random) {
-        int left = random.nextInt(
-                moves.stream().mapToInt(ElectionWorld.Move::weight).sum());
+        int total = 0;
+        for (ElectionWorld.Move move : moves) {
+            total += move.weight();
+        }
+        int left = random.nextInt(total);
         for (ElectionWorld.Move move : moves) {
             left -= move.weight();
             if (left < 0) {
@@ -118,15 +126,15 @@ class LeaseOverlapTest {
         ElectionWorld world = new ElectionWorld(
                 2, shortestLifeMillis, ElectionWorld.TIMEOUT_MILLIS / 4, true, false, ElectionWorld.Witnesses.NONE);
         world.heals();
-        List<String> story = new ArrayList<>();
+        List<ElectionWorld.Move> story = new ArrayList<>();
         for (int choice : chosen) {
             ElectionWorld.Move move = world.moves().get(choice);
-            story.add(move.name());
+            story.add(move);
             try {
                 move.run().run();
                 world.check();
             } catch (AssertionError e) {
-                throw new AssertionError(String.join("; ", story), e);
+                throw new AssertionError(describe(story), e);
             }
         }
         count[0]++;

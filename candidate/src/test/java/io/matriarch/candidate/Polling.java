@@ -2,14 +2,20 @@ package io.matriarch.candidate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 
-/** Waits up to 30 seconds for a condition that has no notification. */
+/** Waits for a condition that has no notification, by default up to 30 seconds. */
 final class Polling {
-    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
-    private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final long MIN_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long MAX_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private Polling() {}
 
@@ -18,23 +24,53 @@ final class Polling {
         void check() throws Exception;
     }
 
+    /** Awaitility without its default handler for uncaught exceptions, which would catch those that concurrent tests throw on purpose. */
+    static ConditionFactory await() {
+        return Awaitility.await().dontCatchUncaughtExceptions();
+    }
+
     static void until(Callable<Boolean> condition) throws Exception {
-        untilAsserted(() -> assertThat(condition.call()).as("awaited condition").isTrue());
+        assertThat(poll(TIMEOUT, condition, holds -> holds))
+                .as("awaited condition")
+                .isTrue();
     }
 
     static void untilAsserted(Assertion assertion) throws Exception {
+        untilAsserted(TIMEOUT, assertion);
+    }
+
+    static void untilAsserted(Duration timeout, Assertion assertion) throws Exception {
+        Optional<AssertionError> failure = poll(timeout, () -> failureOf(assertion), Optional::isEmpty);
+        if (failure.isPresent()) {
+            throw failure.get();
+        }
+    }
+
+    /**
+     * Returns the first value that is accepted, or the last value after the timeout or an interrupt. This is much cheaper than polling an
+     * assertion, because each failure in AssertJ searches the class path and builds several stack traces.
+     */
+    static <T> T poll(Duration timeout, Callable<T> source, Predicate<T> isAccepted) throws Exception {
         long start = System.nanoTime();
+        long intervalNanos = MIN_INTERVAL_NANOS;
         while (true) {
-            try {
-                assertion.check();
-                return;
-            } catch (AssertionError e) {
-                if (System.nanoTime() - start > TIMEOUT_NANOS
-                        || Thread.currentThread().isInterrupted()) {
-                    throw e;
-                }
-                LockSupport.parkNanos(INTERVAL_NANOS);
+            T value = source.call();
+            if (isAccepted.test(value)
+                    || System.nanoTime() - start > timeout.toNanos()
+                    || Thread.currentThread().isInterrupted()) {
+                return value;
             }
+            LockSupport.parkNanos(intervalNanos);
+            intervalNanos = Math.min(2 * intervalNanos, MAX_INTERVAL_NANOS);
+        }
+    }
+
+    private static Optional<AssertionError> failureOf(Assertion assertion) throws Exception {
+        try {
+            assertion.check();
+            return Optional.empty();
+        } catch (AssertionError e) {
+            return Optional.of(e);
         }
     }
 }

@@ -5,12 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -25,6 +26,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * The fault harness. Runs each {@link RecipeScenario} once without faults to count its requests and callbacks, then once for every kind of
@@ -33,13 +35,14 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>{@code -Dfaults.seed} and {@code -Dfaults.combinations} choose the combinations. {@code -Dfaults.recipe=LOCK} and
  * {@code -Dfaults.plan=LOSE_REPLY@3,HANG@1} repeat one trial. The seed fixes the plan, but not the scheduling of threads.
  */
+@Isolated("collects uncaught exceptions and runs its own trials concurrently")
 class RecipeFaultsTest {
     private static final long SEED = Long.getLong("faults.seed", 1);
     private static final int COMBINATIONS = Integer.getInteger("faults.combinations", 6);
     private static final String RECIPE = System.getProperty("faults.recipe", ".*");
     private static final String PLAN = System.getProperty("faults.plan", "");
     /** A trial mostly waits for its client to reconnect. */
-    private static final int PARALLEL_TRIALS = 24;
+    private static final int PARALLEL_TRIALS = 36;
 
     private final List<Throwable> uncaught = new CopyOnWriteArrayList<>();
     private final List<String> failures = new CopyOnWriteArrayList<>();
@@ -82,16 +85,16 @@ class RecipeFaultsTest {
     }
 
     private void runAll(ExecutorService pool, ApacheServer server, ZooKeeper observer) throws Exception {
-        List<Future<?>> running = new ArrayList<>();
-        Map<RecipeScenario, FaultInjector> counted = new EnumMap<>(RecipeScenario.class);
+        List<Callable<Optional<FaultInjector>>> planned = new ArrayList<>();
         for (RecipeScenario scenario : RecipeScenario.values()) {
             if (scenario.name().matches(RECIPE)) {
-                run(scenario, List.of(), server, observer).ifPresent(steps -> counted.put(scenario, steps));
+                run(scenario, List.of(), server, observer).ifPresent(steps -> plans(scenario, steps)
+                        .forEach(plan -> planned.add(() -> run(scenario, plan, server, observer))));
             }
         }
-        counted.forEach((scenario, steps) -> plans(scenario, steps)
-                .forEach(plan -> running.add(pool.submit(() -> run(scenario, plan, server, observer)))));
-        for (Future<?> trial : running) {
+        // Mixes the recipes, because many trials of QUEUE_BACKLOG at once overload the server with their long names.
+        Collections.shuffle(planned, new Random(SEED));
+        for (Future<?> trial : pool.invokeAll(planned)) {
             trial.get();
         }
     }

@@ -56,7 +56,6 @@ class RollingDeploymentTest {
     private static final Duration SHORT = Duration.ofMillis(150);
 
     private static final Duration PERIOD = Duration.ofMillis(100);
-    private static final String FSYNC = "zookeeper.forceSync";
 
     private static LibraryVersions versions;
     private static ApacheServer server;
@@ -76,13 +75,7 @@ class RollingDeploymentTest {
     @BeforeAll
     static void startServer(@TempDir Path classes, @TempDir Path data) throws Exception {
         versions = new LibraryVersions(classes);
-        // The large backlog takes 7,500 sequential transactions, and this test never restarts the server.
-        String previous = System.setProperty(FSYNC, "no");
-        try {
-            server = ApacheServer.start(data);
-        } finally {
-            System.setProperty(FSYNC, previous == null ? "yes" : previous);
-        }
+        server = ApacheServer.start(data);
         observer = server.client();
     }
 

@@ -19,11 +19,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Clients that log in by SASL, each with a section of its own in the JAAS configuration. */
 @Timeout(120)
+@Isolated("sets system properties and the JAAS configuration")
 class SaslTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

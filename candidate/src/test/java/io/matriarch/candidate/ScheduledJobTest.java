@@ -1,7 +1,7 @@
 package io.matriarch.candidate;
 
+import static io.matriarch.candidate.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.matriarch.harness.proxy.ClientProxy;
 import java.nio.file.Path;

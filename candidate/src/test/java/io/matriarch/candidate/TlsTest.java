@@ -21,11 +21,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** With nothing on the class path but what this library brings, its client speaks TLS. */
 @Timeout(120)
+@Isolated("sets system properties")
 class TlsTest {
     private static final String PASSWORD = KeyStores.PASSWORD;
 

@@ -34,7 +34,7 @@ final class WatchScenarios {
             trial.callback();
         }
 
-        void await(String what, Predicate<T> condition) {
+        void await(String what, Predicate<T> condition) throws Exception {
             trial.until(what, () -> value != null && condition.test(value));
         }
     }

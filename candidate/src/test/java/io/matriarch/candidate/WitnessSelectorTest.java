@@ -22,9 +22,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** The choice between the host's witness service and a shell of the process's own. The test plays the service. */
 @Timeout(60)
+@Isolated("sets a system property and counts child processes")
 class WitnessSelectorTest {
     private final List<String> troubles = new CopyOnWriteArrayList<>();
     private final List<Boolean> reports = new CopyOnWriteArrayList<>();
