@@ -52,9 +52,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <argLine>@{argLine} -Xmx1g -ea -XX:TieredStopAtLevel=1</argLine>
-        </configuration>
         <executions>
           <execution>
             <id>default-test</id>

@@ -33,7 +33,7 @@ class LoadClientTest {
 
     @Test
     void everyAnswerCountedWasGivenByTheServer() throws IOException {
-        try (EnsembleProcess ensemble = EnsembleProcess.start(EnsembleOptions.of(directory, Flavor.APACHE, 1));
+        try (EnsembleProcess ensemble = EnsembleProcess.start(oneServer());
                 LoadClient client = new LoadClient(addresses(ensemble), 3, 8, 1024)) {
             ServerProcess server = ensemble.server(1);
             long zxidBefore = server.awaitServing(BOUND).zxid();
@@ -63,9 +63,7 @@ class LoadClientTest {
         TlsSetup certificates = new TlsSetup(directory.resolve("keys"));
         Supplier<SSLContext> contexts = certificates.contexts(certificates.issue("client"));
         EnsembleOptions options = certificates
-                .withKey(
-                        EnsembleOptions.of(directory, Flavor.APACHE, 1),
-                        certificates.issue("server", TlsSetup.LOOPBACK))
+                .withKey(oneServer(), certificates.issue("server", TlsSetup.LOOPBACK))
                 .withSetting("client.portUnification", "true");
         try (EnsembleProcess ensemble = EnsembleProcess.start(options);
                 LoadClient client = new LoadClient(addresses(ensemble), 3, 8, 1024, contexts.get())) {
@@ -84,7 +82,7 @@ class LoadClientTest {
 
     @Test
     void anOutageLastsUntilAServerAnswersAgain() throws IOException {
-        try (EnsembleProcess ensemble = EnsembleProcess.create(EnsembleOptions.of(directory, Flavor.APACHE, 1));
+        try (EnsembleProcess ensemble = EnsembleProcess.create(oneServer());
                 OutageProbe probe = new OutageProbe(null, addresses(ensemble), 1)) {
             Outage coldStart = probe.measure(ensemble::startAll, BOUND);
             assertThat(coldStart.ofServing()).isBetween(Duration.ofMillis(50), BOUND);
@@ -100,6 +98,11 @@ class LoadClientTest {
                     BOUND);
             assertThat(restart.ofServing()).isGreaterThan(none.ofServing());
         }
+    }
+
+    /** The server lives for seconds, which is too short for the optimizing compiler. */
+    private EnsembleOptions oneServer() {
+        return EnsembleOptions.of(directory, Flavor.APACHE, 1).withJvmFlag("-XX:TieredStopAtLevel=1");
     }
 
     private static List<InetSocketAddress> addresses(EnsembleProcess ensemble) {

@@ -28,7 +28,9 @@ class SwarmTest {
 
     @Test
     void theServerCountsWhatTheSwarmDid() throws IOException {
-        try (EnsembleProcess ensemble = EnsembleProcess.start(EnsembleOptions.of(directory, Flavor.APACHE, 1))) {
+        EnsembleOptions options =
+                EnsembleOptions.of(directory, Flavor.APACHE, 1).withJvmFlag("-XX:TieredStopAtLevel=1");
+        try (EnsembleProcess ensemble = EnsembleProcess.start(options)) {
             InetSocketAddress server = ensemble.server(1).clientAddress();
             try (Swarm writer = new Swarm(List.of(server), 1, 64 * 1024);
                     Swarm swarm = new Swarm(List.of(server), CLIENTS)) {
