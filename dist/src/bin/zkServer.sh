@@ -183,7 +183,9 @@ status() {
         exit 1
     fi
     echo "Client port found: $port. Client address: $host. Client SSL: $ssl."
-    mode=$(JVMFLAGS="$CLIENT_JVMFLAGS ${JVMFLAGS:-}" MATRIARCH_MAIN=org.apache.zookeeper.client.FourLetterWordMain \
+    # By default, FourLetterWordMain offers only TLS 1.2.
+    mode=$(JVMFLAGS="-Dzookeeper.ssl.protocol=TLS $CLIENT_JVMFLAGS ${JVMFLAGS:-}" \
+        MATRIARCH_MAIN=org.apache.zookeeper.client.FourLetterWordMain \
         "$ZOOBINDIR/matriarch" ask "$host" "$port" srvr "$ssl" 2> /dev/null | grep Mode)
     if [ -z "$mode" ]; then
         [ "$ssl" = false ] || echo "Set the client's TLS options in CLIENT_JVMFLAGS, such as -Dzookeeper.ssl.trustStore.location=..."

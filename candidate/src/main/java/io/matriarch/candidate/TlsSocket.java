@@ -48,6 +48,10 @@ public final class TlsSocket {
             SSLSocket socket = (SSLSocket)
                     context(settings).getSocketFactory().createSocket(connected, host, connected.getPort(), true);
             try (ClientX509Util names = new ClientX509Util()) {
+                String protocols = settings.getProperty(names.getSslEnabledProtocolsProperty());
+                if (protocols != null) {
+                    enable(socket, protocols);
+                }
                 // Otherwise the trust manager of ZooKeeper's client verifies the host name.
                 boolean isOurs = X509Util.getFipsMode(settings)
                         || settings.getProperty(names.getSslTruststoreLocationProperty(), "")
@@ -71,10 +75,37 @@ public final class TlsSocket {
 
     private static SSLContext context(ZKClientConfig settings) throws IOException {
         try (ClientX509Util stores = new ClientX509Util()) {
-            return stores.createSSLContext(settings);
+            return stores.createSSLContext(withDefaultProtocol(settings, stores.getSslProtocolProperty()));
         } catch (X509Exception.SSLContextException e) {
             throw new IOException("invalid TLS settings: " + root(e).getMessage(), e);
         }
+    }
+
+    private static void enable(SSLSocket socket, String protocols) throws IOException {
+        try {
+            socket.setEnabledProtocols(protocols.split(","));
+        } catch (IllegalArgumentException e) {
+            throw new IOException("invalid TLS settings: " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Returns a view of the settings in which the protocol defaults to all that the JVM enables. The default of ZooKeeper 3.9.7 for such
+     * sockets is TLS 1.2 alone, which a 3.9.5 server rejects.
+     */
+    private static ZKClientConfig withDefaultProtocol(ZKClientConfig settings, String protocolKey) {
+        return new ZKClientConfig() {
+            @Override
+            public @Nullable String getProperty(String key) {
+                return key.equals(protocolKey) ? settings.getProperty(key, "TLS") : settings.getProperty(key);
+            }
+
+            @Override
+            public String getProperty(String key, String defaultValue) {
+                String value = getProperty(key);
+                return value == null ? defaultValue : value;
+            }
+        };
     }
 
     /**

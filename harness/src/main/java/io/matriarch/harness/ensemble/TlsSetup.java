@@ -77,6 +77,8 @@ public final class TlsSetup {
         ZKClientConfig config = new ZKClientConfig();
         config.setProperty(ZKClientConfig.SECURE_CLIENT, "true");
         config.setProperty(ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, "org.apache.zookeeper.ClientCnxnSocketNetty");
+        // Otherwise ZooKeeper's plain SSL sockets offer only TLS 1.2, which the reference server rejects.
+        config.setProperty("zookeeper.ssl.protocol", "TLSv1.3");
         config.setProperty("zookeeper.ssl.trustStore.location", trust().toString());
         config.setProperty("zookeeper.ssl.trustStore.password", PASSWORD);
         if (key != null) {
