@@ -8,6 +8,7 @@ import io.matriarch.harness.ensemble.ServerProcess;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -66,7 +67,12 @@ final class SharedDirectory {
         ServerProcess server = ensemble.server(1);
         server.startAs(turns.get(0));
         server.awaitServing(Clients.SERVING_BOUND);
-        ZooKeeper client = Clients.connect(ensemble.connectString());
+        // A starting standalone ZooKeeper server can leave a connection open without a reply (NullPointerException in
+        // removeCnxn).
+        // The client's connect timeout is the session timeout divided by the number of addresses, so repeating the
+        // address lets
+        // it retry before the session expires.
+        ZooKeeper client = Clients.connect(String.join(",", Collections.nCopies(4, ensemble.connectString())));
         long sessionId = client.getSessionId();
         int compared = 0;
         try {

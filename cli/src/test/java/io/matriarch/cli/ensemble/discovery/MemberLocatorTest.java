@@ -16,18 +16,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MemberLocatorTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            classic            | 192.0.2.1:1:2      | 192.0.2.2:1:2                | 192.0.2.1:7000 | false | 192.0.2.2:7000
-            load balancer      | 192.0.2.1:1:2      | 192.0.2.2:1:2                | 192.0.2.9:2181 | false | 192.0.2.2:2181
-            container          | 0.0.0.0:1:2        | 192.0.2.2:1:2                | 192.0.2.1:7000 | false | 192.0.2.2:7000
-            tunnel             | 192.0.2.1:1:2      | 192.0.2.2:1:2                | 127.0.0.1:7000 | false |
-            one host           | 192.0.2.1:1:2      | 192.0.2.1:3:4                | 192.0.2.1:2181 | false |
-            wildcard host      | 192.0.2.1:1:2      | 0.0.0.0:1:2;2181             | 192.0.2.1:2181 | false |
-            IPv6 wildcard      | 192.0.2.1:1:2      | 192.0.2.2:1:2;[::]:7000      | 192.0.2.1:2181 | false | 192.0.2.2:7000
-            remote loopback    | 127.0.0.1:1:2      | 127.0.0.1:3:4;7000           | 192.0.2.1:2181 | false |
-            loopback client    | 192.0.2.1:1:2      | 192.0.2.2:1:2;127.0.0.1:2181 | 127.0.0.1:2181 | false |
-            secureClientPort   | 192.0.2.1:1:2;2181 | 192.0.2.2:1:2;2181           | 192.0.2.1:2281 | true  | 192.0.2.2:2281
-            port unification   | 192.0.2.1:1:2;2181 | 192.0.2.2:1:2;2182           | 192.0.2.1:2181 | true  | 192.0.2.2:2182
-            TLS in server line | 192.0.2.1:1:2;2181 | 192.0.2.2:1:2;2181;2282      | 192.0.2.1:2281 | true  | 192.0.2.2:2282
+            classic            | 203.0.113.1:1:2      | 203.0.113.2:1:2                | 203.0.113.1:7000 | false | 203.0.113.2:7000
+            load balancer      | 203.0.113.1:1:2      | 203.0.113.2:1:2                | 203.0.113.9:2181 | false | 203.0.113.2:2181
+            container          | 0.0.0.0:1:2          | 203.0.113.2:1:2                | 203.0.113.1:7000 | false | 203.0.113.2:7000
+            tunnel             | 203.0.113.1:1:2      | 203.0.113.2:1:2                | 127.0.0.1:7000   | false |
+            one host           | 203.0.113.1:1:2      | 203.0.113.1:3:4                | 203.0.113.1:2181 | false |
+            wildcard host      | 203.0.113.1:1:2      | 0.0.0.0:1:2;2181               | 203.0.113.1:2181 | false |
+            IPv6 wildcard      | 203.0.113.1:1:2      | 203.0.113.2:1:2;[::]:7000      | 203.0.113.1:2181 | false | 203.0.113.2:7000
+            remote loopback    | 127.0.0.1:1:2        | 127.0.0.1:3:4;7000             | 203.0.113.1:2181 | false |
+            loopback client    | 203.0.113.1:1:2      | 203.0.113.2:1:2;127.0.0.1:2181 | 127.0.0.1:2181   | false |
+            secureClientPort   | 203.0.113.1:1:2;2181 | 203.0.113.2:1:2;2181           | 203.0.113.1:2281 | true  | 203.0.113.2:2281
+            port unification   | 203.0.113.1:1:2;2181 | 203.0.113.2:1:2;2182           | 203.0.113.1:2181 | true  | 203.0.113.2:2182
+            TLS in server line | 203.0.113.1:1:2;2181 | 203.0.113.2:1:2;2181;2282      | 203.0.113.1:2281 | true  | 203.0.113.2:2282
             """)
     void locates(String name, String first, String second, String queried, boolean isSecure, String expected) {
         Configuration members = Configuration.parse("server.1=" + first + "\nserver.2=" + second);
@@ -41,10 +41,10 @@ class MemberLocatorTest {
 
     @Test
     void aRemovedServerLeadsToTheMembers() {
-        Configuration members = Configuration.parse("server.2=192.0.2.2:1:2\nserver.3=192.0.2.3:1:2");
-        MemberLocator locator = new MemberLocator(members, List.of(serverOneAt("192.0.2.1:7000")), false);
+        Configuration members = Configuration.parse("server.2=203.0.113.2:1:2\nserver.3=203.0.113.3:1:2");
+        MemberLocator locator = new MemberLocator(members, List.of(serverOneAt("203.0.113.1:7000")), false);
         assertThat(locator.locate(members.member(new ServerId(2))))
-                .isEqualTo(new MemberLocator.Location(new Address("192.0.2.2", 7000), true));
+                .isEqualTo(new MemberLocator.Location(new Address("203.0.113.2", 7000), true));
     }
 
     private static ServerReport serverOneAt(String address) {
