@@ -18,6 +18,9 @@ import java.util.stream.Collectors;
  * JVM exits. Not thread-safe.
  */
 public final class EnsembleProcess implements AutoCloseable {
+    /** Each poll takes CPU time from servers that are starting. */
+    private static final Duration STARTUP_POLL_INTERVAL = Duration.ofMillis(50);
+
     private final List<ServerProcess> servers;
 
     private EnsembleProcess(List<ServerProcess> servers) {
@@ -93,7 +96,7 @@ public final class EnsembleProcess implements AutoCloseable {
      * @throws IllegalStateException on timeout or if a process exited unexpectedly; the message includes the log tails
      */
     public void awaitServing(Duration bound) {
-        boolean isDecided = Await.isTrueWithin(bound, () -> hasFailed() || isServing());
+        boolean isDecided = Await.isTrueWithin(bound, STARTUP_POLL_INTERVAL, () -> hasFailed() || isServing());
         if (hasFailed()) {
             throw new IllegalStateException("a server exited unexpectedly\n" + logTails());
         }
@@ -107,12 +110,15 @@ public final class EnsembleProcess implements AutoCloseable {
     }
 
     private boolean isServing() {
-        List<ServerStatus> statuses = running().stream()
-                .map(ServerProcess::status)
-                .flatMap(Optional::stream)
-                .toList();
-        boolean isLed = servers.size() == 1 || statuses.stream().anyMatch(ServerStatus::isLeader);
-        return statuses.size() == running().size() && isLed;
+        boolean isLed = servers.size() == 1;
+        for (ServerProcess server : running()) {
+            Optional<ServerStatus> status = server.status();
+            if (status.isEmpty()) {
+                return false;
+            }
+            isLed |= status.get().isLeader();
+        }
+        return isLed;
     }
 
     /** Returns all servers, ordered by id. */
