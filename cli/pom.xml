@@ -34,7 +34,11 @@
         <!-- Many tests wait for processes and timeouts, so several JVMs run in parallel. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <configuration><forkCount>3</forkCount></configuration>
+        <configuration>
+          <forkCount>3</forkCount>
+          <!-- This order starts the long tests of elect early. -->
+          <runOrder>alphabetical</runOrder>
+        </configuration>
       </plugin>
       <plugin>
         <!-- Copies the libraries to target/lib, so that bin/matriarch needs neither Maven nor the local repository. -->

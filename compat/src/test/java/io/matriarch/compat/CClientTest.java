@@ -44,17 +44,17 @@ class CClientTest {
             "get /last");
 
     @RegisterExtension
-    final Servers servers = Servers.onDemand();
+    static final Servers SERVERS = Servers.onDemand();
 
     @Test
     void answersAreThoseOfApache() throws Exception {
         assumeTrue(Files.isExecutable(CLIENT), "Debian's zookeeper-bin is not installed");
         List<String> ours =
-                talk(servers.start("own-c", List.of(Servers.underTest())).connectString());
+                talk(SERVERS.start("own-c", List.of(Servers.underTest())).connectString());
         assertThat(ours).hasSizeGreaterThan(COMMANDS.size() / 2);
         assertThat(ours)
                 .isEqualTo(
-                        talk(servers.start("apache-c", List.of(Flavor.APACHE)).connectString()));
+                        talk(SERVERS.start("apache-c", List.of(Flavor.APACHE)).connectString()));
     }
 
     /** What the client says of each answer: its code, names and values, without times and ids. */

@@ -29,7 +29,7 @@ class MonitorKeysTest {
     private static final Pattern NAME = Pattern.compile("`([^`]+)`");
 
     @RegisterExtension
-    final Servers servers = Servers.onDemand();
+    static final Servers SERVERS = Servers.onDemand();
 
     private enum Kind {
         WHOLE,
@@ -39,15 +39,15 @@ class MonitorKeysTest {
 
     @Test
     void standalone() throws IOException {
-        ServerProcess theirs = servers.start("apache", List.of(Flavor.APACHE)).server(1);
-        ServerProcess own = servers.start("own", List.of(Servers.underTest())).server(1);
+        ServerProcess theirs = SERVERS.start("apache", List.of(Flavor.APACHE)).server(1);
+        ServerProcess own = SERVERS.start("own", List.of(Servers.underTest())).server(1);
         compare(keys(own), keys(theirs), documented());
     }
 
     @Test
     void followersOfTheSameLeader() throws IOException {
         List<Flavor> flavors = List.of(Flavor.APACHE, Servers.underTest(), Servers.underTest());
-        EnsembleProcess mixed = servers.create("mixed", flavors, UnaryOperator.identity());
+        EnsembleProcess mixed = SERVERS.create("mixed", flavors, UnaryOperator.identity());
         mixed.startAll();
         mixed.awaitServing(Duration.ofMinutes(3));
         Map<String, Kind> theirs = keys(mixed.server(1));
