@@ -31,11 +31,11 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Many tests wait for processes and timeouts, so several JVMs run in parallel. -->
+        <!-- Many tests wait for processes and timeouts, so two JVMs run in parallel. Each repeats the ArchUnit import. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <forkCount>3</forkCount>
+          <forkCount>2</forkCount>
           <!-- This order starts the long tests of elect early. -->
           <runOrder>alphabetical</runOrder>
         </configuration>
