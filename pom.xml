@@ -176,16 +176,13 @@
           </configuration>
         </plugin>
         <plugin>
-          <!-- Shared by publish/server and publish/testkit, which must relocate alike. Netty's native library names must follow its packages. -->
+          <!-- Shared by publish/server and publish/testkit, which must relocate alike. -->
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-shade-plugin</artifactId>
           <version>3.6.2</version>
           <configuration>
             <relocations>
               <relocation><pattern>io.netty</pattern><shadedPattern>io.matriarch.shaded.io.netty</shadedPattern></relocation>
-              <relocation>
-                <pattern>META-INF/native/libnetty</pattern><shadedPattern>META-INF/native/libio_matriarch_shaded_netty</shadedPattern>
-              </relocation>
             </relocations>
             <filters>
               <filter>
