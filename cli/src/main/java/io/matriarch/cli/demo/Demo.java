@@ -30,7 +30,7 @@ final class Demo implements AutoCloseable {
     private static final int NOTES = 20;
     private static final long CLOSING_SECONDS = 5;
 
-    /** How long a blocking call may run past the step's deadline before the step counts as stuck. */
+    /** The time that a blocking call may run past the step's deadline before the step counts as stuck. */
     private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final TestEnsemble ensemble;

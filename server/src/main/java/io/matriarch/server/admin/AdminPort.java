@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class AdminPort implements HttpHandler {
-    /** How long a command waits for a busy server before it responds with an error. */
+    /** The time that a command waits for a busy server before it responds with an error. */
     private static final int TIMEOUT_SECONDS = 30;
 
     /** Compat: Helm charts and Compose files use this command as a probe. */

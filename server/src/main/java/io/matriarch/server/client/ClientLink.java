@@ -42,10 +42,10 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class ClientLink extends ChannelInboundHandlerAdapter implements Link, DirectSocket.Owner {
-    /** How long a client may take to close the connection after the server has sent everything and shut down its output. */
+    /** The time that a client may take to close the connection after the server has sent everything and shut down its output. */
     private static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** How long a client may hold memory without progress while other clients wait for it. */
+    /** The time that a client may hold memory without progress while other clients wait for it. */
     private static final long HOLD_MILLIS = 2000;
 
     /** An empty buffer that all idle connections share. Never appended to. */

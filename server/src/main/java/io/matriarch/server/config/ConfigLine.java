@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param meaning what the setting does, why it has no effect, or what is wrong and how to fix it
  */
 public record ConfigLine(@Nullable String file, int number, String key, String value, Effect effect, String meaning) {
-    /** How a setting affects the server. */
+    /** The effect of a setting on the server. */
     public enum Effect {
         /** The setting is invalid and prevents startup. */
         REFUSED,

@@ -74,7 +74,7 @@ public record QuorumTls(
         NONE
     }
 
-    /** How certificate revocation is checked. */
+    /** The settings for certificate revocation checks. */
     public enum Revocation {
         /** Revocation is not checked. */
         UNCHECKED,

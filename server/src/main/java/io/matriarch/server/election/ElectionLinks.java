@@ -26,7 +26,7 @@ final class ElectionLinks {
     static final int MAX_UNOPENED = 64;
     /** The same limit for a single remote address. */
     static final int MAX_UNOPENED_PER_ORIGIN = 32;
-    /** How long the server with the smaller id waits for a callback before it repeats the request. */
+    /** The time that the server with the smaller id waits for a callback before it repeats the request. */
     static final int CALL_BACK_WAIT_MILLIS = 500;
     /** The backoff after the first failed connection attempt. It doubles up to {@link #MAX_BACK_OFF_MILLIS}, with jitter. */
     static final int MIN_BACK_OFF_MILLIS = 20;

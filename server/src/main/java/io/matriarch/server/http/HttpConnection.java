@@ -65,7 +65,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         CLOSING
     }
 
-    /** What to do after a response. */
+    /** The action that follows a response. */
     private enum Next {
         REQUEST,
         END,

@@ -58,7 +58,7 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
     private boolean isHeld;
     private @Nullable Runnable giveUp;
 
-    /** How the connection was opened. */
+    /** The origin of the connection. */
     enum Origin {
         DIALLED,
         /** Accepted on the quorum port. */

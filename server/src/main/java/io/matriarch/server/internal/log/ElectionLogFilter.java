@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
  * one that keeps losing its leader may do so many times per second. A separate warning explains why it is not serving.
  */
 final class ElectionLogFilter {
-    /** How many consecutive failed rounds, or short periods of service, are logged at their normal level. */
+    /** The number of consecutive failed rounds, or short periods of service, that are logged at their normal level. */
     static final int TOLD = 3;
 
     /** A server that has served for this long counts as stable. */
