@@ -252,23 +252,23 @@
                 </configuration>
               </execution>
               <execution>
-                <id>apache-3.8.7</id>
+                <id>apache-3.8.6</id>
                 <phase>process-test-resources</phase>
                 <goals><goal>copy</goal></goals>
                 <configuration>
-                  <outputDirectory>${project.build.directory}/apache/3.8.7</outputDirectory>
+                  <outputDirectory>${project.build.directory}/apache/3.8.6</outputDirectory>
                   <artifactItems>
-                    <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.8.7</version></artifactItem>
-                    <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId><version>3.8.7</version></artifactItem>
+                    <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.8.6</version></artifactItem>
+                    <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId><version>3.8.6</version></artifactItem>
                     <artifactItem><groupId>org.apache.yetus</groupId><artifactId>audience-annotations</artifactId><version>0.12.0</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-common</artifactId><version>4.1.138.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-buffer</artifactId><version>4.1.138.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-resolver</artifactId><version>4.1.138.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport</artifactId><version>4.1.138.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-codec</artifactId><version>4.1.138.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-handler</artifactId><version>4.1.138.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport-native-unix-common</artifactId><version>4.1.138.Final</version></artifactItem>
-                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId><version>4.1.138.Final</version></artifactItem>
+                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-common</artifactId><version>4.1.130.Final</version></artifactItem>
+                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-buffer</artifactId><version>4.1.130.Final</version></artifactItem>
+                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-resolver</artifactId><version>4.1.130.Final</version></artifactItem>
+                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport</artifactId><version>4.1.130.Final</version></artifactItem>
+                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-codec</artifactId><version>4.1.130.Final</version></artifactItem>
+                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-handler</artifactId><version>4.1.130.Final</version></artifactItem>
+                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport-native-unix-common</artifactId><version>4.1.130.Final</version></artifactItem>
+                    <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId><version>4.1.130.Final</version></artifactItem>
                     <artifactItem><groupId>commons-cli</groupId><artifactId>commons-cli</artifactId><version>1.5.0</version></artifactItem>
                     <artifactItem><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>2.17.0</version></artifactItem>
                     <artifactItem><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.10.5</version></artifactItem>

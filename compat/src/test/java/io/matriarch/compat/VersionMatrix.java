@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Timeout(900) // each wait in it has a bound of its own; this is for a machine that has much else to do
 class VersionMatrix {
-    private static final String ALL = "3.5.10,3.6.4,3.7.2,3.8.4,3.8.7,3.9.5,3.9.7,3.10.0";
+    private static final String ALL = "3.5.10,3.6.4,3.7.2,3.8.4,3.8.6,3.9.5,3.9.7,3.10.0";
     private static final String COMPRESSION = "-Dzookeeper.snapshot.compression.method=";
     private static final String OURS = "ours";
     private static final List<String> BOTH_ROLES = List.of("leader", "follower");
@@ -61,7 +61,7 @@ class VersionMatrix {
                 "3.5.10 3.6.4 ours",
                 "3.7.2 ours 3.8.4",
                 "3.8.4 3.9.5 ours",
-                "3.8.7 3.9.7 ours",
+                "3.8.6 3.9.7 ours",
                 "3.9.7 ours 3.10.0",
                 "3.5.10 ours 3.9.5",
                 "ours 3.5.10 ours 3.9.5 ours",
