@@ -131,9 +131,9 @@ class ByteFaults {
                 assertThat(refused)
                         .as(flip.toString())
                         .hasMessageFindingMatch("offset \\d+")
-                        .hasMessageContaining("zxid");
+                        .hasMessageFindingMatch("0x[0-9a-f]+");
             }
-            assertThat(refused).as(flip.toString()).hasMessageFindingMatch("(?i)move|restore|backup|write into");
+            assertThat(refused).as(flip.toString()).hasMessageFindingMatch("(?i)move|restore|backup|write .* to this file");
             outcome = "refused";
         }
         outcomes.merge(flip.kind + " " + outcome, 1, Integer::sum);
