@@ -37,12 +37,21 @@ final class TlsReader {
                 : null;
     }
 
+    /** Ignoring a separate store would present or trust other certificates than the operator intended. */
+    private void refuseSeparateStore(Key<String> separate, ConfigKeys.Store shared) {
+        if (!settings.get(separate).isEmpty()) {
+            settings.add(separate, "is not supported; use " + shared.location.name() + " for both directions");
+        }
+    }
+
     /** Reads the stores and options for this kind of port. Returns null if a store is invalid. */
     @Nullable
     QuorumTls read(boolean isSpoken, boolean isUnified, boolean isReloaded) {
         if (!settings.get(tls.contextSupplier).isEmpty()) {
             settings.add(tls.contextSupplier, "is not supported; remove this key");
         }
+        refuseSeparateStore(tls.outgoingKeyStore, tls.keyStore);
+        refuseSeparateStore(tls.incomingTrustStore, tls.trustStore);
         QuorumTls.ClientAuth clientAuth = clientAuth();
         KeyStoreFile keys = store(tls.keyStore);
         boolean isTrustNeeded = clientAuth != QuorumTls.ClientAuth.NONE || use == Use.SERVERS;

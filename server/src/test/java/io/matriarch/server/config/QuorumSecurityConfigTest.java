@@ -125,6 +125,8 @@ class QuorumSecurityConfigTest {
     void whatWeDoNotHaveIsRefused() throws IOException {
         String on = "sslQuorum=true\n" + stores();
         assertRefused(on + "ssl.quorum.context.supplier.class=x.Y\n", "is not supported; remove this key");
+        assertRefused(on + "ssl.quorum.server.trustStore.location=/x\n", "ssl.quorum.trustStore.location for both");
+        assertRefused(on + "ssl.quorum.client.keyStore.location=/x\n", "ssl.quorum.keyStore.location for both");
         assertRefused(on + "ssl.quorum.keyStore.type=DKS\n", "must be JKS, PKCS12 or PEM; others are not supported");
         assertRefused(on + "ssl.quorum.keyStore.type=BCFKS\n", "convert the store with keytool -importkeystore");
         assertRefused(on + "ssl.quorum.clientAuth=maybe\n", "must be need, want or none");

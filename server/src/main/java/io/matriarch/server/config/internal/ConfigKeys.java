@@ -816,6 +816,8 @@ public final class ConfigKeys {
         public final Key<Boolean> reverseLookup;
         public final Key<Integer> detectionTimeout;
         public final Key<String> contextSupplier;
+        public final Key<String> outgoingKeyStore;
+        public final Key<String> incomingTrustStore;
 
         /** Compat: host name verification is on by default for servers, whose hosts are known, and off for clients. */
         private Tls(Section tls, String prefix, boolean areHostsKnown) {
@@ -859,6 +861,10 @@ public final class ConfigKeys {
                             "If a port accepts TLS and plaintext, a connection that is silent for this long is treated as plaintext.");
             contextSupplier = tls.text(prefix + "context.supplier.class", "")
                     .doc("Custom TLS contexts are not supported, so any value is an error.");
+            outgoingKeyStore = tls.text(prefix + "client.keyStore.location", "")
+                    .doc("ZooKeeper 3.10's separate key store is not supported, so any value is an error.");
+            incomingTrustStore = tls.text(prefix + "server.trustStore.location", "")
+                    .doc("ZooKeeper 3.10's separate trust store is not supported, so any value is an error.");
         }
     }
 
