@@ -133,7 +133,9 @@ class ByteFaults {
                         .hasMessageFindingMatch("offset \\d+")
                         .hasMessageFindingMatch("0x[0-9a-f]+");
             }
-            assertThat(refused).as(flip.toString()).hasMessageFindingMatch("(?i)move|restore|backup|write .* to this file");
+            assertThat(refused)
+                    .as(flip.toString())
+                    .hasMessageFindingMatch("(?i)move|restore|backup|write .* to this file");
             outcome = "refused";
         }
         outcomes.merge(flip.kind + " " + outcome, 1, Integer::sum);
