@@ -177,13 +177,22 @@ class LastWillTest {
         awaitEnd(place);
     }
 
-    /** Its end of the pipe is closed last of all; here it stays open. */
+    /**
+     * The kernel closes a killed process's pipe only after it has freed the memory. To stay in that state however late the witness runs,
+     * the test holds the pipe open and gives the leader a parent that never reaps it.
+     */
     @Test
     void leaderWhoseMemoryTakesLongToGiveBack_isFollowedBefore() throws Exception {
         assumeThat(Path.of("/usr/bin/setpriv")).exists();
-        Process leader = leader();
-        Path pipe =
-                Files.readSymbolicLink(Path.of("/proc/" + witnessOf(leader, -1).pid() + "/fd/0"));
+        List<String> command =
+                new ArrayList<>(List.of("/bin/sh", "-c", "exec 3<&0; \"$@\" <&3 & exec sleep 600", "sh"));
+        command.addAll(javaCommand(List.of()));
+        Process parent = start(command);
+        assertLeads(parent.inputReader());
+        ProcessHandle leader = parent.children().findFirst().orElseThrow();
+        ProcessHandle witness = leader.children().findFirst().orElseThrow();
+        witnesses.put(parent, witness);
+        Path pipe = Files.readSymbolicLink(Path.of("/proc/" + witness.pid() + "/fd/0"));
         String place = place();
         try (OutputStream end = sameEnd(leader, pipe)) {
             leader.destroyForcibly();
@@ -192,7 +201,7 @@ class LastWillTest {
         }
     }
 
-    private static OutputStream sameEnd(Process process, Path pipe) throws IOException {
+    private static OutputStream sameEnd(ProcessHandle process, Path pipe) throws IOException {
         try (Stream<Path> descriptors = Files.list(Path.of("/proc/" + process.pid() + "/fd"))) {
             for (Path descriptor : descriptors.toList()) {
                 if (Files.isSymbolicLink(descriptor)
