@@ -3,16 +3,12 @@ package io.matriarch.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.election.ElectionAlgorithm;
+import io.matriarch.harness.ensemble.FreePorts;
 import io.matriarch.server.config.LeadershipSettings;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.PeerState;
-import java.io.IOException;
-import java.net.BindException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,8 +66,8 @@ class DatagramElectionTest {
     }
 
     /** One quorum port and one election port for all, as algorithm 2 needs them. */
-    private static List<MemberConfig> members() throws IOException {
-        int[] ports = {freeOnAll(), freeOnAll()};
+    private static List<MemberConfig> members() {
+        int[] ports = {FreePorts.next(), FreePorts.next()};
         List<MemberConfig> members = new ArrayList<>();
         for (int sid = 1; sid <= 3; sid++) {
             members.add(MemberConfig.participant(sid, host(sid), ports[0], ports[1]));
@@ -81,27 +77,6 @@ class DatagramElectionTest {
 
     private static String host(int sid) {
         return "127.0.0." + sid;
-    }
-
-    /** Somebody may have the first number that is tried on one of the addresses. */
-    private static int freeOnAll() throws IOException {
-        int port = 0;
-        while (port == 0) {
-            port = tryFree();
-        }
-        return port;
-    }
-
-    private static int tryFree() throws IOException {
-        try (DatagramSocket one = new DatagramSocket(0, InetAddress.getByName(host(1)));
-                DatagramSocket two = new DatagramSocket(null);
-                DatagramSocket three = new DatagramSocket(null)) {
-            two.bind(new InetSocketAddress(host(2), one.getLocalPort()));
-            three.bind(new InetSocketAddress(host(3), one.getLocalPort()));
-            return one.getLocalPort();
-        } catch (BindException e) {
-            return 0;
-        }
     }
 
     private MatriarchServer start(long sid, List<MemberConfig> members, ElectionAlgorithm algorithm) {
