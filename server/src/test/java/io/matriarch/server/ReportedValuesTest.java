@@ -35,6 +35,11 @@ class ReportedValuesTest {
             new BlockingClient(server.clientPort(), 30_000).close();
             assertThat(word(server, "srvr")).containsPattern("Proposal sizes last/min/max: \\d+/\\d+/\\d+\n");
             ObjectName own = new ObjectName("org.apache.ZooKeeperService:name0=ReplicatedServer_id7,name1=replica.7");
+            // The beans are registered on another thread, possibly after the server starts serving.
+            long deadlineNanos = System.nanoTime() + Duration.ofSeconds(30).toNanos();
+            while (!beans.isRegistered(own) && System.nanoTime() - deadlineNanos < 0) {
+                Thread.onSpinWait();
+            }
             assertThat(beans.getAttribute(own, "ElectionType")).isEqualTo(1);
         }
     }
