@@ -109,7 +109,7 @@ final class CampaignClient {
     }
 
     void readOwnNode(CampaignEffect.ReadOwnNode effect) {
-        watchedOwn = replaceWatch(watchedOwn, effect.path());
+        watchOnly(effect.path(), watchedPredecessor);
         read(
                 effect.path(),
                 (code, stat) -> new CampaignEvent.OwnNodeRead(
@@ -120,15 +120,22 @@ final class CampaignClient {
     }
 
     void readPredecessor(CampaignEffect.ReadPredecessor effect) {
-        watchedPredecessor = replaceWatch(watchedPredecessor, effect.path());
+        watchOnly(watchedOwn, effect.path());
         read(effect.path(), (code, stat) -> new CampaignEvent.PredecessorRead(effect.generation(), code));
     }
 
-    private String replaceWatch(String previous, String next) {
-        if (!previous.equals(next)) {
-            watches.release(previous);
+    /** Releases the watches that neither role needs. A candidate's former znode can become its predecessor. */
+    private void watchOnly(String own, String predecessor) {
+        releaseUnless(watchedOwn, own, predecessor);
+        releaseUnless(watchedPredecessor, own, predecessor);
+        watchedOwn = own;
+        watchedPredecessor = predecessor;
+    }
+
+    private void releaseUnless(String watched, String own, String predecessor) {
+        if (!watched.equals(own) && !watched.equals(predecessor)) {
+            watches.release(watched);
         }
-        return next;
     }
 
     void confirm(CampaignEffect.Confirm effect) {
