@@ -3,12 +3,15 @@ package io.matriarch.candidate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooKeeper;
@@ -30,8 +33,8 @@ public final class Barrier implements AutoCloseable {
     private final int parties;
     private @Nullable Candidacy membership;
 
-    /** The czxid of the last party to arrive in the current round. */
-    private volatile long lastOfRound = Long.MAX_VALUE;
+    /** Matches the members of the current round. */
+    private volatile Predicate<Member> isOfRound = member -> true;
 
     Barrier(ElectionSession session, String path, int parties) {
         if (parties < 1) {
@@ -70,12 +73,12 @@ public final class Barrier implements AutoCloseable {
     public boolean leave(Duration timeout) throws InterruptedException {
         Objects.requireNonNull(timeout, "timeout");
         close();
-        long last = lastOfRound;
+        Predicate<Member> isAwaited = isOfRound;
         // Fast parties may already have entered the next round.
         Waiting waiting = new Waiting() {
             @Override
             public void changed(List<Member> members, List<String> others) {
-                if (members.stream().noneMatch(member -> member.czxid() <= last)) {
+                if (members.stream().noneMatch(isAwaited)) {
                     reached.complete(null);
                 }
             }
@@ -140,7 +143,8 @@ public final class Barrier implements AutoCloseable {
         @Override
         public void changed(List<Member> members, List<String> others) {
             if (others.contains(MARK)) {
-                lastOfRound = members.stream().mapToLong(Member::czxid).max().orElse(lastOfRound);
+                Set<String> paths = members.stream().map(Member::path).collect(Collectors.toSet());
+                isOfRound = member -> paths.contains(member.path());
                 reached.complete(null);
             } else if (members.size() >= parties) {
                 mark(this);

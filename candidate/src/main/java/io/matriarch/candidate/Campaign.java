@@ -60,6 +60,10 @@ final class Campaign {
 
     private long restNanos;
     private @Nullable String successor;
+    /** The last failure, until the candidate leads, waits for its turn or pauses on request. */
+    private @Nullable Problem problem;
+    /** Whether the znode is being withdrawn because the candidate may not read it. */
+    private boolean isUnreadable;
 
     /**
      * Creates a campaign that has no session yet.
@@ -112,6 +116,18 @@ final class Campaign {
         return tenure.lease();
     }
 
+    /** The znode whose deletion this candidate has to notice: its predecessor's, or its own. Null while it leads or is not in the queue. */
+    @Nullable
+    String awaitedPath() {
+        return tenure.lease() == null ? place.watchedPath() : null;
+    }
+
+    /** Why this candidate cannot take part, or null. */
+    @Nullable
+    Problem problem() {
+        return isFinished ? null : problem;
+    }
+
     private final class EventHandler implements CampaignEvent.Handler {
         @Override
         public void on(CampaignEvent.Connected event) {
@@ -125,6 +141,7 @@ final class Campaign {
 
         @Override
         public void on(CampaignEvent.Disconnected event) {
+            problem = null; // the session reports the outage
             isConnected = false;
             tenure.disconnected();
             retryAtNanos = Deadline.NEVER;
@@ -139,11 +156,11 @@ final class Campaign {
             isConnected = false;
             tenure.disconnected();
             tenure.forget();
+            own.sessionEnded(sessionId);
             sessionId = 0;
             outbox.ignorePendingReplies();
             place.leave();
             retryAtNanos = Deadline.NEVER;
-            own.sessionEnded();
             if (!isGoneAsIntended()) {
                 takePart();
             }
@@ -214,6 +231,7 @@ final class Campaign {
                         + ", not to 0x" + Long.toHexString(sessionId));
             } else {
                 tenure.read(own.path(), event.czxid());
+                problem = settings.aim() == CampaignGoal.BE_THERE ? null : problem;
                 if (place.isWatched(own.path())) {
                     tenure.becomeEligible(now, sessionId, timeoutMillis);
                 }
@@ -224,6 +242,7 @@ final class Campaign {
         public void on(CampaignEvent.PredecessorRead event) {
             switch (event.code()) {
                 case OK -> {
+                    problem = null;
                     outbox.notifyListener(new CandidacyEvent.Waiting(own.path(), place.watched()));
                     if (!tenure.hasRead(own.path())) {
                         outbox.request(generation -> new CampaignEffect.ReadOwnNode(generation, own.path()));
@@ -244,7 +263,9 @@ final class Campaign {
                 case OK -> {
                     if (!tenure.confirmed(now, sessionId, timeoutMillis)) {
                         tenure.endIfLapsed(now);
-                        list(false);
+                        unconfirmed();
+                    } else if (tenure.lease() != null) {
+                        problem = null;
                     }
                 }
                 case NONODE -> list(false);
@@ -257,6 +278,9 @@ final class Campaign {
         public void on(CampaignEvent.Withdrawn event) {
             switch (event.code()) {
                 case OK, NONODE -> {
+                    // A candidate that may not read its znode fails again after its pause.
+                    problem = isUnreadable ? problem : null;
+                    isUnreadable = false;
                     tenure.forget();
                     own.gone();
                     isGoneAsIntended();
@@ -282,6 +306,8 @@ final class Campaign {
                     // The list will probably show that this candidate is first.
                     tenure.prepare(now, own.path(), timeoutMillis);
                 }
+            } else if (place.watchedPath() != null && event.path().equals(own.path())) {
+                list(false);
             }
         }
 
@@ -305,6 +331,7 @@ final class Campaign {
             if (intent != Intent.LEAVE) {
                 intent = Intent.RESIGN;
                 restNanos = event.restNanos();
+                problem = null;
                 tenure.end("it resigned");
                 leaveOrList();
             }
@@ -361,6 +388,8 @@ final class Campaign {
         if (!isGoneAsIntended() && restUntilNanos == Deadline.NEVER) {
             takePart();
             making.run();
+        } else {
+            problem = null;
         }
     }
 
@@ -410,6 +439,8 @@ final class Campaign {
     /** Deletes a znode that the candidate may not read. It could never lead, and would block all others. */
     private void withdrawUnreadable(String what) {
         String why = what + ": " + ResultCodes.text(Code.NOAUTH) + "; its ACL must allow this candidate to read it";
+        problem = Problems.of(true, why);
+        isUnreadable = true;
         outbox.notifyListener(CandidacyEvent.Warning.of(why + "; letting other candidates lead"));
         outbox.add(new CampaignEffect.Refused(why, true));
         tenure.end("it may not read its own znode");
@@ -452,8 +483,19 @@ final class Campaign {
 
     private void endLapsedLease() {
         if (tenure.endIfLapsed(now) && intent == Intent.STAND) {
-            list(false);
+            unconfirmed();
         }
+    }
+
+    /** Starts again after a confirmation that was late. The message names no path, because all leases of a session are late together. */
+    private void unconfirmed() {
+        if (isConnected && problem == null) {
+            String why = "a lease was not confirmed within " + timeoutMillis / 2
+                    + " ms: the servers or the network are slow, or this process was paused";
+            problem = Problems.of(false, why);
+            outbox.notifyListener(CandidacyEvent.Warning.of(why));
+        }
+        list(false);
     }
 
     // --- Failures ---
@@ -473,10 +515,12 @@ final class Campaign {
     private void refused(String why, boolean isDenial) {
         outbox.add(new CampaignEffect.Refused(why, isDenial));
         retryLater(why);
+        problem = isConnected ? Problems.of(isDenial, why) : null;
     }
 
     private void retryLater(String what) {
         if (isConnected) {
+            problem = Problems.of(false, what);
             outbox.notifyListener(CandidacyEvent.Warning.of(what + "; retrying in " + RETRY_MILLIS + " ms"));
             retryAfterPause();
         }

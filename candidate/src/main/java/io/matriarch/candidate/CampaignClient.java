@@ -26,20 +26,45 @@ final class CampaignClient {
     private final WatchScope watches;
     private String watchedOwn = "";
     private String watchedPredecessor = "";
+    /** Whether the last list led to a predecessor. */
+    private boolean isWaiting;
 
     CampaignClient(
             ElectionSession session,
             String parent,
             ContentPublisher content,
             List<ACL> acl,
-            Consumer<CampaignEvent> events) {
+            Consumer<CampaignEvent> events,
+            Runnable recheck) {
         this.keeper = session.keeper();
         this.services = session.services();
         this.parent = parent;
         this.content = content;
         this.acl = acl;
         this.events = events;
-        this.watches = WatchScope.onSessionThread(session, path -> events.accept(new CampaignEvent.NodeChanged(path)));
+        this.watches = WatchScope.onSessionThread(session, this::changed, recheck);
+    }
+
+    private void changed(String path) {
+        if (isWaiting && path.equals(watchedOwn)) {
+            reportIfDeleted(path); // a waiting candidate's own new content is not worth a list
+        } else {
+            events.accept(new CampaignEvent.NodeChanged(path));
+        }
+    }
+
+    /** Sets the watch on a znode again, and reports a change if the znode is gone. */
+    void reportIfDeleted(String path) {
+        ZooKeeper client = keeper.client();
+        watches.exists(
+                client,
+                path,
+                code -> keeper.runFor(client, () -> {
+                    if (code == Code.NONODE) {
+                        watches.release(path);
+                        events.accept(new CampaignEvent.NodeChanged(path));
+                    }
+                }));
     }
 
     /** Removes the watches that are still set. */
@@ -87,6 +112,7 @@ final class CampaignClient {
     }
 
     void list(CampaignEffect.ListCandidates effect) {
+        isWaiting = false;
         ZooKeeper client = keeper.client();
         AtomicInteger synced = effect.isAfterSync() ? sync(client) : new AtomicInteger(OK);
         services.childLists()
@@ -120,6 +146,7 @@ final class CampaignClient {
     }
 
     void readPredecessor(CampaignEffect.ReadPredecessor effect) {
+        isWaiting = true;
         watchOnly(watchedOwn, effect.path());
         read(effect.path(), (code, stat) -> new CampaignEvent.PredecessorRead(effect.generation(), code));
     }
@@ -148,6 +175,7 @@ final class CampaignClient {
     }
 
     void withdraw(CampaignEffect.Withdraw effect) {
+        isWaiting = false;
         ZooKeeper client = keeper.client();
         client.delete(
                 effect.path(),

@@ -103,6 +103,14 @@ sealed interface CampaignEffect {
         }
     }
 
+    /** Deletes a znode of the session that has just ended, after the listener has handled all earlier events. There is no reply. */
+    record RemoveFormer(FormerZnodes.Former znode) implements CampaignEffect {
+        @Override
+        public void performOn(Handler handler) {
+            handler.on(this);
+        }
+    }
+
     record Notify(CandidacyEvent event) implements CampaignEffect {
         @Override
         public void performOn(Handler handler) {
@@ -151,6 +159,8 @@ sealed interface CampaignEffect {
         void on(Withdraw effect);
 
         void on(Yield effect);
+
+        void on(RemoveFormer effect);
 
         void on(Notify effect);
 

@@ -45,6 +45,8 @@ public final class Candidacy implements AutoCloseable {
     private final ContentPublisher publication;
     private final Campaign campaign;
     private final CampaignClient port;
+    private final boolean hasTokens;
+    private final Problems.Slot problem;
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private final CompletableFuture<String> refused = new CompletableFuture<>();
     /** Completes when the candidate first finds another one ahead of it. */
@@ -77,8 +79,11 @@ public final class Candidacy implements AutoCloseable {
         listener = new ListenerCalls(this, session, builder, isSessionOwn);
         publication = new ContentPublisher(session, builder.content());
         waiting = new LeadershipWaiters(session.userThreads());
-        campaign = new Campaign(builder.settings(session, isSessionOwn), UUID::randomUUID, SuspendAwareClock::now);
-        port = builder.port(session, publication, this::handle);
+        CampaignSettings settings = builder.settings(session, isSessionOwn);
+        hasTokens = settings.aim() != CampaignGoal.BE_THERE;
+        problem = session.newProblemSlot();
+        campaign = new Campaign(settings, UUID::randomUUID, SuspendAwareClock::now);
+        port = builder.port(session, publication, this::handle, this::recheck);
     }
 
     /**
@@ -178,6 +183,11 @@ public final class Candidacy implements AutoCloseable {
         return session.hasLastWill();
     }
 
+    /** Returns the reasons why this candidate cannot take part at the moment; see {@link ElectionSession#problems()}. Does not block. */
+    public List<Problem> problems() {
+        return closed.isDone() ? List.of() : session.problems(List.of(problem, listener.problem()));
+    }
+
     /** Steps down or gives up the place in the queue, and rejoins at its end. Does not wait. */
     public void resign() {
         resign(Duration.ZERO);
@@ -266,6 +276,19 @@ public final class Candidacy implements AutoCloseable {
             }
         } finally {
             setTimer();
+            Problem current = campaign.problem();
+            if (current == null) {
+                problem.clear();
+            } else {
+                problem.set(current);
+            }
+        }
+    }
+
+    private void recheck() {
+        String awaited = campaign.awaitedPath();
+        if (awaited != null) {
+            port.reportIfDeleted(awaited);
         }
     }
 
@@ -295,8 +318,17 @@ public final class Candidacy implements AutoCloseable {
         session.keeper().leave(publication);
         waiting.fail(CLOSED);
         if (isSessionOwn) {
-            session.shutdown();
+            // A candidate that had no znode has not closed the client yet.
+            session.keeper().close(() -> {
+                session.shutdown();
+                reportClosed();
+            });
+        } else {
+            reportClosed();
         }
+    }
+
+    private void reportClosed() {
         session.userThreads().execute(() -> closed.complete(null));
     }
 
@@ -374,6 +406,14 @@ public final class Candidacy implements AutoCloseable {
         }
 
         @Override
+        public void on(CampaignEffect.RemoveFormer effect) {
+            if (!isSessionClosing) {
+                listener.afterwardsOnSession(
+                        () -> session.services().formerZnodes().remove(effect.znode()));
+            }
+        }
+
+        @Override
         public void on(CampaignEffect.Notify effect) {
             tell(effect.event());
         }
@@ -398,7 +438,15 @@ public final class Candidacy implements AutoCloseable {
     private final class SessionEvents implements SessionKeeper.Follower {
         @Override
         public void connected(long sessionId, int millis) {
-            handle(new CampaignEvent.Connected(sessionId, millis));
+            String refusal = hasTokens ? session.dataLoss().refusal() : null;
+            if (refusal == null) {
+                handle(new CampaignEvent.Connected(sessionId, millis));
+            } else {
+                // The campaign stays without a session until a later connection finds the data restored.
+                tell(new CandidacyEvent.Connected(sessionId));
+                warn(refusal);
+                refused.complete(refusal);
+            }
         }
 
         @Override
@@ -436,6 +484,11 @@ public final class Candidacy implements AutoCloseable {
         @Override
         public void openFailed(String what) {
             tell(CandidacyEvent.Warning.of(what));
+        }
+
+        @Override
+        public void warning(String what) {
+            warn(what);
         }
 
         @Override

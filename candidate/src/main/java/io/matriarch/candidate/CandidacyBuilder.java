@@ -77,6 +77,12 @@ public final class CandidacyBuilder {
         return this;
     }
 
+    /** See {@link ElectionSession.Builder#rejoinAfterDataLoss}. Not for a shared session. */
+    public CandidacyBuilder rejoinAfterDataLoss(boolean value) {
+        own("rejoinAfterDataLoss").rejoinAfterDataLoss(value);
+        return this;
+    }
+
     /** Sets the factory for clients; see {@link ElectionSession.Builder#clientFactory}. Not for a shared session. */
     public CandidacyBuilder clientFactory(ClientFactory factory) {
         own("clientFactory").clientFactory(factory);
@@ -264,9 +270,10 @@ public final class CandidacyBuilder {
     }
 
     /** Creates the port that sends a campaign's requests and passes the replies to {@code events}. */
-    CampaignClient port(ElectionSession session, ContentPublisher publication, Consumer<CampaignEvent> events) {
+    CampaignClient port(
+            ElectionSession session, ContentPublisher publication, Consumer<CampaignEvent> events, Runnable recheck) {
         List<ACL> own = acl;
-        return new CampaignClient(session, path, publication, own == null ? session.acl() : own, events);
+        return new CampaignClient(session, path, publication, own == null ? session.acl() : own, events, recheck);
     }
 
     CampaignSettings settings(ElectionSession session, boolean isSessionOwn) {

@@ -6,8 +6,12 @@ import java.util.concurrent.TimeUnit;
 final class ChangeSignal implements AutoCloseable {
     private final java.util.concurrent.Semaphore changes = new java.util.concurrent.Semaphore(0);
     private final WatchScope scope;
+    private final long recheckNanos;
+    private long recheckAtNanos;
 
     ChangeSignal(ElectionSession session) {
+        recheckNanos = session.services().rechecks().intervalNanos();
+        recheckAtNanos = System.nanoTime() + recheckNanos;
         scope = new WatchScope(session.services().watches(), (client, path) -> changes.release(), changes::release);
     }
 
@@ -15,10 +19,19 @@ final class ChangeSignal implements AutoCloseable {
         return scope;
     }
 
-    /** Returns true if something changed since the previous call, and false after {@code nanos} without a change. */
+    /**
+     * Returns true if something changed since the previous call, and false after {@code nanos} without a change. Also returns true at the
+     * rate of {@link Rechecks}, in case a watch was lost.
+     */
     boolean await(long nanos) throws InterruptedException {
-        boolean hasChanged = changes.tryAcquire(nanos, TimeUnit.NANOSECONDS);
-        return changes.drainPermits() > 0 || hasChanged;
+        boolean hasChanged =
+                changes.tryAcquire(Math.min(nanos, recheckAtNanos - System.nanoTime()), TimeUnit.NANOSECONDS);
+        long now = System.nanoTime();
+        if (changes.drainPermits() > 0 || hasChanged || Deadline.isDue(recheckAtNanos, now)) {
+            recheckAtNanos = now + recheckNanos;
+            return true;
+        }
+        return false;
     }
 
     @Override

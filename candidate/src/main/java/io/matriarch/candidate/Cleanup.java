@@ -14,8 +14,10 @@ final class Cleanup {
 
     private final SessionKeeper keeper;
     private final SessionThread thread;
+    private final FormerZnodes formerZnodes;
 
-    Cleanup(SessionKeeper keeper, SessionThread thread) {
+    Cleanup(SessionKeeper keeper, SessionThread thread, FormerZnodes formerZnodes) {
+        this.formerZnodes = formerZnodes;
         this.keeper = keeper;
         this.thread = thread;
     }
@@ -41,7 +43,8 @@ final class Cleanup {
     /** Deletes an ephemeral znode if it belongs to the session of {@code client} and has the caller's content. */
     void deleteIfOwned(ZooKeeper client, String path, Predicate<byte[]> isOwnContent) {
         if (!client.getState().isAlive()) {
-            return; // the znode goes with its session
+            formerZnodes.remove(new FormerZnodes.Former(client.getSessionId(), path, false));
+            return;
         }
         // Without the sync, a lagging server could still show the znode that an earlier attempt deleted.
         AtomicBoolean isSynced = new AtomicBoolean();

@@ -5,6 +5,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.Stat;
+import org.jspecify.annotations.Nullable;
 
 /** Reports the content of one znode, across reconnects and session expiries. Its state belongs to the session's thread. */
 public final class ContentWatch implements AutoCloseable, SessionKeeper.Follower {
@@ -15,7 +17,12 @@ public final class ContentWatch implements AutoCloseable, SessionKeeper.Follower
     private final LatestValue<Optional<byte[]>> listener;
     private final WatchScope watches;
 
+    private final Problems.Slot problem;
+
     private int generation;
+    /** The mzxid of the content that was read last, or -1 if the znode did not exist. */
+    private long readZxid = -1;
+
     private Optional<byte[]> told = Optional.empty();
     private boolean isAnythingTold;
     private volatile boolean isClosed;
@@ -28,7 +35,8 @@ public final class ContentWatch implements AutoCloseable, SessionKeeper.Follower
                 listener.accept(content);
             }
         });
-        this.watches = WatchScope.onSessionThread(session, changed -> read());
+        this.problem = session.newProblemSlot();
+        this.watches = WatchScope.onSessionThread(session, changed -> read(), this::recheck);
     }
 
     static ContentWatch start(ElectionSession session, String path, Consumer<Optional<byte[]>> listener) {
@@ -42,7 +50,25 @@ public final class ContentWatch implements AutoCloseable, SessionKeeper.Follower
     public void close() {
         isClosed = true;
         watches.close();
-        session.execute(() -> session.keeper().leave(this));
+        session.execute(() -> {
+            generation++;
+            problem.clear();
+            session.keeper().leave(this);
+        });
+    }
+
+    /** Compares only the stat, because the content may be large. */
+    private void recheck() {
+        ZooKeeper client = session.keeper().client();
+        watches.stat(client, path, (code, stat) -> session.keeper().runFor(client, () -> {
+            if ((code != Code.OK && code != Code.NONODE) || zxidOf(stat) != readZxid) {
+                read();
+            }
+        }));
+    }
+
+    private static long zxidOf(@Nullable Stat stat) {
+        return stat == null ? -1 : stat.getMzxid();
     }
 
     private void read() {
@@ -53,6 +79,7 @@ public final class ContentWatch implements AutoCloseable, SessionKeeper.Follower
         ZooKeeper client = session.keeper().client();
         watches.getData(client, path, (code, bytes, stat) -> session.keeper().runFor(client, () -> {
             if (asked == generation) {
+                readZxid = zxidOf(stat);
                 answered(client, asked, code, bytes == null ? new byte[0] : bytes);
             }
         }));
@@ -84,7 +111,7 @@ public final class ContentWatch implements AutoCloseable, SessionKeeper.Follower
         if (ResultCodes.isLoss(code)) {
             return; // connected() follows
         }
-        session.warnings().failure(code, "reading " + path + ": " + ResultCodes.text(code));
+        problem.failed(code, "reading " + path + ": " + ResultCodes.text(code));
         int asked = ++generation;
         session.later(RETRY_NANOS, () -> {
             if (asked == generation) {
@@ -94,6 +121,7 @@ public final class ContentWatch implements AutoCloseable, SessionKeeper.Follower
     }
 
     private void tell(Optional<byte[]> now) {
+        problem.clear();
         if (isAnythingTold && Arrays.equals(now.orElse(null), told.orElse(null))) {
             return;
         }

@@ -29,6 +29,7 @@ public final class ElectionFollower implements AutoCloseable {
     private final SessionKeeper.Follower follower = new SessionEvents();
 
     private final WatchScope watches;
+    private final Problems.Slot problem;
 
     private int generation;
     private volatile boolean isClosed;
@@ -44,7 +45,8 @@ public final class ElectionFollower implements AutoCloseable {
         this.isSessionOwn = builder.session == null;
         this.listener = builder.listener;
         this.listening = new SerialExecutor(session.userThreads());
-        this.watches = WatchScope.onSessionThread(session, changed -> list(false));
+        this.problem = session.newProblemSlot();
+        this.watches = WatchScope.onSessionThread(session, changed -> list(false), this::recheck);
     }
 
     /** Returns a builder for a follower with its own session. */
@@ -57,9 +59,22 @@ public final class ElectionFollower implements AutoCloseable {
     public void close() {
         isClosed = true;
         watches.close();
-        session.execute(() -> session.keeper().leave(follower));
+        session.execute(() -> {
+            generation++;
+            problem.clear();
+            session.keeper().leave(follower);
+        });
         if (isSessionOwn) {
             session.close();
+        }
+    }
+
+    /** No candidate can get ahead of the first, so one read is enough while there is one. */
+    private void recheck() {
+        if (told != null && told.path().equals(watched) && !isSyncNeeded) {
+            readFirst(session.keeper().client(), watched);
+        } else {
+            list(false);
         }
     }
 
@@ -111,7 +126,7 @@ public final class ElectionFollower implements AutoCloseable {
     /** A failed read says nothing about the leader, so the last reported one stands until a retry succeeds. */
     private void retryLater(Code code, String what) {
         if (!ResultCodes.isLoss(code)) {
-            session.warnings().failure(code, what + ": " + ResultCodes.text(code));
+            problem.failed(code, what + ": " + ResultCodes.text(code));
         }
         int asked = ++generation;
         session.later(TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS), () -> {
@@ -184,7 +199,7 @@ public final class ElectionFollower implements AutoCloseable {
             if (root == Code.OK) {
                 tell(Optional.empty());
             } else if (root == Code.NONODE) {
-                session.warn("looking for " + path + ": " + ResultCodes.rootMissing(session.chroot()) + "; retrying");
+                problem.failed(root, "looking for " + path + ": " + ResultCodes.rootMissing(session.chroot()));
                 session.later(TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS), () -> {
                     if (asked == generation && !isClosed) {
                         lookForRoot(client, asked);
@@ -197,6 +212,7 @@ public final class ElectionFollower implements AutoCloseable {
     }
 
     private void tell(Optional<Member> leader) {
+        problem.clear();
         Member next = leader.orElse(null);
         if (!isClosed && !(isAnythingTold && Objects.equals(next, told))) {
             isAnythingTold = true;
@@ -224,6 +240,7 @@ public final class ElectionFollower implements AutoCloseable {
         @Override
         public void expired() {
             generation++;
+            highestToken = 0; // tokens start again if the servers have lost their data
         }
 
         @Override

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>{@code
  * try (ElectionSession session = ElectionSession.builder("127.0.0.1:2181").start()) {
- *     Candidacy candidacy = session.candidacy("/services/billing").content("10.0.0.7:8080").start();
+ *     Candidacy candidacy = session.candidacy("/elections/billing").content("10.0.0.7:8080").start();
  *     DistributedLock lock = session.lock("/locks/ledger");
  *     ...
  * }
@@ -40,6 +40,8 @@ public final class ElectionSession implements AutoCloseable {
     private final int timeoutMillis;
     private final String chroot;
     private final WarningRouter warnings;
+    private final Problems problems;
+    private final DataLossGuard dataLoss;
     private final WillKeeper will;
     private final List<ACL> acl;
     private final SessionServices services;
@@ -53,8 +55,12 @@ public final class ElectionSession implements AutoCloseable {
         acl = builder.acl;
         ConnectString servers = client.servers();
         chroot = servers.chroot();
-        keeper = new SessionKeeper(client::newClient, thread, userThreads, client.cause(servers));
-        services = SessionServices.of(keeper, thread, userThreads, client);
+        keeper = new SessionKeeper(client::newClient, thread, userThreads, client.cause(servers), timeoutMillis);
+        services = SessionServices.of(keeper, thread, userThreads, client, builder.recheckInterval);
+        problems = new Problems(warnings);
+        dataLoss = new DataLossGuard(keeper, builder.mayRejoin, problems.newSessionSlot(), warnings::trouble);
+        keeper.prepareWith(dataLoss);
+        keeper.prepareWith(services.formerZnodes());
         will = builder.witness.keeper(this, made -> client.willOf(made, servers.addresses()));
     }
 
@@ -174,7 +180,7 @@ public final class ElectionSession implements AutoCloseable {
     static String checked(String path) {
         if (Limits.path(path).equals("/")) {
             throw new IllegalArgumentException(
-                    "the path cannot be /: use a path of its own, such as /services/billing");
+                    "the path cannot be /: use a path of its own, such as /elections/billing");
         }
         return path;
     }
@@ -182,6 +188,37 @@ public final class ElectionSession implements AutoCloseable {
     /** Returns whether a {@link Witness} will close the session immediately if this process dies. */
     public boolean hasLastWill() {
         return will.isLeft();
+    }
+
+    /**
+     * Returns the reasons why elections or recipes on this session cannot work at the moment, for a health check. Each was also reported as a
+     * warning. The list is empty while everything works or only waits for its turn, during the first seconds of an outage, and after
+     * {@link #close()}. Does not block.
+     */
+    public List<Problem> problems() {
+        return isClosed() ? List.of() : problems.all();
+    }
+
+    /** The problems of the whole session and of one recipe. */
+    List<Problem> problems(List<Problems.Slot> own) {
+        return isClosed() ? List.of() : problems.affecting(own);
+    }
+
+    Problems.Slot newProblemSlot() {
+        return problems.newSlot();
+    }
+
+    DataLossGuard dataLoss() {
+        return dataLoss;
+    }
+
+    /** Throws IllegalStateException if the servers have lost data, so that the token may be lower than an earlier one. */
+    void requireRisingToken(long token) {
+        dataLoss.requireRising(token);
+    }
+
+    boolean isClosed() {
+        return thread.isShutdown();
     }
 
     SessionKeeper keeper() {
@@ -194,7 +231,7 @@ public final class ElectionSession implements AutoCloseable {
 
     /** Throws IllegalStateException if the session is closed. */
     void requireOpen() {
-        if (thread.isShutdown()) {
+        if (isClosed()) {
             throw new IllegalStateException("the ElectionSession is closed");
         }
     }
@@ -284,7 +321,9 @@ public final class ElectionSession implements AutoCloseable {
     }
 
     private void start() {
+        follow(problems);
         follow(warnings);
+        follow(dataLoss);
         follow(will);
         execute(keeper::open);
     }
@@ -296,6 +335,8 @@ public final class ElectionSession implements AutoCloseable {
         private Consumer<String> onWarning = WarningLimiter.LOGGED;
         private final WitnessSelector witness = new WitnessSelector();
         private @Nullable Consumer<String> denied;
+        private boolean mayRejoin;
+        private Duration recheckInterval = Rechecks.INTERVAL;
 
         private Builder(String connectString) {
             client = new ClientSettings(Objects.requireNonNull(connectString, "connectString"));
@@ -423,6 +464,22 @@ public final class ElectionSession implements AutoCloseable {
          */
         public Builder denied(Consumer<String> listener) {
             denied = Objects.requireNonNull(listener, "listener");
+            return this;
+        }
+
+        /**
+         * Sets whether recipes continue after the servers have lost their data, although fencing tokens then start again at low values. Enable
+         * it if nothing checks the tokens. By default, elections, jobs and shares stay out, calls that acquire a lock or take an item throw
+         * IllegalStateException, and {@link ElectionSession#problems()} reports {@link Problem.Cause#DATA_LOST}. That lasts until the servers'
+         * data is restored or this process is restarted.
+         */
+        public Builder rejoinAfterDataLoss(boolean value) {
+            mayRejoin = value;
+            return this;
+        }
+
+        Builder recheckInterval(Duration interval) {
+            recheckInterval = interval;
             return this;
         }
 

@@ -43,7 +43,7 @@ final class FailoverWarmUp {
                 new FailoverWarmUp().play();
                 ZooKeeper client = session.keeper().present();
                 if (client != null) {
-                    WatchScope.onSessionThread(session, path -> {}).warmUp(client);
+                    WatchScope.onSessionThread(session, path -> {}, () -> {}).warmUp(client);
                 }
             }));
         }

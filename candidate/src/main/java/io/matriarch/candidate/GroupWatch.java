@@ -25,6 +25,7 @@ public final class GroupWatch implements AutoCloseable, SessionKeeper.Follower {
     private final Map<String, Member> known = new HashMap<>();
 
     private final WatchScope watches;
+    private final Problems.Slot problem;
     private final ReadQueue reads = new ReadQueue(this::read);
     /** The members that were listed, in order. */
     private Set<String> names = new LinkedHashSet<>();
@@ -37,6 +38,8 @@ public final class GroupWatch implements AutoCloseable, SessionKeeper.Follower {
     private int generation;
     /** Incremented to ignore the reads of members that are in flight. */
     private int readGeneration;
+    /** The position of the member that the last recheck read. */
+    private int rechecked;
 
     private volatile boolean isClosed;
 
@@ -53,7 +56,8 @@ public final class GroupWatch implements AutoCloseable, SessionKeeper.Follower {
         this.session = session;
         this.path = path;
         this.listener = listener;
-        this.watches = WatchScope.onSessionThread(session, this::changed);
+        this.problem = session.newProblemSlot();
+        this.watches = WatchScope.onSessionThread(session, this::changed, this::recheck);
     }
 
     void start() {
@@ -69,7 +73,20 @@ public final class GroupWatch implements AutoCloseable, SessionKeeper.Follower {
     public void close() {
         isClosed = true;
         watches.close();
-        session.execute(() -> session.keeper().leave(this));
+        session.execute(() -> {
+            forgetReads();
+            problem.clear();
+            session.keeper().leave(this);
+        });
+    }
+
+    /** Lists the members, and reads the content of one of them in turn. */
+    private void recheck() {
+        list();
+        if (!names.isEmpty()) {
+            rechecked = (rechecked + 1) % names.size();
+            changed(path + "/" + List.copyOf(names).get(rechecked));
+        }
     }
 
     @Override
@@ -171,7 +188,7 @@ public final class GroupWatch implements AutoCloseable, SessionKeeper.Follower {
                 take(List.of());
             } else if (root == Code.NONODE) {
                 String why = "looking for " + path + ": " + ResultCodes.rootMissing(session.chroot());
-                session.warn(why + "; retrying");
+                problem.failed(root, why);
                 listener.refused(why);
                 session.later(RETRY_NANOS, () -> {
                     if (asked == generation && !isClosed) {
@@ -188,7 +205,7 @@ public final class GroupWatch implements AutoCloseable, SessionKeeper.Follower {
     private void failed(Code code, String what) {
         if (!ResultCodes.isLoss(code)) {
             String why = what + ": " + ResultCodes.text(code);
-            session.warnings().failure(code, why);
+            problem.failed(code, why);
             if (ResultCodes.isRefusal(code)) {
                 listener.refused(why);
             }
@@ -269,6 +286,7 @@ public final class GroupWatch implements AutoCloseable, SessionKeeper.Follower {
             }
             members.add(member);
         }
+        problem.clear();
         if (!isClosed && !(members.equals(toldMembers) && others.equals(toldOthers))) {
             toldMembers = List.copyOf(members);
             toldOthers = others;

@@ -26,6 +26,7 @@ public final class KeptZnode implements AutoCloseable, SessionKeeper.Follower {
     private final SerialExecutor work;
 
     private final WatchScope watches;
+    private final Problems.Slot problem;
     private final AtomicBoolean isScheduled = new AtomicBoolean();
 
     private volatile byte[] content;
@@ -40,7 +41,8 @@ public final class KeptZnode implements AutoCloseable, SessionKeeper.Follower {
         this.path = path;
         this.content = Limits.content(content, Limits.bytes(path));
         this.work = new SerialExecutor(session.userThreads());
-        this.watches = WatchScope.onSessionThread(session, changed -> keepSoon());
+        this.problem = session.newProblemSlot();
+        this.watches = WatchScope.onSessionThread(session, changed -> keepSoon(), this::keepSoon);
     }
 
     static KeptZnode start(ElectionSession session, String path, byte[] content) {
@@ -70,6 +72,14 @@ public final class KeptZnode implements AutoCloseable, SessionKeeper.Follower {
     }
 
     @Override
+    public void expired() {
+        ZooKeeper former = session.keeper().present();
+        if (former != null) {
+            session.services().formerZnodes().remove(new FormerZnodes.Former(former.getSessionId(), path, false));
+        }
+    }
+
+    @Override
     public void closed() {
         isClosed = true;
     }
@@ -93,7 +103,7 @@ public final class KeptZnode implements AutoCloseable, SessionKeeper.Follower {
 
     private void retryLater(Code code, String why) {
         // Dropped if the session is closed, and the znode with it.
-        session.execute(() -> session.warnings().failure(code, "keeping " + path + ": " + why));
+        session.execute(() -> problem.failed(code, "keeping " + path + ": " + why));
         session.later(RETRY_NANOS, this::keepSoon);
     }
 
@@ -104,16 +114,17 @@ public final class KeptZnode implements AutoCloseable, SessionKeeper.Follower {
         if (isClosed) {
             return;
         }
+        if (stat != null && stat.getEphemeralOwner() == 0) {
+            problem.failed(Code.NODEEXISTS, path + " belongs to no session: delete this persistent znode");
+            return;
+        }
         if (stat == null) {
             written = null;
             // The watch fires either way, and the next round checks the owner.
             written = pinned.create(path, next, CreateMode.EPHEMERAL) ? next : null;
         } else if (stat.getEphemeralOwner() != client.getSessionId()) {
-            session.warn(path + " belongs to "
-                    + (stat.getEphemeralOwner() == 0
-                            ? "no session: delete this persistent znode"
-                            : "session 0x" + Long.toHexString(stat.getEphemeralOwner())
-                                    + "; waiting for it to be deleted"));
+            session.warn(path + " belongs to session 0x" + Long.toHexString(stat.getEphemeralOwner())
+                    + "; waiting for it to be deleted");
         } else if (written != next) {
             written = null;
             written = pinned.multi(List.of(Op.setData(path, next, stat.getVersion())))
@@ -121,6 +132,7 @@ public final class KeptZnode implements AutoCloseable, SessionKeeper.Follower {
                     ? next
                     : null;
         }
+        problem.clear();
     }
 
     /** Schedules one round, however many changes come while the servers are unreachable. */
@@ -143,6 +155,7 @@ public final class KeptZnode implements AutoCloseable, SessionKeeper.Follower {
         watches.close();
         session.execute(() -> session.keeper().leave(this));
         work.execute(() -> {
+            session.execute(problem::clear);
             ZooKeeper client = session.keeper().present();
             if (client != null) {
                 session.services().cleanup().deleteIfOwned(client, path, any -> true);

@@ -20,6 +20,7 @@ final class ListenerCalls {
     private final Consumer<Leadership> overrun;
     private final Consumer<String> warnings;
     private final SerialExecutor executor;
+    private final Problems.Slot problem;
 
     ListenerCalls(Candidacy candidacy, ElectionSession session, CandidacyBuilder builder, boolean isSessionOwn) {
         CandidacyBuilder.Task work = builder.task();
@@ -28,6 +29,7 @@ final class ListenerCalls {
         this.listener = builder.listener();
         this.task = work == null ? null : new LeadingTask(work, candidacy);
         this.overrun = builder.overrun();
+        this.problem = session.newProblemSlot();
         // A session of the candidacy's own leaves warnings to the listener, which is blocked during an overrun.
         this.warnings =
                 isSessionOwn ? new WarningLimiter(WarningLimiter.LOGGED, session.userThreads())::tell : session::warn;
@@ -36,6 +38,11 @@ final class ListenerCalls {
                 listener == null && work == null
                         ? session::execute
                         : session.userThreads().by(builder.executor()));
+    }
+
+    /** Holds a problem during an overrun. */
+    Problems.Slot problem() {
+        return problem;
     }
 
     /** Whether the calling thread is inside the listener or the task, and would wait for itself. */
@@ -87,6 +94,7 @@ final class ListenerCalls {
                 work.awaitEnd(lease);
             }
             hasStopped.set(true);
+            session.execute(problem::clear);
         });
     }
 
@@ -96,9 +104,10 @@ final class ListenerCalls {
         String culprit = task != null && task.isRunning(lease)
                 ? "its task has ignored the interrupt"
                 : "its listener has not returned";
-        warnings.accept(
-                "The leadership of " + candidacy.path() + " has ended, but " + culprit
-                        + ". No other candidate can lead until it returns or this session ends. Use overrun(...) to stop the process in this case.");
+        String what = "The leadership of " + candidacy.path() + " has ended, but " + culprit
+                + ". No other candidate can lead until it returns or this session ends. Use overrun(...) to stop the process in this case.";
+        problem.set(new Problem(Problem.Cause.OVERRUN, what));
+        warnings.accept(what);
     }
 
     /** Runs on the listener's executor. A leader whose work could not start resigns. */

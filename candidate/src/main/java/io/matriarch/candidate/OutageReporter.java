@@ -15,6 +15,8 @@ final class OutageReporter {
     private final Supplier<String> cause;
     private final Consumer<String> told;
 
+    private final long firstNanos;
+
     private boolean isGoingOn;
 
     /** Identifies the current outage. Timers and probes of an earlier one are ignored. */
@@ -25,8 +27,15 @@ final class OutageReporter {
      *
      * @param blockingExecutor runs {@code cause}, which may block for some seconds
      * @param told receives the message on {@code thread}
+     * @param timeoutMillis the session timeout; a short one advances the first report
      */
-    OutageReporter(SessionThread thread, Executor blockingExecutor, Supplier<String> cause, Consumer<String> told) {
+    OutageReporter(
+            SessionThread thread,
+            Executor blockingExecutor,
+            Supplier<String> cause,
+            Consumer<String> told,
+            int timeoutMillis) {
+        this.firstNanos = Math.min(FIRST_NANOS, TimeUnit.MILLISECONDS.toNanos(Math.max(timeoutMillis / 2, 1000)));
         this.thread = thread;
         this.blockingExecutor = blockingExecutor;
         this.cause = cause;
@@ -37,7 +46,7 @@ final class OutageReporter {
         if (!isGoingOn) {
             isGoingOn = true;
             number++;
-            tellAfter(FIRST_NANOS);
+            tellAfter(firstNanos);
         }
     }
 

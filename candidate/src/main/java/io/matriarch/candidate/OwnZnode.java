@@ -185,8 +185,12 @@ final class OwnZnode {
         isCreateUncertain = false;
     }
 
-    /** Records that the session has expired, and chooses a new id for the next znode. */
-    void sessionEnded() {
+    /** Records that the session has ended, and chooses a new id for the next znode. The servers may not know of the end yet. */
+    void sessionEnded(long sessionId) {
+        if (isPossible()) {
+            outbox.add(new CampaignEffect.RemoveFormer(
+                    new FormerZnodes.Former(sessionId, isKnown() ? path() : pathPrefix(), !isKnown())));
+        }
         gone();
         prefix = settings.layout().prefix(ids.get(), settings.priority());
     }

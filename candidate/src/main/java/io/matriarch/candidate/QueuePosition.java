@@ -23,6 +23,12 @@ final class QueuePosition {
         return path.equals(watchedPath);
     }
 
+    /** The watched path, or null while the candidate is not in the queue or is finding its position. */
+    @Nullable
+    String watchedPath() {
+        return watchedPath;
+    }
+
     /** The watched path for messages, or "nothing". */
     String watched() {
         String path = watchedPath;

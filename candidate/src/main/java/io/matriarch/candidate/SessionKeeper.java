@@ -1,12 +1,14 @@
 package io.matriarch.candidate;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -27,6 +29,12 @@ final class SessionKeeper {
     /** Creates a client with a new session, which reports its connection state to {@code watcher}. */
     interface ClientFactory {
         ZooKeeper newClient(Watcher watcher) throws IOException;
+    }
+
+    /** Work that precedes {@link Follower#connected} on each connection. */
+    interface Preparation {
+        /** Runs {@code done} on the session's thread when it has finished. Until then, it is started again at growing intervals. */
+        void prepare(ZooKeeper client, Runnable done);
     }
 
     /** Receives session events on the session's thread. */
@@ -53,6 +61,9 @@ final class SessionKeeper {
 
         /** Called when the servers reject the client's credentials. The session keeps retrying. */
         default void denied(String why) {}
+
+        /** Called with a message for the operator that concerns the whole session. */
+        default void warning(String what) {}
     }
 
     private final ClientFactory clients;
@@ -60,6 +71,9 @@ final class SessionKeeper {
     private final UserThreads blockingExecutor;
     private final OutageReporter outage;
     private final Set<Follower> followers = new LinkedHashSet<>();
+
+    private final List<Preparation> preparations = new ArrayList<>();
+    private final int requestedMillis;
 
     private volatile @Nullable Session session;
     /** False from a failed or lost connection until the next one is established. */
@@ -77,12 +91,24 @@ final class SessionKeeper {
      * @param thread runs all followers
      * @param blockingExecutor runs tasks that may block
      * @param cause finds out why no server is reachable; may block
+     * @param requestedMillis the session timeout that the clients request
      */
-    SessionKeeper(ClientFactory clients, SessionThread thread, UserThreads blockingExecutor, Supplier<String> cause) {
+    SessionKeeper(
+            ClientFactory clients,
+            SessionThread thread,
+            UserThreads blockingExecutor,
+            Supplier<String> cause,
+            int requestedMillis) {
+        this.requestedMillis = requestedMillis;
         this.clients = clients;
         this.thread = thread;
         this.blockingExecutor = blockingExecutor;
-        this.outage = new OutageReporter(thread, blockingExecutor, cause, this::tellTrouble);
+        this.outage = new OutageReporter(thread, blockingExecutor, cause, this::tellTrouble, requestedMillis);
+    }
+
+    /** Adds a preparation, which runs after those that were added earlier. Call before {@link #open}. */
+    void prepareWith(Preparation preparation) {
+        preparations.add(preparation);
     }
 
     /** Adds a follower. It is notified immediately if the session is connected or already closed. */
@@ -133,6 +159,10 @@ final class SessionKeeper {
         tell(follower -> follower.openFailed(what));
     }
 
+    void warn(String what) {
+        tell(follower -> follower.warning(what));
+    }
+
     private void tell(Consumer<Follower> event) {
         for (Follower follower : List.copyOf(followers)) {
             try {
@@ -181,6 +211,9 @@ final class SessionKeeper {
         ZooKeeper client = present();
         session = null;
         isConnected = false;
+        if (ending != null) {
+            ending.cancelGiveUp();
+        }
         if (ending == null) {
             then.run();
         } else if (client == null || client.getSessionId() == 0) {
@@ -205,6 +238,11 @@ final class SessionKeeper {
 
     boolean hasClient() {
         return present() != null;
+    }
+
+    /** Whether the followers' last event was {@link Follower#connected}. */
+    boolean isConnected() {
+        return isConnected;
     }
 
     /** Whether a request can expect a reply soon. Any thread may call this. */
@@ -247,6 +285,13 @@ final class SessionKeeper {
         /** Completes when the client's constructor has returned, which may be after its first event. */
         final CompletableFuture<ZooKeeper> client = new CompletableFuture<>();
 
+        /** Identifies the preparation that may still announce the connection. */
+        private int connection;
+        /** The session timeout that the servers granted, or 0 before the first connection. */
+        private int grantedMillis;
+
+        private @Nullable ScheduledFuture<?> giveUp;
+
         @Override
         public void process(WatchedEvent event) {
             if (event.getType() == Event.EventType.None) {
@@ -265,19 +310,8 @@ final class SessionKeeper {
                 return;
             }
             switch (state) {
-                case SyncConnected -> {
-                    isConnected = true;
-                    isReachable = true;
-                    outage.end();
-                    ZooKeeper connected = client();
-                    tell(f -> f.connected(connected.getSessionId(), connected.getSessionTimeout()));
-                }
-                case Disconnected -> {
-                    isConnected = false;
-                    isReachable = false;
-                    outage.begin();
-                    tell(Follower::disconnected);
-                }
+                case SyncConnected -> connected();
+                case Disconnected -> disconnected();
                 case Expired -> renew();
                 case AuthFailed -> authenticationFailed();
                 default -> {
@@ -286,11 +320,76 @@ final class SessionKeeper {
             }
         }
 
-        private void authenticationFailed() {
-            if (client().getState().isAlive()) {
-                tellTrouble("the JAAS login failed, and the client continues without SASL; see the client's log");
+        private void connected() {
+            cancelGiveUp();
+            isReachable = true;
+            outage.end();
+            int granted = client().getSessionTimeout();
+            if (granted > 0 && granted < requestedMillis && granted != grantedMillis) {
+                warn("the servers granted a session timeout of " + granted + " ms instead of " + requestedMillis
+                        + " ms, so a lease lasts " + granted / 2 + " ms and work has " + granted / 4
+                        + " ms to stop; raise maxSessionTimeout on the servers, or request less");
+            }
+            grantedMillis = granted > 0 ? granted : grantedMillis;
+            prepare(++connection, RETRY_NANOS);
+        }
+
+        private boolean isPreparing(int number) {
+            return session == this && number == connection && !isConnected;
+        }
+
+        private void prepare(int number, long retryNanos) {
+            prepareFrom(0, number);
+            if (isPreparing(number)) {
+                thread.later(retryNanos, () -> {
+                    if (isPreparing(number)) {
+                        prepare(number, 2 * retryNanos);
+                    }
+                });
+            }
+        }
+
+        private void prepareFrom(int index, int number) {
+            if (!isPreparing(number)) {
                 return;
             }
+            ZooKeeper connected = client();
+            if (index < preparations.size()) {
+                preparations.get(index).prepare(connected, () -> prepareFrom(index + 1, number));
+            } else {
+                isConnected = true;
+                tell(follower -> follower.connected(connected.getSessionId(), grantedMillis));
+            }
+        }
+
+        /**
+         * Gives the session up after one timeout, when all its leases have long ended. Servers that have lost their data never report an
+         * expiry to a client that has seen a later zxid, and clients before 3.9.3 would try forever.
+         */
+        private void disconnected() {
+            connection++;
+            isConnected = false;
+            isReachable = false;
+            outage.begin();
+            if (grantedMillis > 0 && giveUp == null && !isClosed) {
+                giveUp = thread.after(TimeUnit.MILLISECONDS.toNanos(grantedMillis), SessionKeeper.this::renew);
+            }
+            tell(Follower::disconnected);
+        }
+
+        void cancelGiveUp() {
+            if (giveUp != null) {
+                giveUp.cancel(false);
+                giveUp = null;
+            }
+        }
+
+        private void authenticationFailed() {
+            if (client().getState().isAlive()) {
+                warn("the JAAS login failed, and the client continues without SASL; see the client's log");
+                return;
+            }
+            connection++;
             String obstacle = ClientSettings.loginObstacle(client().getClientConfig());
             tell(follower ->
                     follower.denied(obstacle == null ? "the servers rejected the client's credentials" : obstacle));

@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -12,18 +13,28 @@ import java.util.concurrent.Executor;
  */
 record SessionServices(
         Watches watches,
+        Rechecks rechecks,
         ChildLists childLists,
         LeaseRenewals renewals,
         Cleanup cleanup,
+        FormerZnodes formerZnodes,
         WriteLocks writeLocks,
         Set<String> drainingQueues) {
     static SessionServices of(
-            SessionKeeper keeper, SessionThread thread, Executor userThreads, ClientSettings clients) {
+            SessionKeeper keeper,
+            SessionThread thread,
+            Executor userThreads,
+            ClientSettings clients,
+            Duration recheckInterval) {
+        ChildLists childLists = new ChildLists(clients::newTemporaryClient, userThreads);
+        FormerZnodes formerZnodes = new FormerZnodes(keeper, thread, childLists);
         return new SessionServices(
                 new Watches(),
-                new ChildLists(clients::newTemporaryClient, userThreads),
+                new Rechecks(keeper, thread, recheckInterval),
+                childLists,
                 new LeaseRenewals(thread),
-                new Cleanup(keeper, thread),
+                new Cleanup(keeper, thread, formerZnodes),
+                formerZnodes,
                 new WriteLocks(),
                 ConcurrentHashMap.newKeySet());
     }

@@ -8,14 +8,18 @@ import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
 import org.jspecify.annotations.Nullable;
 
-/** The task of the instance that assigns the parts of {@link Shares}. Writes a new plan whenever an instance joins, leaves or fails. */
+/** The task of the instance that assigns the parts of {@link Shares}. Writes a plan whenever an instance joins, leaves or fails. */
 final class SharePlanner implements CandidacyBuilder.Task {
     private final ElectionSession session;
     private final BlockingRequests calls;
     private final String path;
     private final List<String> parts;
+    private final Problems.Slot problem;
+    /** The plan that was read or written last. It replaces a deleted one, so that no part has to move. */
+    private volatile byte[] lastPlan = new byte[0];
 
-    SharePlanner(ElectionSession session, String path, List<String> parts) {
+    SharePlanner(ElectionSession session, String path, List<String> parts, Problems.Slot problem) {
+        this.problem = problem;
         this.session = session;
         this.calls = new BlockingRequests(session);
         this.path = path;
@@ -37,8 +41,8 @@ final class SharePlanner implements CandidacyBuilder.Task {
         AtomicReference<@Nullable List<Member>> instances = new AtomicReference<>();
         AtomicReference<@Nullable List<Member>> failures = new AtomicReference<>();
         try (GroupWatch members = instances(session, path).watch(found -> set(instances, found, changes));
-                GroupWatch reports = PartFailures.group(session, path).watch(found -> set(failures, found, changes))) {
-            calls.make(planPath(path), new byte[0]);
+                GroupWatch reports = PartFailures.group(session, path).watch(found -> set(failures, found, changes));
+                ContentWatch plan = session.watchContent(planPath(path), content -> changes.release())) {
             while (leadership.isCurrent()) {
                 changes.acquire();
                 changes.drainPermits();
@@ -49,7 +53,7 @@ final class SharePlanner implements CandidacyBuilder.Task {
                 }
             }
         } catch (KeeperException e) {
-            session.warnings().failure(e.code(), "writing " + planPath(path) + ": " + ResultCodes.text(e.code()));
+            problem.failed(e.code(), "writing " + planPath(path) + ": " + ResultCodes.text(e.code()));
         } catch (IllegalStateException e) {
             if (leadership.isCurrent()) { // else the session was closed
                 throw e;
@@ -74,19 +78,21 @@ final class SharePlanner implements CandidacyBuilder.Task {
         while (true) {
             BlockingRequests.Znode before = calls.read(planPath(path)).orElse(null);
             if (before == null) {
-                return false;
+                calls.make(planPath(path), lastPlan);
+                continue;
             }
             String next = Distribution.textOf(
                     Distribution.of(parts, names, Distribution.parse(before.text()), PartFailures.parse(failures)));
+            lastPlan = next.getBytes(StandardCharsets.UTF_8);
             if (next.equals(before.text())) {
+                problem.clear();
                 return true;
             }
-            Op set = Op.setData(
-                    planPath(path),
-                    next.getBytes(StandardCharsets.UTF_8),
-                    before.stat().getVersion());
+            Op set = Op.setData(planPath(path), lastPlan, before.stat().getVersion());
             BlockingRequests.Outcome outcome = calls.multi(List.of(leadership.guard(), set));
-            if (outcome.code() != Code.BADVERSION) { // else an attempt whose reply was lost has been applied
+            // Otherwise an attempt whose reply was lost has been applied, or an operator has changed or deleted the
+            // plan.
+            if (outcome.code() != Code.BADVERSION && !outcome.failedAt(1, Code.NONODE)) {
                 return outcome.isOk(Code.NONODE);
             }
         }

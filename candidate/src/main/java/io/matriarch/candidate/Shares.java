@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -37,6 +36,7 @@ public final class Shares implements AutoCloseable {
     private final BiConsumer<String, Leadership> overrun;
     private final String name = UUID.randomUUID().toString();
     private final PartFailures failures;
+    private final Problems.Slot problem;
     private final Candidacy presence;
     private final Candidacy planner;
     private final ContentWatch plan;
@@ -61,11 +61,12 @@ public final class Shares implements AutoCloseable {
         this.overrun = builder.overrun;
         this.work = work;
         failures = new PartFailures(session, path, name);
+        problem = session.newProblemSlot();
         presence = SharePlanner.instances(session, path).join(name.getBytes(StandardCharsets.UTF_8));
         planner = session.candidacy(path + "/planner")
-                .whileLeading(new SharePlanner(session, path, List.copyOf(parts)))
+                .whileLeading(new SharePlanner(session, path, List.copyOf(parts), problem))
                 .start();
-        plan = session.watchContent(SharePlanner.planPath(path), this::follow);
+        plan = session.watchContent(SharePlanner.planPath(path), content -> content.ifPresent(this::follow));
     }
 
     /** Returns the parts that this instance leads at this moment. */
@@ -96,7 +97,7 @@ public final class Shares implements AutoCloseable {
         }
         session.execute(failures::close);
         ending.add(presence.closeAsync());
-        ending.add(planner.closeAsync());
+        ending.add(planner.closeAsync().thenRun(problem::clear));
         try {
             TimeLimit.await(
                     CompletableFuture.allOf(ending.toArray(CompletableFuture<?>[]::new)),
@@ -106,9 +107,10 @@ public final class Shares implements AutoCloseable {
         }
     }
 
-    /** Joins the elections for the parts that the plan gives to this instance, and leaves all others. */
-    private void follow(Optional<byte[]> content) {
-        Map<String, String> next = Distribution.parse(new String(content.orElse(new byte[0]), StandardCharsets.UTF_8));
+    /** Joins the elections for the parts that the plan gives to this instance, and leaves all others. A deleted plan changes nothing. */
+    private void follow(byte[] content) {
+        problem.clear(); // some instance is able to plan
+        Map<String, String> next = Distribution.parse(new String(content, StandardCharsets.UTF_8));
         synchronized (own) {
             if (isClosed) {
                 return;

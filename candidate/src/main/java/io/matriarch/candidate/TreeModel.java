@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.apache.zookeeper.data.Stat;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The znodes that a {@link TreeWatch} has reported, from which it derives the next events. Invariant: every znode except the root has its
@@ -17,8 +18,12 @@ final class TreeModel {
     private final TreeMap<String, Version> known = new TreeMap<>();
     private int scan;
 
-    /** @param scan the last scan during which the znode was read */
-    private record Version(long czxid, long mzxid, int scan) {}
+    /**
+     * The times distinguish znodes with equal zxids after the servers have lost their data.
+     *
+     * @param scan the last scan during which the znode was read
+     */
+    private record Version(long czxid, long ctime, long mzxid, long mtime, int scan) {}
 
     TreeModel(String root, Consumer<TreeEvent> events) {
         this.root = root;
@@ -35,17 +40,27 @@ final class TreeModel {
         return path.equals(root) || known.containsKey(path.substring(0, Math.max(1, path.lastIndexOf('/'))));
     }
 
+    boolean contains(String path) {
+        return known.containsKey(path);
+    }
+
+    /** The known path that follows {@code path} in lexical order, or null. */
+    @Nullable
+    String after(String path) {
+        return known.higherKey(path);
+    }
+
     /** Records an attached znode. Returns true if it is new in this scan, and its children must be listed. */
     boolean put(String path, byte[] content, Stat stat) {
         Version before = known.get(path);
-        if (before != null && before.czxid != stat.getCzxid()) {
+        if (before != null && (before.czxid != stat.getCzxid() || before.ctime != stat.getCtime())) {
             remove(path);
             before = null;
         }
-        known.put(path, new Version(stat.getCzxid(), stat.getMzxid(), scan));
+        known.put(path, new Version(stat.getCzxid(), stat.getCtime(), stat.getMzxid(), stat.getMtime(), scan));
         if (before == null) {
             events.accept(new TreeEvent.Added(path, content, stat));
-        } else if (before.mzxid != stat.getMzxid()) {
+        } else if (before.mzxid != stat.getMzxid() || before.mtime != stat.getMtime()) {
             events.accept(new TreeEvent.Changed(path, content, stat));
         }
         return before == null || before.scan != scan;

@@ -34,12 +34,16 @@ public final class TreeWatch implements AutoCloseable, SessionKeeper.Follower {
     /** Reading pauses while this many events wait for the listener. */
     private static final int MAX_UNDELIVERED = 10_000;
 
+    /** The number of znodes that one recheck reads. */
+    private static final int RECHECKED_ZNODES = 16;
+
     private final ElectionSession session;
     private final String root;
     private final Consumer<TreeEvent> listener;
     private final SerialExecutor listening;
     private final WatchScope watches;
     private final TreeModel model;
+    private final Problems.Slot problem;
     private final ReadQueue reads = new ReadQueue(this::read);
 
     /** The tree as the listener knows it. */
@@ -52,6 +56,11 @@ public final class TreeWatch implements AutoCloseable, SessionKeeper.Follower {
     private final Set<String> unlisted = new HashSet<>();
     /** Znodes that the current scan has found but not read yet. */
     private final Set<String> unscanned = new HashSet<>();
+
+    /** Znodes whose children are listed after their next read, although they are known. */
+    private final Set<String> rechecking = new HashSet<>();
+    /** The last path that a recheck read. */
+    private String rechecked = "";
 
     /** Incremented to ignore the replies in flight. */
     private int generation;
@@ -71,7 +80,8 @@ public final class TreeWatch implements AutoCloseable, SessionKeeper.Follower {
         this.root = root;
         this.listener = listener;
         this.listening = new SerialExecutor(session.userThreads());
-        this.watches = WatchScope.onSessionThread(session, this::changed);
+        this.problem = session.newProblemSlot();
+        this.watches = WatchScope.onSessionThread(session, this::changed, this::recheck);
         this.model = new TreeModel(root, this::tell);
     }
 
@@ -106,6 +116,7 @@ public final class TreeWatch implements AutoCloseable, SessionKeeper.Follower {
         watches.close();
         session.execute(() -> {
             stop();
+            problem.clear();
             session.keeper().leave(this);
         });
     }
@@ -138,6 +149,24 @@ public final class TreeWatch implements AutoCloseable, SessionKeeper.Follower {
         reads.reset();
         unscanned.clear();
         unlisted.clear();
+        rechecking.clear();
+    }
+
+    /** Sets the watch again, and compares the next few znodes and their children with the servers. */
+    private void recheck() {
+        if (!isComplete) {
+            return;
+        }
+        watches.watchTree(session.keeper().client(), root, code -> {});
+        for (int i = 0; i < RECHECKED_ZNODES; i++) {
+            String next = rechecked.isEmpty() ? root : model.after(rechecked);
+            rechecked = next == null ? "" : next;
+            if (next == null) {
+                return;
+            }
+            rechecking.add(next);
+            reads.add(next);
+        }
     }
 
     /** Sets the watch before reading, so that it reports whatever changes during the scan. */
@@ -210,13 +239,14 @@ public final class TreeWatch implements AutoCloseable, SessionKeeper.Follower {
         }
         unscanned.remove(path);
         boolean wasUnlisted = unlisted.remove(path);
+        boolean isRecheck = rechecking.remove(path);
         if (code == Code.NOAUTH && model.isAttached(path)) {
             skipUnreadable(path);
         } else if (code == Code.OK && model.isAttached(path)) {
             unreadable.remove(path);
             boolean isNew = model.put(path, content == null ? new byte[0] : content, stat);
-            if ((isNew || wasUnlisted) && stat.getNumChildren() > 0) {
-                list(client, path, stat.getNumChildren());
+            if ((isNew || wasUnlisted || isRecheck) && stat.getNumChildren() > 0) {
+                list(client, path, stat.getNumChildren(), !isNew && !wasUnlisted);
                 return;
             }
         } else {
@@ -226,7 +256,7 @@ public final class TreeWatch implements AutoCloseable, SessionKeeper.Follower {
         settled();
     }
 
-    private void list(ZooKeeper client, String path, int count) {
+    private void list(ZooKeeper client, String path, int count, boolean skipsKnown) {
         Executor ifCurrent = ifCurrent(client);
         listsInFlight++;
         session.services()
@@ -238,7 +268,7 @@ public final class TreeWatch implements AutoCloseable, SessionKeeper.Follower {
                         (code, names) -> ifCurrent.execute(() -> {
                             listsInFlight--;
                             if (code == ResultCodes.LIST_TOO_LARGE) {
-                                session.warn("listing " + path + ": " + ResultCodes.text(code));
+                                problem.failed(code, "listing " + path + ": " + ResultCodes.text(code));
                                 unlisted.add(path);
                                 recheckLater();
                             } else if (code == Code.NOAUTH && !path.equals(root)) {
@@ -247,7 +277,10 @@ public final class TreeWatch implements AutoCloseable, SessionKeeper.Follower {
                                 failed(code, "listing " + path);
                                 return;
                             }
-                            names.forEach(name -> scan(TreeModel.childPrefix(path) + name));
+                            names.stream()
+                                    .map(name -> TreeModel.childPrefix(path) + name)
+                                    .filter(child -> !(skipsKnown && model.contains(child)))
+                                    .forEach(this::scan);
                             settled();
                         }));
     }
@@ -280,19 +313,23 @@ public final class TreeWatch implements AutoCloseable, SessionKeeper.Follower {
     /** Finishes one read, and the scan if that was its last. */
     private void settled() {
         reads.done();
+        if (isComplete && unlisted.isEmpty()) {
+            problem.clear();
+        }
         if (isComplete || listsInFlight > 0 || !unscanned.isEmpty()) {
             return;
         }
         model.removeUnseen(unlisted);
         if (unlisted.isEmpty()) {
             isComplete = true;
+            problem.clear();
             tell(new TreeEvent.Complete(root));
         }
     }
 
     private void failed(Code code, String what) {
         if (!ResultCodes.isLoss(code)) {
-            session.warnings().failure(code, what + ": " + ResultCodes.text(code));
+            problem.failed(code, what + ": " + ResultCodes.text(code));
         }
         stop();
         int asked = generation;

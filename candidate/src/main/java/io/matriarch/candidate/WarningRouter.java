@@ -42,6 +42,11 @@ final class WarningRouter implements SessionKeeper.Follower {
     }
 
     @Override
+    public void warning(String what) {
+        trouble(what);
+    }
+
+    @Override
     public void denied(String why) {
         failure(Code.AUTHFAILED, why);
     }

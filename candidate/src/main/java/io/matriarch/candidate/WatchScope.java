@@ -30,6 +30,7 @@ final class WatchScope implements AutoCloseable {
 
     private @Nullable ZooKeeper lastClient;
     private boolean isClosed;
+    private Rechecks.@Nullable Timer rechecks;
 
     /** The reply to a read. Content and stat are null unless the code is OK; the content of an empty znode may be null too. */
     interface ReadCallback {
@@ -43,12 +44,20 @@ final class WatchScope implements AutoCloseable {
         this.onSessionEnd = onSessionEnd;
     }
 
-    /** A scope that reports changed paths on the session's thread, unless the client has been replaced. */
-    static WatchScope onSessionThread(ElectionSession session, Consumer<String> onChange) {
-        return new WatchScope(
+    /**
+     * A scope that reports changed paths on the session's thread, unless the client has been replaced.
+     *
+     * @param recheck looks for a change that no watch has reported; see {@link Rechecks}
+     */
+    static WatchScope onSessionThread(ElectionSession session, Consumer<String> onChange, Runnable recheck) {
+        WatchScope scope = new WatchScope(
                 session.services().watches(),
                 (client, path) -> session.keeper().runFor(client, () -> onChange.accept(path)),
                 () -> {});
+        synchronized (scope.watches) {
+            scope.rechecks = session.services().rechecks().start(recheck);
+        }
+        return scope;
     }
 
     void getData(ZooKeeper client, String path, ReadCallback then) {
@@ -64,12 +73,16 @@ final class WatchScope implements AutoCloseable {
     }
 
     void exists(ZooKeeper client, String path, Consumer<Code> then) {
+        stat(client, path, (code, stat) -> then.accept(code));
+    }
+
+    void stat(ZooKeeper client, String path, BiConsumer<Code, @Nullable Stat> then) {
         send(
                 client,
                 Watches.Kind.DATA,
                 path,
                 watch -> client.exists(
-                        path, watch, (code, p, context, stat) -> then.accept(answered(watch, code, true)), null));
+                        path, watch, (code, p, context, stat) -> then.accept(answered(watch, code, true), stat), null));
     }
 
     /** Only for {@link ChildLists}, which checks the size of the list first. */
@@ -154,6 +167,9 @@ final class WatchScope implements AutoCloseable {
         synchronized (watches) {
             isClosed = true;
             releaseAll();
+            if (rechecks != null) {
+                rechecks.cancel();
+            }
         }
     }
 

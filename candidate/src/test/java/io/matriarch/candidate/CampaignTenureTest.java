@@ -91,7 +91,10 @@ class CampaignTenureTest extends CampaignSteps {
         lead();
         List<CampaignEffect> effects = step(new CampaignEvent.SessionExpired());
         assertThat(reason(effects)).isEqualTo("the session expired");
-        assertThat(effects).last().isEqualTo(told(new CandidacyEvent.SessionLost(SESSION)));
+        assertThat(effects)
+                .endsWith(
+                        told(new CandidacyEvent.SessionLost(SESSION)),
+                        new CampaignEffect.RemoveFormer(new FormerZnodes.Former(SESSION, OWN_PATH, false)));
         step(new CampaignEvent.Connected(0x7003, TIMEOUT));
         assertThat(listed(OWN))
                 .containsExactly(new CampaignEffect.CreateNode(

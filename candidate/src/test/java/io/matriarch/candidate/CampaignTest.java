@@ -125,7 +125,12 @@ class CampaignTest extends CampaignSteps {
         listed(OWN);
         ownRead();
         pass(TIMEOUT / 2);
-        assertThat(confirmed()).containsExactly(new CampaignEffect.ListCandidates(generation, false));
+        List<CampaignEffect> effects = confirmed();
+        assertThat(campaign.problem().message()).contains("not confirmed within 4000 ms");
+        assertThat(effects)
+                .containsExactly(
+                        told(CandidacyEvent.Warning.of(campaign.problem().message())),
+                        new CampaignEffect.ListCandidates(generation, false));
     }
 
     @Test

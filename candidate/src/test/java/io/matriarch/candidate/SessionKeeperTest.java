@@ -19,7 +19,8 @@ class SessionKeeperTest {
                 },
                 thread,
                 new UserThreads("listener"),
-                () -> "");
+                () -> "",
+                10_000);
         CompletableFuture<Void> told = new CompletableFuture<>();
         thread.run(() -> keeper.abandon(() -> keeper.follow(new SessionKeeper.Follower() {
             @Override
