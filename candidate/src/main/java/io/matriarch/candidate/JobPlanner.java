@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which time of a {@link ScheduledJob} runs next. Has no clock and no state.
@@ -20,11 +22,27 @@ record JobPlanner(Schedule schedule, ScheduledJob.MissedRuns missedRuns, int ret
     static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
 
     /**
+     * The time in which this instance may have waited for the session of a dead leader to expire.
+     *
+     * @param end when this instance became the leader
+     * @param wasConnected whether this instance was a connected candidate at a time
+     */
+    record Failover(Instant start, Instant end, Predicate<Instant> wasConnected) {
+        /** The former leader's session timeout is unknown and may be longer than this instance's. */
+        static Failover before(Instant end, Duration sessionTimeout, Predicate<Instant> wasConnected) {
+            return new Failover(end.minus(RECENT).minus(sessionTimeout), end, wasConnected);
+        }
+
+        boolean covers(Instant time) {
+            return time.isAfter(start) && !time.isAfter(end) && wasConnected.test(time);
+        }
+    }
+
+    /**
      * @param runs none is still running
-     * @param first where the schedule starts if there are no runs
      * @param idleSince when this instance became the leader or finished its last run
      */
-    Instant next(List<JobRun> runs, Instant first, Instant idleSince, Instant now) {
+    Instant next(List<JobRun> runs, JobPosition position, Failover failover, Instant idleSince, Instant now) {
         Optional<JobRun> notStarted = runs.stream().filter(JobRun::isNotStarted).findFirst();
         if (notStarted.isPresent()) {
             return notStarted.get().due();
@@ -33,14 +51,75 @@ record JobPlanner(Schedule schedule, ScheduledJob.MissedRuns missedRuns, int ret
         if (last != null && last.outcome() == JobRun.Outcome.LEFT && attempts(runs, last.due()) <= retries) {
             return last.due();
         }
-        Instant since = last == null ? first : last.due();
+        if (position.isCarriedOver()) {
+            return position.next();
+        }
+        Instant since = last == null ? position.from() : later(position.from(), last.due());
         return switch (missedRuns) {
             case ALL -> after(since);
-            case NONE -> after(since.isAfter(idleSince) ? since : idleSince);
+            case NONE -> firstInFailover(last, since, failover).orElseGet(() -> after(later(since, idleSince)));
             case LAST -> lastMissedOrNext(since, now);
             case RECENT ->
                 last != null && outlastedTwoTimes(last) ? lastMissedOrNext(since, now) : firstRecent(since, now);
         };
+    }
+
+    private Optional<Instant> firstInFailover(@Nullable JobRun last, Instant since, Failover failover) {
+        Instant from = later(since, failover.start());
+        if (last != null && !after(last.due()).isAfter(last.due().plus(last.took()))) {
+            from = later(from, last.begun().plus(last.took())); // a slow run
+        }
+        for (Instant due = after(from); !due.isAfter(failover.end()); due = after(due)) {
+            if (failover.covers(due)) {
+                return Optional.of(due);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the position at which all times up to {@code from} are settled. */
+    JobPosition at(Instant from) {
+        return new JobPosition(from, after(from));
+    }
+
+    /** Returns the position after the start of a run, which may repeat an earlier time. */
+    JobPosition started(JobPosition position, Instant due) {
+        boolean isStillOwed = position.isCarriedOver() && due.isBefore(position.next());
+        return isStillOwed ? position : at(later(position.from(), due));
+    }
+
+    /** Whether a stored position is usable. A library that does not know it may have led since, or a clock may have been ahead. */
+    static boolean isCurrent(JobPosition position, List<JobRun> runs, Instant now) {
+        return !position.from().isAfter(now.plus(CLOCK_TOLERANCE))
+                && runs.stream()
+                        .map(JobRun::due)
+                        .allMatch(due -> !due.isAfter(position.from()) && due.isBefore(position.next()));
+    }
+
+    /** Returns where a new leader continues from a stored position. Times that only its own schedule has in the past are skipped. */
+    JobPosition resume(JobPosition stored, Failover failover, Instant now) {
+        if (!stored.isCarriedOver() && after(stored.from()).equals(stored.next())) {
+            return stored;
+        }
+        Instant from = stored.isCarriedOver() ? stored.from() : later(stored.from(), now);
+        boolean isOwed = !stored.next().isAfter(from)
+                && (missedRuns != ScheduledJob.MissedRuns.NONE || failover.covers(stored.next()));
+        return isOwed ? new JobPosition(from, stored.next()) : at(from);
+    }
+
+    /** Returns where a new leader continues without a stored position. The schedule has changed if it does not contain the last run. */
+    JobPosition resume(JobRun last, Instant now) {
+        boolean hasChanged = after(last.due().minusMillis(1)).equals(after(last.due()));
+        return at(hasChanged ? later(last.due(), now) : last.due());
+    }
+
+    /** Returns the position after a run that its leader has just abandoned. Its end is unknown, so it counts as slow until now. */
+    JobPosition abandoned(JobPosition position, Instant now) {
+        return missedRuns == ScheduledJob.MissedRuns.NONE ? at(later(position.from(), now)) : position;
+    }
+
+    private static Instant later(Instant a, Instant b) {
+        return a.isAfter(b) ? a : b;
     }
 
     private static long attempts(List<JobRun> runs, Instant due) {

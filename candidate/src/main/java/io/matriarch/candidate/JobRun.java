@@ -19,6 +19,7 @@ public record JobRun(Instant due, Instant begun, Duration took, Outcome outcome,
     public enum Outcome {
         /** In progress. */
         RUNNING,
+        /** The work returned while its instance was the leader. */
         DONE,
         /** The work threw an exception. */
         FAILED,

@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -19,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 final class JobRunner implements CandidacyBuilder.Task {
     /** The wall clock can jump, so it is read again at least this often. */
     private static final long RECHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** The history is read at least this often, in case a watch was lost. */
+    private static final long REREAD_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final ElectionSession session;
     private final String path;
@@ -27,6 +30,10 @@ final class JobRunner implements CandidacyBuilder.Task {
     private final JobPlanner planner;
     private final ScheduledJob.FencedWork work;
     private final InstantSource clock;
+    private final JobMembership membership;
+
+    /** The last position that this instance has stored. */
+    private volatile @Nullable JobPosition written;
 
     /** Completes when the last report is stored. */
     private volatile CompletableFuture<Void> reported = CompletableFuture.completedFuture(null);
@@ -51,6 +58,12 @@ final class JobRunner implements CandidacyBuilder.Task {
         this.planner = planner;
         this.work = work;
         this.clock = clock;
+        this.membership = new JobMembership(session, clock);
+    }
+
+    /** The listener for the job's election. */
+    JobMembership membership() {
+        return membership;
     }
 
     /** Starts no further run. The result completes when the current one has ended. */
@@ -83,34 +96,56 @@ final class JobRunner implements CandidacyBuilder.Task {
     private final class Term {
         private final Leadership leadership;
         private final ChangeSignal signal;
+        private final JobPlanner.Failover failover;
+        private final JobHistory.Origin origin;
         private Instant first;
         private Instant idleSince;
+        private JobPosition position;
 
         Term(Leadership leadership, ChangeSignal signal, Instant leadingSince)
                 throws KeeperException, InterruptedException {
             this.leadership = leadership;
             this.signal = signal;
             this.idleSince = leadingSince;
-            this.first = history.open(leadingSince);
+            this.failover = JobPlanner.Failover.before(
+                    leadingSince, Duration.ofMillis(session.requestedTimeoutMillis()), membership::wasConnectedAt);
+            this.origin = history.open(leadingSince);
+            this.first = origin.since().isAfter(leadingSince) ? leadingSince : origin.since();
+            this.position = planner.at(first);
         }
 
         /** Returns when a write fails, or the job is being closed. */
         void run() throws KeeperException, InterruptedException {
+            if (!takeOver(history.read(null))) {
+                return;
+            }
             JobHistory.Snapshot stored = history.read(signal.scope());
+            long readNanos = System.nanoTime();
+            boolean wasMissing = false;
             while (leadership.isCurrent()) {
                 Instant now = clock.instant();
                 // Either may come from a clock that was ahead.
                 first = first.isAfter(now) ? now : first;
                 idleSince = idleSince.isAfter(now) ? now : idleSince;
                 List<JobRun> runs = corrected(stored, now);
+                if (!JobPlanner.isCurrent(position, runs, now)) {
+                    position = runs.isEmpty()
+                            ? planner.at(first)
+                            : planner.at(last(runs).due());
+                }
+                if (stored.isMissing() && !wasMissing) {
+                    warnOfLoss();
+                }
+                wasMissing = stored.isMissing();
                 if (!runs.equals(stored.runs()) || !stored.reports().isEmpty()) {
-                    if (history.write(leadership, stored, runs).isEmpty()) {
+                    if (write(stored, runs).isEmpty()) {
                         return;
                     }
                 } else {
-                    Instant due = planner.next(runs, first, idleSince, now);
+                    Instant due = planner.next(runs, position, failover, idleSince, now);
                     if (due.isAfter(now)) {
-                        if (!signal.await(Math.min(RECHECK_NANOS, Deadline.nanos(Duration.between(now, due))))) {
+                        if (!signal.await(Math.min(RECHECK_NANOS, Deadline.nanos(Duration.between(now, due))))
+                                && System.nanoTime() - readNanos < REREAD_NANOS) {
                             continue;
                         }
                     } else if (!runOnce(stored, due)) {
@@ -118,7 +153,64 @@ final class JobRunner implements CandidacyBuilder.Task {
                     }
                 }
                 stored = history.read(signal.scope());
+                readNanos = System.nanoTime();
             }
+        }
+
+        /** Finds this leader's position and stores it, so that the next leader knows which times were scheduled. */
+        private boolean takeOver(JobHistory.Snapshot stored) throws KeeperException, InterruptedException {
+            Instant now = failover.end();
+            List<JobRun> runs = corrected(stored, now);
+            JobPosition found = origin.position();
+            Instant from = now;
+            if (found != null && JobPlanner.isCurrent(found, runs, now)) {
+                from = found.from();
+                position = planner.resume(found, failover, now);
+            } else if (!runs.isEmpty()) {
+                from = last(runs).due();
+                position = planner.resume(last(runs), now);
+            } else {
+                first = origin.isCleared() ? now : first;
+                position = planner.at(first);
+            }
+            Instant skipped = planner.at(from).next();
+            if (!skipped.isAfter(position.from())) {
+                session.warn("The schedule of the job at " + path + " has changed. Its times from " + skipped
+                        + " until now were not scheduled when they passed, and are not run. The next run is for "
+                        + position.next() + ".");
+            }
+            JobPosition own = written;
+            if (origin.isCleared() || (origin.isNew() && (own != null || membership.hasWaited()))) {
+                warnOfLoss();
+            } else if (own != null && own.from().isAfter(position.from())) {
+                session.warn("The history of the job at " + path + " has gone back from " + own.from() + " to "
+                        + position.from()
+                        + ", for example in a restore. The times in between count as missed, and may run again.");
+            }
+            if (!runs.isEmpty()
+                    && last(runs).outcome() == JobRun.Outcome.LEFT
+                    && !last(runs).isNotStarted()
+                    && (!runs.equals(stored.runs()) || !stored.reports().isEmpty())) {
+                session.warn(
+                        "The run of the job at " + path + " for " + last(runs).due() + " was abandoned by "
+                                + last(runs).instance() + ", which died or lost the leadership.");
+                position = planner.abandoned(position, now);
+            }
+            return write(stored, runs).isPresent();
+        }
+
+        private void warnOfLoss() {
+            session.warn("The history of the job at " + path + " was deleted. The job continues with the times after "
+                    + position.from() + ".");
+        }
+
+        private Optional<JobHistory.Snapshot> write(JobHistory.Snapshot before, List<JobRun> runs)
+                throws KeeperException, InterruptedException {
+            Optional<JobHistory.Snapshot> after = history.write(leadership, before, runs, position);
+            if (after.isPresent()) {
+                written = position;
+            }
+            return after;
         }
 
         /** Marks the runs of earlier leaders as abandoned, and drops those that a wrong clock started. */
@@ -130,13 +222,12 @@ final class JobRunner implements CandidacyBuilder.Task {
                             ? run.ended(JobRun.Outcome.LEFT, Duration.ZERO)
                             : run)
                     .toList();
-            JobRun last = stored.runs().isEmpty()
-                    ? null
-                    : stored.runs().get(stored.runs().size() - 1);
+            JobRun last = stored.runs().isEmpty() ? null : last(stored.runs());
             if (last != null && runs.size() < stored.runs().size()) {
                 session.warn("The job at " + path + " has run for future times up to " + last.due()
                         + ", because the clock of " + last.instance()
                         + " was ahead. These runs are forgotten, and their times will run again.");
+                written = null;
                 if (runs.isEmpty()) {
                     first = now;
                     history.restart(now);
@@ -161,9 +252,9 @@ final class JobRunner implements CandidacyBuilder.Task {
             // From here on the run may be recorded even if no reply comes, so its outcome must be stored one way or the
             // other.
             JobRun unrecorded = run.notStarted();
+            position = planner.started(position, due);
             try {
-                Optional<JobHistory.Snapshot> started = history.write(
-                        leadership,
+                Optional<JobHistory.Snapshot> started = write(
                         stored,
                         with(
                                 stored.runs(),
@@ -174,7 +265,7 @@ final class JobRunner implements CandidacyBuilder.Task {
                 }
                 unrecorded = perform(run);
                 idleSince = clock.instant();
-                if (history.write(leadership, started.get(), with(started.get().runs(), unrecorded, run::isSameAttempt))
+                if (write(started.get(), with(started.get().runs(), unrecorded, run::isSameAttempt))
                         .isEmpty()) {
                     return false;
                 }
@@ -190,28 +281,34 @@ final class JobRunner implements CandidacyBuilder.Task {
 
         private JobRun perform(JobRun run) {
             long startNanos = System.nanoTime();
-            JobRun.Outcome outcome = JobRun.Outcome.DONE;
+            Throwable failure = null;
             runningThread = Thread.currentThread();
             try {
                 work.run(run.due(), leadership);
             } catch (Throwable e) { // an Error in user code too
-                // An interrupt often arrives wrapped in another exception.
-                if (!(e instanceof InterruptedException)) {
-                    session.userThreads().execute(() -> UserThreads.reportUncaught(e));
-                }
-                if (!leadership.isCurrent()) {
-                    Thread.currentThread().interrupt();
-                    return run.ended(JobRun.Outcome.LEFT, Duration.ZERO);
-                }
-                outcome = JobRun.Outcome.FAILED;
+                failure = e;
             } finally {
                 runningThread = null;
             }
-            if (!leadership.isCurrent()) {
-                Thread.currentThread()
-                        .interrupt(); // the work may have swallowed the interrupt, and the next write must not block
+            Duration took = Duration.ofNanos(System.nanoTime() - startNanos);
+            // The lease ends before the interrupt is sent. While it is valid, an interrupt is the work's own.
+            boolean unused = Thread.interrupted();
+            boolean isCutShort = !leadership.isCurrent();
+            if (failure != null && !(isCutShort && failure instanceof InterruptedException)) {
+                System.getLogger("io.matriarch.candidate")
+                        .log(Level.WARNING, "The run of the job at " + path + " for " + run.due() + " threw", failure);
             }
-            return run.ended(outcome, Duration.ofNanos(System.nanoTime() - startNanos));
+            if (isCutShort) {
+                // Work that is told to stop often returns normally, so a return does not show that it is complete.
+                session.warn("The run of the job at " + path + " for " + run.due()
+                        + " counts as abandoned, because this instance lost the leadership before it ended.");
+                Thread.currentThread().interrupt(); // the next write must not block
+                return run.ended(JobRun.Outcome.LEFT, Duration.ZERO);
+            }
+            if (failure != null) {
+                session.warn("A run of the job at " + path + " failed: " + failure);
+            }
+            return run.ended(failure == null ? JobRun.Outcome.DONE : JobRun.Outcome.FAILED, took);
         }
 
         /** Keeps trying in the background. Waits briefly, so that the next leader usually finds the report when it starts. */
@@ -231,6 +328,10 @@ final class JobRunner implements CandidacyBuilder.Task {
                     .completeOnTimeout(null, leadership.timeToStop().toNanos() / 2, TimeUnit.NANOSECONDS)
                     .join();
         }
+    }
+
+    private static JobRun last(List<JobRun> runs) {
+        return runs.get(runs.size() - 1);
     }
 
     /** Puts a run in the place of the one that it replaces, or at the end. */

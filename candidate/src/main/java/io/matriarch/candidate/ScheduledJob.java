@@ -26,14 +26,17 @@ public final class ScheduledJob implements AutoCloseable {
     /** The work of one run. */
     @FunctionalInterface
     public interface Work {
-        /** Runs for the time {@code due}. It is interrupted when this instance loses the leadership. */
+        /**
+         * Runs for the time {@code due}. It is interrupted when this instance loses the leadership, and then counts as abandoned even if it
+         * returns normally.
+         */
         void run(Instant due) throws Exception;
     }
 
     /** The work of one run, with access to the fencing token. */
     @FunctionalInterface
     public interface FencedWork {
-        /** Runs for the time {@code due}. It is interrupted when {@code leadership} ends. */
+        /** Runs for the time {@code due}. It is interrupted when {@code leadership} ends, and then counts as abandoned. */
         void run(Instant due, Leadership leadership) throws Exception;
     }
 
@@ -48,7 +51,10 @@ public final class ScheduledJob implements AutoCloseable {
         LAST,
         /** Every missed time, in order and without a pause. */
         ALL,
-        /** No missed time. */
+        /**
+         * No missed time. A time that passes during a failover is not missed if the next leader is connected then, and is run as soon as
+         * that instance leads.
+         */
         NONE
     }
 
@@ -66,6 +72,7 @@ public final class ScheduledJob implements AutoCloseable {
         candidacy = session.candidacy(path + "/instances")
                 .content(instance)
                 .overrun(builder.overrun)
+                .listener(runner.membership())
                 .whileLeading(runner)
                 .start();
     }

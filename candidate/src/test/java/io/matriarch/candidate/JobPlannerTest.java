@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Times are seconds since 1970. */
 class JobPlannerTest {
+    private static final long HOUR = 3600;
     private static final Schedule EVERY_10_S = Schedule.every(Duration.ofSeconds(10));
 
     private static Instant at(long seconds) {
@@ -27,7 +29,29 @@ class JobPlannerTest {
     }
 
     private static long next(JobPlanner planner, long now, JobRun... runs) {
-        return planner.next(List.of(runs), at(0), at(now), at(now)).getEpochSecond();
+        return next(planner, new JobPosition(at(0), at(10)), failover(now, now + 1), runs);
+    }
+
+    private static long next(JobPlanner planner, JobPosition position, JobPlanner.Failover failover, JobRun... runs) {
+        return planner.next(List.of(runs), position, failover, failover.end(), failover.end())
+                .getEpochSecond();
+    }
+
+    private static JobPlanner.Failover failover(long now, long connectedSince) {
+        return JobPlanner.Failover.before(at(now), Duration.ofSeconds(10), time -> !time.isBefore(at(connectedSince)));
+    }
+
+    private static JobPlanner daily(int hour, ScheduledJob.MissedRuns policy) {
+        return new JobPlanner(Schedule.cron("0 " + hour + " * * *", ZoneOffset.UTC), policy, 0);
+    }
+
+    /** Returns the position of a planner that takes over at this hour. */
+    private static JobPosition resume(JobPlanner planner, JobPosition stored, long hour) {
+        return planner.resume(stored, failover(hour * HOUR, 0), at(hour * HOUR));
+    }
+
+    private static long nextHour(JobPlanner planner, JobPosition stored, long hour) {
+        return next(planner, resume(planner, stored, hour), failover(hour * HOUR, 0)) / HOUR;
     }
 
     private static JobPlanner planner(ScheduledJob.MissedRuns policy, int retries) {
@@ -83,5 +107,70 @@ class JobPlannerTest {
     void scheduleThatDoesNotAdvance_isRejected() {
         assertThatThrownBy(() -> next(new JobPlanner(after -> after, ALL, 0), 5))
                 .hasMessageContaining("later time");
+    }
+
+    @Test
+    void none_runsTheTimesOfAFailover_butNotThoseOfASlowRunOrWithoutAConnection() {
+        JobPlanner none = planner(NONE, 0);
+        JobPosition position = none.at(at(100));
+        JobRun quick = run(100, 1, JobRun.Outcome.DONE);
+        assertThat(next(none, position, failover(135, 0), quick)).isEqualTo(110);
+        assertThat(next(none, position, failover(135, 115), quick)).isEqualTo(120);
+        assertThat(next(none, position, failover(135, 131), quick)).isEqualTo(140);
+        assertThat(next(none, position, failover(135, 0), run(100, 25, JobRun.Outcome.DONE)))
+                .isEqualTo(130);
+        assertThat(next(none, none.abandoned(position, at(135)), failover(135, 0), run(100, 0, JobRun.Outcome.LEFT)))
+                .isEqualTo(140);
+        assertThat(next(none, position, failover(1005, 0), quick))
+                .as("a job that was blocked")
+                .isEqualTo(940);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void changedSchedule_appliesFromTheTakeover(ScheduledJob.MissedRuns policy) {
+        JobPosition ranAtThree = daily(3, policy).at(at(3 * HOUR));
+        assertThat(nextHour(daily(2, policy), ranAtThree, 10)).isEqualTo(24 + 2);
+        assertThat(nextHour(daily(9, policy), ranAtThree, 10)).isEqualTo(24 + 9);
+        assertThat(nextHour(daily(11, policy), ranAtThree, 10)).isEqualTo(11);
+    }
+
+    @Test
+    void leadershipThatMovesBetweenTwoSchedules_runsNoPastTime() {
+        JobPosition position = daily(3, ALL).at(at(3 * HOUR));
+        for (int hour = 10; hour < 16; hour++) {
+            int scheduled = hour % 2 == 0 ? 9 : 3;
+            assertThat(nextHour(daily(scheduled, ALL), position, hour)).isEqualTo(24 + scheduled);
+            position = resume(daily(scheduled, ALL), position, hour);
+        }
+    }
+
+    @Test
+    void timeThatWasScheduledAndMissed_runsOnce_withEitherSchedule() {
+        JobPosition ranYesterday = daily(3, LAST).at(at(3 * HOUR));
+        assertThat(nextHour(daily(3, LAST), ranYesterday, 24 + 10)).isEqualTo(24 + 3);
+        assertThat(nextHour(daily(9, NONE), ranYesterday, 24 + 10)).isEqualTo(48 + 9);
+
+        JobPlanner moved = daily(9, LAST);
+        JobPosition owing = resume(moved, ranYesterday, 24 + 10);
+        assertThat(nextHour(moved, owing, 24 + 11)).as("after another takeover").isEqualTo(24 + 3);
+        assertThat(moved.started(owing, at(3 * HOUR))).as("after a retry").isEqualTo(owing);
+        assertThat(nextHour(moved, moved.started(owing, owing.next()), 24 + 11)).isEqualTo(48 + 9);
+    }
+
+    @Test
+    void historyWithoutAPosition_showsAChangeByItsLastRun() {
+        JobRun last = run(3 * HOUR, 0, JobRun.Outcome.DONE);
+        Instant now = at(34 * HOUR);
+        assertThat(daily(9, LAST).resume(last, now).next()).isEqualTo(at((48 + 9) * HOUR));
+        assertThat(daily(3, LAST).resume(last, now).next()).isEqualTo(at((24 + 3) * HOUR));
+        assertThat(new JobPlanner(after -> after.plusSeconds(HOUR), LAST, 0)
+                        .resume(last, now)
+                        .next())
+                .as("a schedule without fixed times")
+                .isEqualTo(at(4 * HOUR));
+        assertThat(JobPlanner.isCurrent(daily(3, LAST).at(at(0)), List.of(last), now))
+                .as("a position from before that run")
+                .isFalse();
     }
 }

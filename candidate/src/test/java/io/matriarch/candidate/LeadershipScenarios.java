@@ -111,7 +111,8 @@ final class LeadershipScenarios {
                 "each time has run once", () -> assertThat(started).containsExactlyInAnyOrderElementsOf(times));
         trial.eventually("each outcome is recorded", () -> assertThat(rival.runs())
                 .hasSize(3)
-                .allMatch(run -> run.outcome() == JobRun.Outcome.DONE || run.outcome() == JobRun.Outcome.FAILED));
+                .allMatch(run -> run.outcome() != JobRun.Outcome.RUNNING && !run.isNotStarted())
+                .allMatch(run -> run.outcome() != JobRun.Outcome.LEFT || trial.faults.hasExpired()));
         assertThat(trial.retry(victim::runs)).hasSize(3);
         trial.close(victim);
         trial.until("the rival has merged all reports", () -> trial.children(trial.root + "/runs") == 0);

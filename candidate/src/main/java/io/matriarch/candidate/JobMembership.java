@@ -1,0 +1,57 @@
+package io.matriarch.candidate;
+
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** Tracks this instance's membership in the election of a {@link ScheduledJob}. Thread-safe. */
+final class JobMembership implements Consumer<CandidacyEvent> {
+    private static final int REMEMBERED_CHANGES = 64;
+
+    private final ElectionSession session;
+    private final InstantSource clock;
+    /** Whether the instance was connected from each time on. */
+    private final NavigableMap<Instant, Boolean> connected = new TreeMap<>();
+
+    private volatile boolean hasWaited;
+
+    JobMembership(ElectionSession session, InstantSource clock) {
+        this.session = session;
+        this.clock = clock;
+    }
+
+    @Override
+    public void accept(CandidacyEvent event) {
+        if (event instanceof CandidacyEvent.Connected) {
+            setConnected(true);
+        } else if (event instanceof CandidacyEvent.Disconnected || event instanceof CandidacyEvent.SessionLost) {
+            setConnected(false);
+        } else if (event instanceof CandidacyEvent.Waiting) {
+            hasWaited = true;
+        } else if (event instanceof CandidacyEvent.Warning warning) {
+            session.warn(warning.message());
+        }
+    }
+
+    private synchronized void setConnected(boolean isConnected) {
+        Instant now = clock.instant();
+        connected.tailMap(now, true).clear(); // the clock may have been set back
+        connected.put(now, isConnected);
+        if (connected.size() > REMEMBERED_CHANGES) {
+            connected.pollFirstEntry();
+        }
+    }
+
+    synchronized boolean wasConnectedAt(Instant time) {
+        Map.Entry<Instant, Boolean> change = connected.floorEntry(time);
+        return change != null && change.getValue();
+    }
+
+    /** Whether another instance has led while this one was a candidate. */
+    boolean hasWaited() {
+        return hasWaited;
+    }
+}

@@ -1,0 +1,207 @@
+package io.matriarch.candidate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZKUtil;
+import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A job loses and repeats no run silently in a deployment, in a failover, or when its znodes are damaged. The tests set its clock. */
+@Timeout(60)
+class JobRecoveryTest extends TwoSessions {
+    private static final String PATH = "/jobs/daily";
+    private static final Instant MIDNIGHT = Instant.parse("2020-01-01T00:00:00Z");
+
+    private final BlockingQueue<Instant> runs = new LinkedBlockingQueue<>();
+    private final List<String> warnings = new CopyOnWriteArrayList<>();
+    private final ScheduledJob.FencedWork recorded = (due, leadership) -> runs.add(due);
+    private volatile Instant now = hour(0);
+    private ElectionSession session;
+    private ZooKeeper operator;
+
+    @BeforeEach
+    void connect() throws Exception {
+        session = ElectionSession.builder(server.address())
+                .onWarning(warnings::add)
+                .start();
+        operator = server.client();
+    }
+
+    @AfterEach
+    void disconnect() throws Exception {
+        session.close();
+        operator.close();
+    }
+
+    private static Instant hour(int hours) {
+        return MIDNIGHT.plus(Duration.ofHours(hours));
+    }
+
+    private ScheduledJob.Builder dailyAt(int hour, ElectionSession on) {
+        return on.job(PATH, Schedule.cron("0 " + hour + " * * *", ZoneOffset.UTC))
+                .missedRuns(ScheduledJob.MissedRuns.ALL)
+                .clock(() -> now);
+    }
+
+    /** Starts the first instance at midnight, and sets the clock to its first run at 03:00. */
+    private ScheduledJob startFirst(ScheduledJob.Builder builder, ScheduledJob.FencedWork work) throws Exception {
+        ScheduledJob job = builder.start(work);
+        Polling.until(() -> server.watchedPaths(PATH).contains(PATH + "/runs"));
+        now = hour(3);
+        assertThat(nextRun()).isEqualTo(hour(3));
+        return job;
+    }
+
+    private ScheduledJob runOnce(ScheduledJob.Builder builder) throws Exception {
+        ScheduledJob job = startFirst(builder, recorded);
+        awaitOutcomes(job, JobRun.Outcome.DONE);
+        return job;
+    }
+
+    private Instant nextRun() throws InterruptedException {
+        return runs.poll(20, TimeUnit.SECONDS);
+    }
+
+    private static void awaitOutcomes(ScheduledJob job, JobRun.Outcome... expected) throws Exception {
+        Polling.untilAsserted(
+                () -> assertThat(job.runs()).extracting(JobRun::outcome).containsExactly(expected));
+    }
+
+    private void awaitWarning(String... facts) throws Exception {
+        Polling.untilAsserted(() ->
+                assertThat(warnings).anySatisfy(warning -> assertThat(warning).contains(facts)));
+    }
+
+    private void awaitFollower() throws Exception {
+        Polling.until(() -> server.watchedPaths(PATH).stream().anyMatch(path -> path.contains("/instances/"))
+                && operator.getChildren(PATH + "/instances", false).size() == 2);
+    }
+
+    @Test
+    void runThatIsCutShortAndReturnsNormally_isAbandoned_andRetried() throws Exception {
+        ScheduledJob first = startFirst(dailyAt(3, one), (due, leadership) -> {
+            runs.add(due);
+            while (leadership.isCurrent()) {
+                LockSupport.park();
+            }
+        });
+        ScheduledJob second = dailyAt(3, session).retryAbandoned(1).start(recorded);
+        now = now.plusSeconds(1);
+        first.close(Duration.ZERO);
+        assertThat(nextRun()).isEqualTo(hour(3));
+        awaitOutcomes(second, JobRun.Outcome.LEFT, JobRun.Outcome.DONE);
+        awaitWarning(PATH, hour(3).toString(), "abandoned");
+    }
+
+    @Test
+    void runThatFails_isAWarning_andNoUncaughtException() throws Exception {
+        List<Throwable> uncaught = new CopyOnWriteArrayList<>();
+        ScheduledJob job = startFirst(dailyAt(3, session), (due, leadership) -> {
+            Thread.currentThread().setUncaughtExceptionHandler((thread, e) -> uncaught.add(e));
+            runs.add(due);
+            throw new IllegalStateException("thrown on purpose");
+        });
+        awaitOutcomes(job, JobRun.Outcome.FAILED);
+        awaitWarning(PATH, "thrown on purpose");
+        assertThat(uncaught).isEmpty();
+    }
+
+    @Test
+    void timeDuringAFailover_isNotMissed() throws Exception {
+        Candidacy leader = one.candidacy(PATH + "/instances").start();
+        Leadership dead = leader.nextLeadership().get();
+        new BlockingRequests(two).make(PATH + "/runs", new byte[0]);
+        new BlockingRequests(two).make(PATH + "/since", now.toString().getBytes(StandardCharsets.UTF_8));
+        dailyAt(3, session).missedRuns(ScheduledJob.MissedRuns.NONE).start(recorded);
+        awaitFollower();
+        now = hour(3).plusSeconds(8);
+        server.expire(dead.sessionId());
+        assertThat(nextRun()).isEqualTo(hour(3));
+    }
+
+    @ParameterizedTest(name = "history without a position: {0}")
+    @ValueSource(booleans = {false, true})
+    void changedSchedule_doesNotRunAPastTime(boolean isOldHistory) throws Exception {
+        runOnce(dailyAt(3, one)).close();
+        if (isOldHistory && operator.exists(PATH + "/next", false) != null) {
+            operator.delete(PATH + "/next", -1);
+        }
+        now = hour(10);
+        dailyAt(9, session).start(recorded);
+        awaitWarning(PATH, "changed", hour(9).toString());
+        now = hour(24 + 9);
+        assertThat(nextRun()).isEqualTo(hour(24 + 9));
+    }
+
+    @ParameterizedTest(name = "moved to {0}:00")
+    @ValueSource(ints = {3, 9})
+    void timeThatWasMissedInADeployment_runsOnce(int scheduled) throws Exception {
+        runOnce(dailyAt(3, one)).close();
+        now = hour(24 + 10);
+        dailyAt(scheduled, session).start(recorded);
+        assertThat(nextRun()).isEqualTo(hour(24 + 3));
+        now = hour(48 + scheduled);
+        assertThat(nextRun()).isEqualTo(hour(48 + scheduled));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/runs", "/since", "/next", "/instances"})
+    void deletedZnode_losesAndRepeatsNothing(String name) throws Exception {
+        ScheduledJob first = runOnce(dailyAt(3, session));
+        deleteAll(PATH + name);
+        now = hour(24 + 3);
+        assertThat(nextRun()).isEqualTo(hour(24 + 3));
+        first.close();
+
+        deleteAll(PATH + name);
+        now = hour(48 + 10);
+        dailyAt(3, two).start(recorded);
+        assertThat(nextRun()).isEqualTo(hour(48 + 3));
+    }
+
+    /** Ignores that the job creates its znodes again. */
+    private void deleteAll(String path) throws Exception {
+        try {
+            List<String> paths = ZKUtil.listSubTreeBFS(operator, path);
+            for (int i = paths.size() - 1; i >= 0; i--) {
+                operator.delete(paths.get(i), -1);
+            }
+        } catch (KeeperException.NoNodeException | KeeperException.NotEmptyException e) {
+            // Gone, or back already.
+        }
+    }
+
+    @ParameterizedTest(name = "whole path: {0}")
+    @ValueSource(booleans = {false, true})
+    void deletedHistory_isReported_andNotReplayed(boolean isWholePath) throws Exception {
+        runOnce(dailyAt(3, one)).close();
+        Candidacy blocker = one.candidacy(PATH + "/instances").start();
+        blocker.nextLeadership().get();
+        dailyAt(3, session).start(recorded);
+        awaitFollower();
+        now = hour(10);
+        for (String name : isWholePath ? List.of("/runs", "/next", "/since") : List.of("/runs", "/next")) {
+            deleteAll(PATH + name);
+        }
+        blocker.close();
+        awaitWarning(PATH, "deleted");
+        now = hour(24 + 3);
+        assertThat(nextRun()).isEqualTo(hour(24 + 3));
+    }
+}
