@@ -18,6 +18,12 @@
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><version>1.16.9</version></dependency>
+    <dependency>
+      <!-- Declared only for the build order: the tests start servers with bin/matriarch, which runs the jar of cli. -->
+      <groupId>io.matriarch</groupId><artifactId>matriarch-cli</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
   </dependencies>
 
   <build>
@@ -71,13 +77,6 @@
     <profile>
       <!-- The long tests: the classes named *Matrix. -->
       <id>matrix</id>
-      <dependencies>
-        <dependency>
-          <!-- Declared only for the build order: the tests start servers with bin/matriarch, which runs the jar of cli. -->
-          <groupId>io.matriarch</groupId><artifactId>matriarch-cli</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
-          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-        </dependency>
-      </dependencies>
       <build>
         <plugins>
           <plugin>

@@ -1,5 +1,6 @@
 package io.matriarch.bench.soak;
 
+import io.matriarch.bench.progress.RecipesCommand;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.Installation;
 import java.io.IOException;
@@ -29,13 +30,15 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
         name = "soak",
         mixinStandardHelpOptions = true,
+        subcommands = RecipesCommand.class,
         description = "Randomly kills, pauses and partitions servers and candidates, and checks for two leaders.",
         footer = {
             "",
             "Examples:",
             "  matriarch soak --for 10m",
             "  matriarch soak --for 1m --candidates 20 --processes 4 --seed 7 --story",
-            "  matriarch soak --for 10m --flavor apache"
+            "  matriarch soak --for 10m --flavor apache",
+            "  matriarch soak recipes"
         })
 public final class SoakCommand implements Callable<Integer> {
     @Spec

@@ -17,7 +17,11 @@ class SoakCommandTest {
         "--servers 10, from 1 to 9",
         "--session-timeout 900 --tick 500, two ticks or more",
         "--for 10, is not a duration",
-        "--flavor zab, --flavor"
+        "--flavor zab, --flavor",
+        "--flavor apache recipes, put them after it",
+        "recipes --session-timeout 4000, at least 5000",
+        "recipes --faults outage-2 --recipes multi-lock --instances 6, from 1 to 5",
+        "recipes --faults outage-3, outage-half"
     })
     void wrongOptions_areRefusedWithAReason(String options, String reason) {
         StringWriter err = new StringWriter();
