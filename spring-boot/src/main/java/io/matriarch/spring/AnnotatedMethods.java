@@ -9,7 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.Lifecycle;
+import org.springframework.context.event.GenericApplicationListener;
+import org.springframework.context.event.SmartApplicationListener;
+import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.core.annotation.MergedAnnotations;
@@ -39,11 +46,16 @@ record AnnotatedMethods(Map<Method, LeaderOnly> guarded, Map<Method, ScheduledOn
             return NONE;
         }
         LeaderOnly onClass = AnnotatedElementUtils.findMergedAnnotation(type, LeaderOnly.class);
+        if (onClass != null && Lifecycle.class.isAssignableFrom(type)) {
+            throw new IllegalStateException("Invalid @LeaderOnly class " + type.getName()
+                    + ": Spring starts and stops a Lifecycle bean regardless of leadership. Remove @LeaderOnly, and start and"
+                    + " stop the work in listeners for CandidacyEvent.Leading and CandidacyEvent.SteppedDown.");
+        }
         Map<Method, LeaderOnly> guarded = new LinkedHashMap<>();
         Map<Method, ScheduledOnce> jobs = new LinkedHashMap<>();
         for (Method method : methodsOf(type)) {
             LeaderOnly leaderOnly = AnnotatedElementUtils.findMergedAnnotation(method, LeaderOnly.class);
-            if (leaderOnly == null && onClass != null && isCoveredByClass(method)) {
+            if (leaderOnly == null && onClass != null && isCoveredByClass(type, method)) {
                 leaderOnly = onClass;
             }
             ScheduledOnce job = AnnotatedElementUtils.findMergedAnnotation(method, ScheduledOnce.class);
@@ -112,7 +124,7 @@ record AnnotatedMethods(Map<Method, LeaderOnly> guarded, Map<Method, ScheduledOn
         }
     }
 
-    private static boolean isCoveredByClass(Method method) {
+    private static boolean isCoveredByClass(Class<?> type, Method method) {
         if (has(method, SCHEDULED) || has(method, EVENT_LISTENER) || has(method, ScheduledOnce.class.getName())) {
             return true;
         }
@@ -120,7 +132,20 @@ record AnnotatedMethods(Map<Method, LeaderOnly> guarded, Map<Method, ScheduledOn
         return !Modifier.isPrivate(modifiers)
                 && !Modifier.isStatic(modifiers)
                 && !ReflectionUtils.isObjectMethod(method)
-                && !isCallback(method);
+                && !isCallback(method)
+                && !Triggers.overrides(type, method, DisposableBean.class)
+                && !isSpringMetadata(type, method);
+    }
+
+    /** Spring calls these methods to find out in which order and for which events to call a bean. */
+    private static boolean isSpringMetadata(Class<?> type, Method method) {
+        return method.getReturnType() != void.class
+                && Stream.of(
+                                Ordered.class,
+                                ApplicationListener.class,
+                                SmartApplicationListener.class,
+                                GenericApplicationListener.class)
+                        .anyMatch(contract -> Triggers.overrides(type, method, contract));
     }
 
     private static @Nullable String guardProblem(Class<?> type, Method method) {

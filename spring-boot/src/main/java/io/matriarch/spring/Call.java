@@ -31,6 +31,11 @@ final class Call {
         return leadership;
     }
 
+    /** Whether the end of the leadership has interrupted this call. */
+    boolean isInterrupted() {
+        return isInterrupted;
+    }
+
     /** Interrupts the thread at most once, so that cleanup code is not interrupted again, and never after {@link #end}. */
     synchronized void interrupt() {
         if (!hasEnded && !isInterrupted) {

@@ -6,14 +6,13 @@ import io.matriarch.candidate.CandidacyEvent;
 import io.matriarch.candidate.Leadership;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.Consumer;
-import org.aopalliance.intercept.MethodInvocation;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +32,11 @@ final class Election {
     /** Limits how long a call waits for this election to follow the application's own candidacy. */
     private static final Duration FOLLOW_TIMEOUT = Duration.ofSeconds(1);
 
+    /** The pause before a leader rejoins after an event listener has failed to start its work. */
+    private static final Duration REST_AFTER_FAILURE = Duration.ofSeconds(5);
+
     private final RunningCalls running;
-    private final Consumer<CandidacyEvent> listener;
+    private final Listener listener;
     private final @Nullable Candidacy followed;
     private final Candidacy candidacy;
     private final LongAdder runCalls = new LongAdder();
@@ -49,7 +51,28 @@ final class Election {
     private volatile boolean hasJoined;
     private volatile boolean isConnected;
     private volatile @Nullable Thread listenerThread;
+    private volatile boolean isSteppingDown;
+    private volatile boolean hasWaited;
     private String lastProblem = "";
+
+    /** Receives the election's events. It does not throw, because many services halt in their uncaught exception handler. */
+    interface Listener {
+        Listener NONE = event -> List.of();
+
+        /** Returns the exceptions of the application's listeners. */
+        List<Throwable> publish(Object event);
+    }
+
+    /** The code of a guarded call. */
+    interface Body {
+        @Nullable
+        Object proceed() throws Throwable;
+    }
+
+    /** The result of a call that did not run. */
+    enum Skipped {
+        CALL
+    }
 
     /**
      * Starts a candidacy that has not joined its election yet.
@@ -57,11 +80,7 @@ final class Election {
      * @param followed a candidacy that the application created. Its handover cannot be delayed from here, so the instance that leads it
      *     also joins this election, and calls require both leaderships.
      */
-    Election(
-            CandidacyBuilder builder,
-            RunningCalls running,
-            Consumer<CandidacyEvent> listener,
-            @Nullable Candidacy followed) {
+    Election(CandidacyBuilder builder, RunningCalls running, Listener listener, @Nullable Candidacy followed) {
         this.running = running;
         this.listener = listener;
         this.followed = followed;
@@ -117,6 +136,21 @@ final class Election {
         return Thread.currentThread().equals(listenerThread);
     }
 
+    /** Whether the current thread is inside a listener for {@code SteppedDown}. */
+    boolean isPublishingSteppedDown() {
+        return isListenerThread() && isSteppingDown;
+    }
+
+    /** Whether this instance has ever waited behind another candidate. */
+    boolean hasWaited() {
+        return hasWaited || followed != null; // the events of the application's own candidacy are not visible
+    }
+
+    /** Whether {@link #invoke} would run a call now. */
+    boolean admitsCalls() {
+        return isEligible() && candidacy.leadership().isPresent();
+    }
+
     /** Waits until all calls have ended and the listeners have handled {@code SteppedDown}; returns false on timeout. */
     synchronized boolean awaitStopped(long deadlineNanos) throws InterruptedException {
         while (isLeading || !calls.isEmpty()) {
@@ -129,9 +163,9 @@ final class Election {
         return true;
     }
 
-    /** Proceeds with the invocation if this instance leads; otherwise returns {@code skipped}. */
+    /** Runs the body if this instance leads; otherwise returns {@link Skipped#CALL}. */
     @Nullable
-    Object invoke(MethodInvocation invocation, @Nullable Object skipped) throws Throwable {
+    Object invoke(Body body) throws Throwable {
         awaitFollowed();
         Call call;
         Leadership own;
@@ -141,7 +175,7 @@ final class Election {
             Optional<Leadership> visible = followed == null ? Optional.ofNullable(own) : followed.leadership();
             if (!hasJoined || own == null || visible.isEmpty()) {
                 skippedCalls.increment();
-                return skipped;
+                return Skipped.CALL;
             }
             call = Call.begin(visible.get());
             calls.put(call, own);
@@ -152,7 +186,7 @@ final class Election {
         try {
             // SteppedDown can be late: it is queued behind an application listener that may be blocked.
             watchdog = running.poll(() -> interruptIfEnded(call, own));
-            return invocation.proceed();
+            return body.proceed();
         } finally {
             if (watchdog != null) {
                 watchdog.cancel(false);
@@ -189,9 +223,13 @@ final class Election {
 
     private void handle(CandidacyEvent event) {
         track(event);
+        isSteppingDown = event instanceof CandidacyEvent.SteppedDown;
         listenerThread = Thread.currentThread();
         try {
-            listener.accept(event);
+            List<Throwable> failures = listener.publish(event);
+            if (event instanceof CandidacyEvent.Leading leading && !failures.isEmpty()) {
+                resignAfter(failures.get(0), leading.leadership());
+            }
         } finally {
             listenerThread = null;
             if (event instanceof CandidacyEvent.SteppedDown down) {
@@ -200,12 +238,23 @@ final class Election {
         }
     }
 
+    private void resignAfter(Throwable failure, Leadership leadership) {
+        String message = "An event listener threw " + failure + " on the event Leading";
+        if (leadership.isCurrent()) {
+            message += "; resigning, and rejoining in " + REST_AFTER_FAILURE.toSeconds() + " s";
+            candidacy.resign(REST_AFTER_FAILURE);
+        }
+        handle(CandidacyEvent.Warning.of(message));
+    }
+
     private synchronized void track(CandidacyEvent event) {
         if (event instanceof CandidacyEvent.Connected) {
             isConnected = true;
             lastProblem = "";
         } else if (event instanceof CandidacyEvent.Disconnected || event instanceof CandidacyEvent.Closed) {
             isConnected = false;
+        } else if (event instanceof CandidacyEvent.Waiting) {
+            hasWaited = true;
         } else if (event instanceof CandidacyEvent.Leading leading) {
             isLeading = true;
             LOG.info("Acquired " + leading.leadership());

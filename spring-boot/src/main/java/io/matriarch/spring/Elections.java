@@ -3,6 +3,7 @@ package io.matriarch.spring;
 import io.matriarch.candidate.Candidacy;
 import io.matriarch.candidate.CandidacyBuilder;
 import io.matriarch.candidate.ElectionSession;
+import io.matriarch.candidate.Problem;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -79,7 +81,9 @@ final class Elections {
                 if (provided != null) {
                     provided.pause();
                 }
-                byName.put(DEFAULT, new Election(builder(ZnodePaths.guardOf(own.path())), running, event -> {}, own));
+                byName.put(
+                        DEFAULT,
+                        new Election(builder(ZnodePaths.guardOf(own.path())), running, Election.Listener.NONE, own));
             }
             chosen = byName.get(DEFAULT);
         }
@@ -97,7 +101,7 @@ final class Elections {
             election = byName.values().stream()
                     .filter(other -> other.candidacy().path().equals(path))
                     .findFirst()
-                    .orElseGet(() -> new Election(builder(path), running, event -> {}, null));
+                    .orElseGet(() -> new Election(builder(path), running, Election.Listener.NONE, null));
             byName.put(name, election);
             if (hasJoined) {
                 election.join();
@@ -113,6 +117,19 @@ final class Elections {
     /** Returns the election with that name; empty while the application is starting. */
     Optional<Election> find(String name) {
         return Optional.ofNullable(byName.get(name));
+    }
+
+    boolean isConnected() {
+        return find(DEFAULT).filter(Election::isConnected).isPresent();
+    }
+
+    /** Includes the problems of a candidacy that the application has created on another session. */
+    List<Problem> problems() {
+        return Stream.concat(
+                        session.problems().stream(),
+                        inUse.all().stream().flatMap(election -> election.candidacy().problems().stream()))
+                .distinct()
+                .toList();
     }
 
     ElectionSession session() {

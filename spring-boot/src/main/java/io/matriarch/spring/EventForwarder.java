@@ -1,6 +1,5 @@
 package io.matriarch.spring;
 
-import io.matriarch.candidate.CandidacyEvent;
 import io.matriarch.candidate.Leadership;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +20,7 @@ import org.springframework.context.support.AbstractApplicationContext;
  * <p>The context's own multicaster is not used. It stops at the first listener that throws, so other beans would miss
  * {@code SteppedDown}. It can also be asynchronous, so the znode would be deleted before the listeners have stopped their work.
  */
-final class EventForwarder implements Consumer<CandidacyEvent> {
+final class EventForwarder implements Election.Listener {
     private static final Log LOG = LogFactory.getLog(EventForwarder.class);
 
     private final ConfigurableApplicationContext context;
@@ -45,22 +44,14 @@ final class EventForwarder implements Consumer<CandidacyEvent> {
         started.complete(null);
     }
 
-    /** Throws if a listener failed on {@code Leading}, which makes the candidate resign. */
-    @Override
-    public void accept(CandidacyEvent event) {
-        List<Throwable> failures = publish(event);
-        if (event instanceof CandidacyEvent.Leading && !failures.isEmpty()) {
-            throw new IllegalStateException("An event listener failed: " + failures.get(0), failures.get(0));
-        }
-    }
-
     void overrun(String path, Leadership leadership) {
         LOG.warn("An annotated method or an event listener is still running after the leadership of " + path
                 + " ended. Make it respond to interrupts.");
         publish(new OverrunEvent(path, leadership));
     }
 
-    private List<Throwable> publish(Object event) {
+    @Override
+    public List<Throwable> publish(Object event) {
         started.join();
         List<Throwable> failures = new ArrayList<>();
         if (isClosed) {
@@ -70,19 +61,19 @@ final class EventForwarder implements Consumer<CandidacyEvent> {
             LOG.error("An event listener failed on " + event, failure);
             failures.add(failure);
         };
-        ApplicationContext remaining = context;
-        if (context instanceof AbstractApplicationContext local) {
-            SimpleApplicationEventMulticaster multicaster = listenersOf(local);
-            multicaster.setErrorHandler(onFailure::accept);
-            multicaster.multicastEvent(new PayloadApplicationEvent<>(context, event));
-            remaining = context.getParent();
-        }
-        if (remaining != null) {
-            try {
-                remaining.publishEvent(event);
-            } catch (RuntimeException e) {
-                onFailure.accept(e);
+        try {
+            ApplicationContext remaining = context;
+            if (context instanceof AbstractApplicationContext local) {
+                SimpleApplicationEventMulticaster multicaster = listenersOf(local);
+                multicaster.setErrorHandler(onFailure::accept);
+                multicaster.multicastEvent(new PayloadApplicationEvent<>(context, event));
+                remaining = context.getParent();
             }
+            if (remaining != null) {
+                remaining.publishEvent(event);
+            }
+        } catch (Throwable e) { // a lazy listener that cannot be created, or a listener of the parent
+            onFailure.accept(e);
         }
         return failures;
     }

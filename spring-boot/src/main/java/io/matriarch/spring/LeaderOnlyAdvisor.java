@@ -4,9 +4,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.Map;
-import java.util.Optional;
 import org.aopalliance.intercept.MethodInterceptor;
-import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.ProxyFactory;
@@ -14,32 +12,24 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
 import org.springframework.util.ClassUtils;
 
-/** Routes the {@link LeaderOnly} methods of one bean through a guard. */
+/** Routes the {@link LeaderOnly} methods of one bean through their guards. */
 final class LeaderOnlyAdvisor extends StaticMethodMatcherPointcutAdvisor {
     private static final long serialVersionUID = 1;
 
     private final Class<?> type;
-    private final Map<Method, String> electionNames;
+    private final Map<Method, MethodInterceptor> guards;
 
-    /** Decides whether an invocation proceeds. */
-    interface Guard {
-        @Nullable
-        Object invoke(String electionName, MethodInvocation invocation, @Nullable Object skipped) throws Throwable;
-    }
-
-    LeaderOnlyAdvisor(Class<?> type, Map<Method, String> electionNames, Guard guard) {
+    LeaderOnlyAdvisor(Class<?> type, Map<Method, MethodInterceptor> guards) {
         this.type = type;
-        this.electionNames = electionNames;
-        setAdvice((MethodInterceptor) invocation -> {
-            Method method = AopUtils.getMostSpecificMethod(invocation.getMethod(), type);
-            Object skipped = method.getReturnType() == Optional.class ? Optional.empty() : null;
-            return guard.invoke(electionNames.get(method), invocation, skipped);
-        });
+        this.guards = guards;
+        setAdvice((MethodInterceptor)
+                invocation -> guards.get(AopUtils.getMostSpecificMethod(invocation.getMethod(), type))
+                        .invoke(invocation));
     }
 
     @Override
     public boolean matches(Method method, Class<?> targetClass) {
-        return electionNames.containsKey(AopUtils.getMostSpecificMethod(method, type));
+        return guards.containsKey(AopUtils.getMostSpecificMethod(method, type));
     }
 
     /**
@@ -51,7 +41,7 @@ final class LeaderOnlyAdvisor extends StaticMethodMatcherPointcutAdvisor {
         // A subclass proxy also exposes the methods that no interface declares, which is usual for @Scheduled.
         boolean usesInterfaces = AopUtils.isJdkDynamicProxy(bean) || Modifier.isFinal(type.getModifiers());
         Class<?>[] interfaces = ClassUtils.getAllInterfaces(bean);
-        for (Method method : electionNames.keySet()) {
+        for (Method method : guards.keySet()) {
             if (usesInterfaces && !isDeclaredBy(interfaces, method)) {
                 String problem = AopUtils.isJdkDynamicProxy(bean)
                         ? "the bean is a JDK proxy, and no interface declares the method."

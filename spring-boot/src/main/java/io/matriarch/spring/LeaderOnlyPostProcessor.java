@@ -2,31 +2,35 @@ package io.matriarch.spring;
 
 import java.lang.reflect.Method;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.core.Ordered;
+import org.springframework.scheduling.annotation.SchedulingConfigurer;
+import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.function.SingletonSupplier;
 
 /** Guards {@link LeaderOnly} methods and collects {@link ScheduledOnce} methods. Fails the startup if one would not be guarded. */
-final class LeaderOnlyPostProcessor implements BeanPostProcessor, SmartInitializingSingleton, Ordered {
+final class LeaderOnlyPostProcessor
+        implements BeanPostProcessor, SmartInitializingSingleton, SchedulingConfigurer, DisposableBean, Ordered {
     private final ConfigurableListableBeanFactory beans;
     private final boolean hasServers;
     private final boolean isUnguarded;
-    private final Supplier<Elections> elections;
+    private final Guard guard;
+    private final Set<String> warnings = ConcurrentHashMap.newKeySet();
     private final Map<Class<?>, AnnotatedMethods> byClass = new ConcurrentHashMap<>();
     private final Set<String> processedBeans = ConcurrentHashMap.newKeySet();
     private final Map<String, JobMethod> jobsByName = new ConcurrentHashMap<>();
@@ -37,7 +41,18 @@ final class LeaderOnlyPostProcessor implements BeanPostProcessor, SmartInitializ
         this.beans = beans;
         this.hasServers = hasServers;
         this.isUnguarded = isUnguarded;
-        this.elections = SingletonSupplier.of(() -> beans.getBean(Elections.class));
+        this.guard = new Guard(beans);
+    }
+
+    /** Called only if scheduling is enabled. */
+    @Override
+    public void configureTasks(ScheduledTaskRegistrar registrar) {
+        guard.useSchedulerOf(registrar);
+    }
+
+    @Override
+    public void destroy() {
+        guard.close();
     }
 
     Registrations<String> electionNames() {
@@ -82,35 +97,46 @@ final class LeaderOnlyPostProcessor implements BeanPostProcessor, SmartInitializ
     }
 
     private Object guard(Object bean, Map<Method, LeaderOnly> methods) {
-        Map<Method, String> names = new HashMap<>();
+        Class<?> type = typeOf(bean);
+        Map<Method, MethodInterceptor> guards = new HashMap<>();
+        Set<String> names = new HashSet<>();
         methods.forEach((method, annotation) -> {
-            try {
-                String name = annotation.value();
-                names.put(method, name.equals(Elections.DEFAULT) ? name : ZnodePaths.checkName(resolve(name)));
-            } catch (IllegalArgumentException e) {
-                throw AnnotatedMethods.invalid(LeaderOnly.class, method, e.getMessage(), e);
+            String name = electionName(method, annotation);
+            if (isUnguarded) {
+                guards.put(method, LeaderOnlyPostProcessor::invokeUnguarded);
+                return;
             }
+            Triggers triggers = new Triggers(type, method);
+            for (String problem : triggers.warnings(name)) {
+                String warning = "@LeaderOnly method " + AnnotatedMethods.describe(method) + " " + problem;
+                if (warnings.add(warning)) {
+                    LogFactory.getLog(getClass()).warn(warning);
+                }
+            }
+            names.add(name);
+            guards.put(method, new GuardedMethod(method, name, triggers, guard)::invoke);
         });
-        Object proxy =
-                new LeaderOnlyAdvisor(typeOf(bean), names, this::invoke).applyTo(bean, beans.getBeanClassLoader());
-        if (!isUnguarded) {
-            names.values().forEach(electionNames::add);
-        }
+        Object proxy = new LeaderOnlyAdvisor(type, guards).applyTo(bean, beans.getBeanClassLoader());
+        names.forEach(electionNames::add);
         return proxy;
     }
 
-    private @Nullable Object invoke(String electionName, MethodInvocation invocation, @Nullable Object skipped)
-            throws Throwable {
-        if (isUnguarded) {
-            Call call = Call.begin(Unguarded.LEADERSHIP);
-            try {
-                return invocation.proceed();
-            } finally {
-                call.end();
-            }
+    private String electionName(Method method, LeaderOnly annotation) {
+        try {
+            String name = annotation.value();
+            return name.equals(Elections.DEFAULT) ? name : ZnodePaths.checkName(resolve(name));
+        } catch (IllegalArgumentException e) {
+            throw AnnotatedMethods.invalid(LeaderOnly.class, method, e.getMessage(), e);
         }
-        Optional<Election> election = elections.get().find(electionName);
-        return election.isPresent() ? election.get().invoke(invocation, skipped) : skipped;
+    }
+
+    private static @Nullable Object invokeUnguarded(MethodInvocation invocation) throws Throwable {
+        Call call = Call.begin(Unguarded.LEADERSHIP);
+        try {
+            return invocation.proceed();
+        } finally {
+            call.end();
+        }
     }
 
     private void addJob(Object bean, String beanName, Method method, ScheduledOnce annotation) {

@@ -13,7 +13,7 @@ import org.springframework.beans.factory.DisposableBean;
  * earlier would delete its znodes and let another instance start the same work.
  */
 final class RunningCalls implements DisposableBean {
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+    static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final ScheduledThreadPoolExecutor timer =
             new ScheduledThreadPoolExecutor(1, task -> daemon("matriarch-guard", task));
@@ -37,6 +37,11 @@ final class RunningCalls implements DisposableBean {
     synchronized ElectionSession closeAtShutdown(ElectionSession owned) {
         session = owned;
         return owned;
+    }
+
+    /** Whether the starter has created this session, as opposed to the application. */
+    synchronized boolean owns(ElectionSession other) {
+        return other.equals(session);
     }
 
     /** Repeats a short check until the result is cancelled. No application code runs on this thread. */

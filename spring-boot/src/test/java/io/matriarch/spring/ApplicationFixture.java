@@ -3,6 +3,10 @@ package io.matriarch.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.matriarch.candidate.Candidacy;
 import io.matriarch.candidate.CandidacyEvent;
 import io.matriarch.candidate.Leadership;
@@ -22,6 +26,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Timeout;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.Banner;
 import org.springframework.boot.WebApplicationType;
@@ -43,6 +48,7 @@ abstract class ApplicationFixture {
     final String path = "/app-" + PATHS.incrementAndGet();
     final Journal journal = new Journal();
     private final Deque<AutoCloseable> resources = new ArrayDeque<>();
+    private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
 
     @EnableAutoConfiguration
     @EnableScheduling
@@ -100,6 +106,7 @@ abstract class ApplicationFixture {
         while (!resources.isEmpty()) {
             resources.pop().close();
         }
+        starterLogger().detachAppender(logged);
     }
 
     static void eventually(Runnable assertion) {
@@ -116,16 +123,53 @@ abstract class ApplicationFixture {
     }
 
     SpringApplicationBuilder withoutServers(Class<?>... beans) {
+        return withDefaultPath(beans).properties("matriarch.candidate.path=" + path);
+    }
+
+    SpringApplicationBuilder withDefaultPath(Class<?>... beans) {
         return new SpringApplicationBuilder(Application.class)
                 .sources(beans)
                 .web(WebApplicationType.NONE)
                 .bannerMode(Banner.Mode.OFF)
                 .registerShutdownHook(false)
                 .initializers(context -> context.getBeanFactory().registerSingleton("journal", journal))
+                .initializers(context -> captureWarnings())
                 .properties(
                         "logging.level.root=" + System.getProperty("test.log", "off"),
-                        "matriarch.candidate.own-witness=false",
-                        "matriarch.candidate.path=" + path);
+                        "matriarch.candidate.own-witness=false");
+    }
+
+    /** Runs for each application, because Spring Boot may have reset the logging system. */
+    private void captureWarnings() {
+        Logger starter = starterLogger();
+        starter.setLevel(Level.WARN);
+        starter.setAdditive(System.getProperty("test.log") != null);
+        starter.addAppender(logged);
+        logged.start();
+    }
+
+    private static Logger starterLogger() {
+        return (Logger) LoggerFactory.getLogger(LeaderOnly.class.getPackageName());
+    }
+
+    /** Returns the warnings and errors of the starter, each with its exception's message. Leaves out the library's warnings. */
+    List<String> warnings() {
+        synchronized (logged) {
+            return logged.list.stream()
+                    .filter(event -> !event.getLoggerName().equals(Election.class.getName()))
+                    .map(event -> event.getFormattedMessage()
+                            + (event.getThrowableProxy() == null
+                                    ? ""
+                                    : ": " + event.getThrowableProxy().getMessage()))
+                    .toList();
+        }
+    }
+
+    static List<String> nonDaemonThreads() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> !thread.isDaemon())
+                .map(Thread::getName)
+                .toList();
     }
 
     SpringApplicationBuilder application(Class<?>... beans) {

@@ -183,6 +183,30 @@ class LifecycleTest extends ApplicationFixture {
         awaitLeadership(rival(path));
     }
 
+    static class FailsOnItsThread {
+        @Autowired
+        Journal journal;
+
+        @EventListener
+        void on(CandidacyEvent.Leading event) {
+            Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> journal.add("uncaught"));
+            throw new IllegalStateException("cannot start the work");
+        }
+
+        @EventListener
+        void on(CandidacyEvent.Warning event) {
+            journal.add(event.message());
+        }
+    }
+
+    @Test
+    void listenerThatThrowsOnLeading_isAWarning_andNoUncaughtException() {
+        run(application(FailsOnItsThread.class, Listener.class));
+        journal.await("SteppedDown");
+        eventually(() -> assertThat(journal.entries()).anyMatch(entry -> entry.contains("cannot start the work")));
+        assertThat(journal.entries()).doesNotContain("uncaught");
+    }
+
     static class ClosesOnSteppedDown {
         @Autowired
         ConfigurableApplicationContext context;

@@ -91,13 +91,6 @@ class ScheduledOnceTest extends ApplicationFixture {
         eventually(() -> assertThat(nonDaemonThreads()).noneMatch(name -> name.startsWith("matriarch-jobs")));
     }
 
-    private static List<String> nonDaemonThreads() {
-        return Thread.getAllStackTraces().keySet().stream()
-                .filter(thread -> !thread.isDaemon())
-                .map(Thread::getName)
-                .toList();
-    }
-
     static class Hangs {
         static final AtomicReference<Leadership> LEADERSHIP = new AtomicReference<>();
 
