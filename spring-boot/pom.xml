@@ -14,6 +14,8 @@
   <properties>
     <spring-boot.former>3.5.16</spring-boot.former>
     <spring-boot.current>4.2.0</spring-boot.current>
+    <shedlock.version>6.10.0</shedlock.version>
+    <spring-cloud-zookeeper.version>4.3.0</spring-cloud-zookeeper.version>
   </properties>
 
   <dependencies>
@@ -45,6 +47,16 @@
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-testkit-classes</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.matriarch</groupId><artifactId>matriarch-harness</artifactId><scope>test</scope></dependency>
+    <!-- The migration guide is tested side by side with ShedLock. -->
+    <dependency>
+      <groupId>net.javacrumbs.shedlock</groupId><artifactId>shedlock-spring</artifactId>
+      <version>${shedlock.version}</version><scope>test</scope>
+      <exclusions><exclusion><groupId>org.springframework</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>net.javacrumbs.shedlock</groupId><artifactId>shedlock-provider-inmemory</artifactId>
+      <version>${shedlock.version}</version><scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -56,6 +68,7 @@
           <execution>
             <id>default-test</id>
             <configuration>
+              <excludedGroups>spring-cloud</excludedGroups>
               <classpathDependencyExcludes><exclude>org.springframework.boot:spring-boot-health</exclude></classpathDependencyExcludes>
               <systemPropertyVariables><expected.spring-boot>${spring-boot.former}</expected.spring-boot></systemPropertyVariables>
             </configuration>
@@ -65,6 +78,7 @@
             <goals><goal>test</goal></goals>
             <configuration>
               <reportNameSuffix>spring-boot-4</reportNameSuffix>
+              <excludedGroups>spring-cloud,shedlock</excludedGroups>
               <classpathDependencyExcludes>
                 <exclude>org.springframework:*</exclude>
                 <exclude>org.springframework.boot:*</exclude>
@@ -84,6 +98,25 @@
                 </dependency>
               </additionalClasspathDependencies>
               <systemPropertyVariables><expected.spring-boot>${spring-boot.current}</expected.spring-boot></systemPropertyVariables>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Separate, because Spring Cloud would connect and register in every other test. -->
+            <id>spring-cloud</id>
+            <goals><goal>test</goal></goals>
+            <configuration>
+              <groups>spring-cloud</groups>
+              <classpathDependencyExcludes><exclude>org.springframework.boot:spring-boot-health</exclude></classpathDependencyExcludes>
+              <additionalClasspathDependencies>
+                <dependency>
+                  <groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-web</artifactId>
+                  <version>${spring-boot.former}</version>
+                </dependency>
+                <dependency>
+                  <groupId>org.springframework.cloud</groupId><artifactId>spring-cloud-starter-zookeeper-discovery</artifactId>
+                  <version>${spring-cloud-zookeeper.version}</version>
+                </dependency>
+              </additionalClasspathDependencies>
             </configuration>
           </execution>
         </executions>

@@ -76,8 +76,11 @@ public class CandidateAutoConfiguration {
             ElectionSession session,
             RunningCalls running,
             EventForwarder events,
-            Environment environment) {
-        ZnodePaths paths = ZnodePaths.of(properties.path(), environment);
+            ConfigurableApplicationContext context) {
+        ZnodePaths paths = ZnodePaths.of(properties.path(), context.getEnvironment());
+        if (running.owns(session)) { // the servers of the application's own session are unknown
+            DiscoveryCollision.reject(context, properties.servers(), paths.application());
+        }
         return new Elections(session, paths, properties.content(), running, events);
     }
 
@@ -104,7 +107,10 @@ public class CandidateAutoConfiguration {
         ElectionSession session = elections == null || properties.unguarded() ? null : elections.session();
         ZnodePaths paths = ZnodePaths.of(basic.path(), context.getEnvironment());
         Jobs jobs = new Jobs(methods.jobs(), session, paths, running, events);
-        return new CandidateLifecycle(context, properties, methods.electionNames(), elections, jobs, events);
+        RegistrationScan scan = elections != null && running.owns(elections.session())
+                ? new RegistrationScan(basic, context.getEnvironment(), elections)
+                : null;
+        return new CandidateLifecycle(context, properties, methods.electionNames(), elections, jobs, events, scan);
     }
 
     /** Matches a string or a list. {@code @ConditionalOnProperty} does not match a list. */

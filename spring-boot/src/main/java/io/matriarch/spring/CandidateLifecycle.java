@@ -40,6 +40,7 @@ final class CandidateLifecycle
     private final @Nullable Elections elections;
     private final Jobs jobs;
     private final EventForwarder events;
+    private final @Nullable RegistrationScan scan;
 
     private volatile boolean isReady;
     private volatile boolean isRunning;
@@ -52,13 +53,15 @@ final class CandidateLifecycle
             Registrations<String> electionNames,
             @Nullable Elections elections,
             Jobs jobs,
-            EventForwarder events) {
+            EventForwarder events,
+            @Nullable RegistrationScan scan) {
         this.context = context;
         this.properties = properties;
         this.electionNames = electionNames;
         this.elections = elections;
         this.jobs = jobs;
         this.events = events;
+        this.scan = scan;
     }
 
     @Override
@@ -118,6 +121,9 @@ final class CandidateLifecycle
                 elections.join();
             }
             jobs.start();
+            if (scan != null) {
+                scan.start();
+            }
         }
     }
 
@@ -137,6 +143,9 @@ final class CandidateLifecycle
                 return;
             }
             isClosed = true;
+        }
+        if (scan != null) {
+            scan.close();
         }
         leave(true);
     }

@@ -4,9 +4,12 @@ import io.matriarch.candidate.ElectionSession;
 import io.matriarch.candidate.internal.FipsMode;
 import java.io.File;
 import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.apache.zookeeper.ZooDefs.Perms;
+import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
@@ -76,6 +79,17 @@ record SecurityProperties(
             throw new IllegalArgumentException(obstacle);
         }
         builder.clientConfig(config);
+    }
+
+    /** Opens a separate session with the same servers and credentials. */
+    ZooKeeper newClient(CandidateProperties properties) throws IOException {
+        int timeoutMillis = Math.toIntExact(properties.sessionTimeout().toMillis());
+        ZooKeeper client = new ZooKeeper(properties.servers(), timeoutMillis, event -> {}, clientConfig());
+        String credentials = auth.credentials();
+        if (credentials != null && !credentials.isEmpty()) {
+            client.addAuthInfo(auth.scheme(), credentials.getBytes(StandardCharsets.UTF_8));
+        }
+        return client;
     }
 
     ZKClientConfig clientConfig() {

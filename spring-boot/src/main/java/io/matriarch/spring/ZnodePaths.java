@@ -11,11 +11,15 @@ import org.springframework.core.env.Environment;
  * @param application the path of the application's election
  */
 record ZnodePaths(String application) {
+    /** Also the default root of Spring Cloud Zookeeper; see {@link DiscoveryCollision}. */
+    static final String DEFAULT_PARENT = "/services";
+
     static ZnodePaths of(@Nullable String configured, Environment environment) {
-        return new ZnodePaths(
-                configured == null
-                        ? "/services/" + environment.getProperty("spring.application.name", "application")
-                        : configured);
+        return new ZnodePaths(configured == null ? DEFAULT_PARENT + "/" + applicationName(environment) : configured);
+    }
+
+    static String applicationName(Environment environment) {
+        return environment.getProperty("spring.application.name", "application");
     }
 
     /** @throws IllegalArgumentException unless the name is one path segment or an absolute path */
