@@ -25,7 +25,7 @@ import org.springframework.util.ClassUtils;
 
 /**
  * Configures {@link LeaderOnly} and {@link ScheduledOnce}. If {@code matriarch.candidate.servers} is set, it also provides an
- * {@link ElectionSession} and a {@link Candidacy}, and publishes each {@link io.matriarch.candidate.CandidacyEvent} as an application event.
+ * {@link ElectionSession} and a {@link Candidacy}, and publishes each {@link io.matriarch.candidate.CandidacyEvent} in the context.
  */
 @AutoConfiguration
 @EnableConfigurationProperties(CandidateProperties.class)
@@ -63,8 +63,9 @@ public class CandidateAutoConfiguration {
     @Conditional(HasServers.class)
     @ConditionalOnMissingBean
     ElectionSession electionSession(CandidateProperties properties, RunningCalls running, Environment environment) {
-        ElectionSession.Builder builder =
-                ElectionSession.builder(properties.servers()).sessionTimeout(properties.sessionTimeout());
+        ElectionSession.Builder builder = ElectionSession.builder(properties.servers())
+                .sessionTimeout(properties.sessionTimeout())
+                .rejoinAfterDataLoss(StarterProperties.of(environment).rejoinAfterDataLoss());
         SecurityProperties.of(environment).applyTo(builder);
         return running.closeAtShutdown((properties.ownWitness() ? builder.ownWitness() : builder).start());
     }
@@ -128,7 +129,7 @@ public class CandidateAutoConfiguration {
     static class Meters {
         @Bean
         StarterMetrics candidateMetrics(Elections elections, LeaderOnlyPostProcessor methods) {
-            return new StarterMetrics(elections.inUse(), methods.jobs());
+            return new StarterMetrics(elections.session(), elections.inUse(), methods.jobs());
         }
     }
 }

@@ -1,6 +1,9 @@
 package io.matriarch.spring;
 
 import io.matriarch.candidate.Leadership;
+import io.matriarch.candidate.Problem;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -16,7 +19,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
-/** Configures the {@code candidate} health indicator: up while the session is connected. Its details show whether this instance leads. */
+/** Configures the {@code candidate} health indicator: up while the session is connected and has no problems, also on a follower. */
 @AutoConfiguration(after = CandidateAutoConfiguration.class)
 @ConditionalOnBean(Elections.class)
 @Conditional(CandidateHealth.IsEnabled.class)
@@ -24,8 +27,22 @@ public class CandidateHealth {
     /** For Spring. */
     public CandidateHealth() {}
 
-    private static boolean isUp(Elections elections) {
-        return elections.find(Elections.DEFAULT).filter(Election::isConnected).isPresent();
+    /** One reading, so that the status and the details agree. */
+    private record Reading(boolean isUp, Map<String, Object> details) {}
+
+    private static Reading read(Elections elections) {
+        List<Problem> problems = elections.problems();
+        Map<String, Object> details = details(elections);
+        if (!problems.isEmpty()) {
+            details.put(
+                    "problems", problems.stream().map(CandidateHealth::describe).toList());
+        }
+        return new Reading(elections.isConnected() && problems.isEmpty(), details);
+    }
+
+    private static Map<String, String> describe(Problem problem) {
+        String message = problem.message().replace("rejoinAfterDataLoss", "matriarch.candidate.rejoin-after-data-loss");
+        return new TreeMap<>(Map.of("cause", problem.cause().name().toLowerCase(Locale.ROOT), "message", message));
     }
 
     private static Map<String, Object> details(Elections elections) {
@@ -64,11 +81,14 @@ public class CandidateHealth {
     static class Current {
         @Bean
         org.springframework.boot.health.contributor.HealthIndicator candidateHealthIndicator(Elections elections) {
-            return () -> (isUp(elections)
-                            ? org.springframework.boot.health.contributor.Health.up()
-                            : org.springframework.boot.health.contributor.Health.down())
-                    .withDetails(details(elections))
-                    .build();
+            return () -> {
+                Reading reading = read(elections);
+                return (reading.isUp()
+                                ? org.springframework.boot.health.contributor.Health.up()
+                                : org.springframework.boot.health.contributor.Health.down())
+                        .withDetails(reading.details())
+                        .build();
+            };
         }
     }
 
@@ -79,11 +99,14 @@ public class CandidateHealth {
     static class Former {
         @Bean
         org.springframework.boot.actuate.health.HealthIndicator candidateHealthIndicator(Elections elections) {
-            return () -> (isUp(elections)
-                            ? org.springframework.boot.actuate.health.Health.up()
-                            : org.springframework.boot.actuate.health.Health.down())
-                    .withDetails(details(elections))
-                    .build();
+            return () -> {
+                Reading reading = read(elections);
+                return (reading.isUp()
+                                ? org.springframework.boot.actuate.health.Health.up()
+                                : org.springframework.boot.actuate.health.Health.down())
+                        .withDetails(reading.details())
+                        .build();
+            };
         }
     }
 }

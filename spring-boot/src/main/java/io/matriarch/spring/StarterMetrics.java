@@ -1,6 +1,8 @@
 package io.matriarch.spring;
 
 import io.matriarch.candidate.CandidacyMetrics;
+import io.matriarch.candidate.ElectionSession;
+import io.matriarch.candidate.SessionMetrics;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -8,18 +10,21 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 
-/** Registers the meters of every election and job, including those of beans that are created later. */
+/** Registers the meters of the session and of every election and job, including those of beans that are created later. */
 final class StarterMetrics implements MeterBinder {
+    private final ElectionSession session;
     private final Registrations<Election> elections;
     private final Registrations<JobMethod> jobs;
 
-    StarterMetrics(Registrations<Election> elections, Registrations<JobMethod> jobs) {
+    StarterMetrics(ElectionSession session, Registrations<Election> elections, Registrations<JobMethod> jobs) {
+        this.session = session;
         this.elections = elections;
         this.jobs = jobs;
     }
 
     @Override
     public void bindTo(MeterRegistry registry) {
+        new SessionMetrics(session).bindTo(registry);
         elections.subscribe(election -> {
             new CandidacyMetrics(election.candidacy()).bindTo(registry);
             bindCalls(registry, election, "run", Election::runCalls);

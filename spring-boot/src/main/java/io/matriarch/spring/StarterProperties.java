@@ -11,6 +11,7 @@ record StarterProperties(
         @DefaultValue List<String> servers,
         boolean unguarded,
         boolean joinEarly,
+        boolean rejoinAfterDataLoss,
         @DefaultValue("20s") Duration shutdownTimeout) {
     StarterProperties {
         if (shutdownTimeout.isNegative() || shutdownTimeout.toDays() > 0) {
