@@ -1,6 +1,7 @@
 # snippet: spring-security
 matriarch:
   candidate:
+    path: /elections/billing
     servers: zk1:2281,zk2:2281,zk3:2281
     auth:
       credentials: billing:${ZOOKEEPER_PASSWORD}

@@ -15,7 +15,7 @@ final class Elections {
 
     static Candidacy withListener(String servers, Ledger ledger) {
         // snippet: election
-        Candidacy candidacy = Candidacy.builder(servers, "/services/billing")
+        Candidacy candidacy = Candidacy.builder(servers, "/elections/billing")
                 .content("10.0.0.7:8080")
                 .listener(event -> {
                     if (event instanceof CandidacyEvent.Leading leading) {
@@ -31,7 +31,7 @@ final class Elections {
 
     static Candidacy relayOutbox(ElectionSession session, Ledger ledger) {
         // snippet: while-leading
-        Candidacy candidacy = session.candidacy("/services/outbox")
+        Candidacy candidacy = session.candidacy("/elections/outbox")
                 .healthy(ledger::isReachable, Duration.ofSeconds(2), Duration.ofSeconds(5)) // interval, timeout
                 .whileLeading(leadership -> {
                     while (leadership.isCurrent()) {
@@ -46,7 +46,7 @@ final class Elections {
 
     static ElectionFollower follow(ElectionSession session, Consumer<String> routeTo) {
         // snippet: follow
-        ElectionFollower follower = session.follow("/services/billing")
+        ElectionFollower follower = session.follow("/elections/billing")
                 .listener(leader -> leader.ifPresent(member -> routeTo.accept(new String(member.content(), UTF_8))))
                 .start();
         // end snippet

@@ -21,7 +21,7 @@ class BothLibrariesTest {
     @Test
     void leadsAlsoAfterTheLeadingServerDied(TestEnsemble ensemble) throws Exception {
         try (Candidacy candidacy =
-                Candidacy.builder(ensemble.connectString(), "/services/x").start()) {
+                Candidacy.builder(ensemble.connectString(), "/elections/x").start()) {
             assertTrue(candidacy.awaitLeadership(Duration.ofSeconds(30)).isPresent());
             ensemble.leader().kill();
             ensemble.leader();
@@ -34,7 +34,7 @@ class BothLibrariesTest {
     void leadsOverTheSocketForTls(TestEnsemble ensemble) throws Exception {
         ZKClientConfig settings = new ZKClientConfig();
         settings.setProperty("zookeeper.clientCnxnSocket", "org.apache.zookeeper.ClientCnxnSocketNetty");
-        try (Candidacy candidacy = Candidacy.builder(ensemble.connectString(), "/services/tls")
+        try (Candidacy candidacy = Candidacy.builder(ensemble.connectString(), "/elections/tls")
                 .clientConfig(settings)
                 .start()) {
             assertTrue(candidacy.awaitLeadership(Duration.ofSeconds(30)).isPresent());
