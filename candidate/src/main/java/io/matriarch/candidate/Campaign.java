@@ -225,6 +225,8 @@ final class Campaign {
                 withdrawUnreadable("reading " + own.path());
             } else if (event.code() != Code.OK) {
                 failed(event.code(), "reading " + own.path());
+            } else if (event.ephemeralOwner() != sessionId && !settings.naming().isProtected()) {
+                missing(own::create); // the parent was recreated, and another candidate has got the same name
             } else if (event.ephemeralOwner() != sessionId) {
                 tenure.end("its znode belongs to another session");
                 retryLater(own.path() + " belongs to session 0x" + Long.toHexString(event.ephemeralOwner())
@@ -361,6 +363,9 @@ final class Campaign {
 
     private void list(boolean isAfterSync) {
         place.leave();
+        if (!settings.naming().isProtected()) {
+            tenure.forgetRead(); // the name in the list may be another candidate's by now
+        }
         tenure.becomeIneligible();
         retryAtNanos = Deadline.NEVER;
         if (isConnected) {

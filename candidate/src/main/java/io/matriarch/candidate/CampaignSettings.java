@@ -6,7 +6,7 @@ import java.util.function.Predicate;
  * The immutable settings of a campaign.
  *
  * @param parent the parent of the candidates' znodes, for example {@code /candidates}
- * @param layout the naming scheme of the znodes
+ * @param naming the naming scheme of the znodes
  * @param priority 0 to {@link Layout#MAX_PRIORITY}; a candidate that is about to lead yields to a higher priority
  * @param isPreemptible whether a leader also yields to a higher priority
  * @param aim the goal of the campaign
@@ -16,7 +16,7 @@ import java.util.function.Predicate;
  */
 record CampaignSettings(
         String parent,
-        Layout layout,
+        ZnodeNaming naming,
         int priority,
         boolean isPreemptible,
         CampaignGoal aim,
@@ -34,7 +34,7 @@ record CampaignSettings(
             CampaignGoal aim,
             boolean isSessionOwn,
             Predicate<String> blocks) {
-        this(parent, layout, priority, isPreemptible, aim, isSessionOwn, blocks, "");
+        this(parent, layout.naming(), priority, isPreemptible, aim, isSessionOwn, blocks, "");
     }
 
     static CampaignSettings election(String parent) {

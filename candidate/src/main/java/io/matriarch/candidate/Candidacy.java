@@ -45,6 +45,7 @@ public final class Candidacy implements AutoCloseable {
     private final ContentPublisher publication;
     private final Campaign campaign;
     private final CampaignClient port;
+    private final @Nullable ForeignZnodes foreign;
     private final boolean hasTokens;
     private final Problems.Slot problem;
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
@@ -82,6 +83,7 @@ public final class Candidacy implements AutoCloseable {
         CampaignSettings settings = builder.settings(session, isSessionOwn);
         hasTokens = settings.aim() != CampaignGoal.BE_THERE;
         problem = session.newProblemSlot();
+        foreign = builder.isPathPrivate() ? null : new ForeignZnodes(session, path, settings.naming(), this::warn);
         campaign = new Campaign(settings, UUID::randomUUID, SuspendAwareClock::now);
         port = builder.port(session, publication, this::handle, this::recheck);
     }
@@ -274,6 +276,12 @@ public final class Candidacy implements AutoCloseable {
             for (CampaignEffect effect : List.copyOf(campaign.step(SuspendAwareClock.now(), event))) {
                 effect.performOn(effects);
             }
+            if (foreign != null
+                    && event instanceof CampaignEvent.Listed listed
+                    && listed.code() == Code.OK
+                    && !campaign.isFinished()) {
+                foreign.inspect(listed.names());
+            }
         } finally {
             setTimer();
             Problem current = campaign.problem();
@@ -337,10 +345,18 @@ public final class Candidacy implements AutoCloseable {
             Lease granted = (Lease) leading.leadership();
             held = granted;
             waiting.grant(granted);
+            listener.tell(event);
+            if (foreign != null) {
+                foreign.startWatching(); // after the notifications, which are the critical path of a failover
+            }
+            return;
         } else if (event instanceof CandidacyEvent.SteppedDown down) {
             held = null;
             steppedDown.complete(null);
             listener.tellEnd((Lease) down.leadership(), event);
+            if (foreign != null) {
+                foreign.stopWatching();
+            }
             return;
         } else if (event instanceof CandidacyEvent.Entered entered) {
             publication.enteredAt(entered.path());

@@ -20,7 +20,8 @@ public final class CandidacyBuilder {
     private final ElectionSession.@Nullable Builder ownSession;
     private final @Nullable ElectionSession sharedSession;
     private final String path;
-    private Layout layout = Layout.MATRIARCH;
+    private ZnodeNaming naming = ZnodeNaming.CANDIDATE;
+    private boolean isPathPrivate;
     private int priority;
     private boolean isPreemptible;
     private CampaignGoal aim = CampaignGoal.LEAD;
@@ -137,8 +138,22 @@ public final class CandidacyBuilder {
 
     /** Sets the naming scheme of the candidates' znodes. The default is {@link Layout#MATRIARCH}. */
     public CandidacyBuilder layout(Layout names) {
-        layout = Objects.requireNonNull(names, "names");
+        return naming(Objects.requireNonNull(names, "names").naming());
+    }
+
+    CandidacyBuilder naming(ZnodeNaming value) {
+        naming = value;
         return this;
+    }
+
+    /** Turns off the check for {@link ForeignZnodes}, because the path belongs to a recipe that no other library has. */
+    CandidacyBuilder privatePath() {
+        isPathPrivate = true;
+        return this;
+    }
+
+    boolean isPathPrivate() {
+        return isPathPrivate;
     }
 
     /**
@@ -277,7 +292,7 @@ public final class CandidacyBuilder {
     }
 
     CampaignSettings settings(ElectionSession session, boolean isSessionOwn) {
-        return new CampaignSettings(path, layout, priority, isPreemptible, aim, isSessionOwn, blocks, session.chroot());
+        return new CampaignSettings(path, naming, priority, isPreemptible, aim, isSessionOwn, blocks, session.chroot());
     }
 
     /**
@@ -287,8 +302,8 @@ public final class CandidacyBuilder {
      * @throws IllegalStateException if the shared session is closed
      */
     public Candidacy start() {
-        if (priority != 0 && !layout.isProtected()) {
-            throw new IllegalArgumentException("the layout " + layout + " does not support a priority");
+        if (priority != 0 && !naming.isProtected()) {
+            throw new IllegalArgumentException("the layout " + naming + " does not support a priority");
         }
         ElectionSession shared = sharedSession;
         boolean isSessionOwn = shared == null;

@@ -11,6 +11,9 @@ import java.util.function.Predicate;
  * A fair lock across processes, implemented as a queue of ephemeral sequential znodes. Holding it is the same as leading an election: the
  * holder has a lease and a fencing token, and loses the lock when the ensemble is unreachable. Thread-safe.
  *
+ * <p>Of the callers that wait on one session, the first four have a znode, and the others wait in the process in their order of arrival. A
+ * caller in another process can overtake those.
+ *
  * <pre>{@code
  * try (HeldLock held = session.lock("/locks/ledger").acquire()) {
  *     ledger.append(entry, held.fencingToken());
@@ -23,12 +26,15 @@ public final class DistributedLock {
 
     private final ElectionSession session;
     private final String path;
-    private final Layout layout;
+    private final ZnodeNaming naming;
+    private final boolean isShared;
 
-    DistributedLock(ElectionSession session, String path, Layout layout) {
+    /** @param isShared whether holders with the same naming admit each other */
+    DistributedLock(ElectionSession session, String path, ZnodeNaming naming, boolean isShared) {
         this.session = session;
         this.path = path;
-        this.layout = layout;
+        this.naming = naming;
+        this.isShared = isShared;
     }
 
     String path() {
@@ -38,7 +44,7 @@ public final class DistributedLock {
     /**
      * Waits without a timeout until the lock is held. Unreachable servers are reported to {@link ElectionSession.Builder#onWarning}.
      *
-     * @throws IllegalStateException if the servers reject the request or the session is closed
+     * @throws IllegalStateException if the servers reject the request or have lost their data, or the session is closed
      */
     public HeldLock acquire() throws InterruptedException {
         return tryAcquire(ChronoUnit.FOREVER.getDuration()).orElseThrow();
@@ -48,7 +54,8 @@ public final class DistributedLock {
      * Waits until the lock is held, and returns empty after the timeout. A free lock is acquired even with a timeout of zero: the attempt
      * gets up to 3 seconds while the servers are reachable. The lock is not reentrant: a thread that acquires it twice waits for itself.
      *
-     * @throws IllegalStateException if the servers reject the request (no permission, no such chroot) or the session is closed
+     * @throws IllegalStateException if the servers reject the request (no permission, no such chroot) or have lost their data, or the
+     *     session is closed
      */
     public Optional<HeldLock> tryAcquire(Duration timeout) throws InterruptedException {
         return tryAcquire(new TimeLimit(session, timeout));
@@ -56,21 +63,35 @@ public final class DistributedLock {
 
     Optional<HeldLock> tryAcquire(TimeLimit limit) throws InterruptedException {
         WriteLocks writeLocks = session.services().writeLocks();
-        Optional<HeldLock> held = layout == Layout.READ ? writeLocks.shareWithReader(path) : Optional.empty();
+        Optional<HeldLock> held = isShared ? writeLocks.shareWithReader(path) : Optional.empty();
         if (held.isEmpty()) {
-            held = enter(session.candidacy(path).layout(layout).aim(CampaignGoal.LEAD_ONCE, blocks()), session, limit);
+            try (LockWaiters.Ticket ticket = session.services().lockWaiters().join(path)) {
+                if (ticket.awaitTurn(limit)) {
+                    held = enter(
+                            session.candidacy(path).naming(naming).aim(CampaignGoal.LEAD_ONCE, blocks()),
+                            session,
+                            limit,
+                            ticket::queued);
+                }
+            }
         }
-        if (layout == Layout.WRITE) {
+        if (!isShared) {
             held.ifPresent(lock -> writeLocks.add(path, lock));
         }
         return held;
     }
 
-    /** Joins the queue under a path and waits for one leadership. Tries again if that is lost before it can be returned. */
-    static Optional<HeldLock> enter(CandidacyBuilder place, ElectionSession session, TimeLimit limit)
+    /**
+     * Joins the queue under a path and waits for one leadership. Tries again if that is lost before it can be returned.
+     *
+     * @param onQueued runs when the znode waits behind another; must not block
+     */
+    static Optional<HeldLock> enter(CandidacyBuilder place, ElectionSession session, TimeLimit limit, Runnable onQueued)
             throws InterruptedException {
         while (true) {
-            Optional<HeldLock> held = enterOnce(place.start(), session, limit);
+            Candidacy candidacy = place.start();
+            CompletableFuture<Void> unused = candidacy.whenQueued().thenRun(onQueued);
+            Optional<HeldLock> held = enterOnce(candidacy, session, limit);
             if (held.isEmpty() || held.get().isHeld()) {
                 return held;
             }
@@ -104,6 +125,7 @@ public final class DistributedLock {
     }
 
     private Predicate<String> blocks() {
-        return layout == Layout.READ ? Layout.WRITE::isNameOf : CampaignSettings.ALL;
+        // A reader also waits for names that it does not know.
+        return isShared ? name -> !naming.isNameOf(name) : CampaignSettings.ALL;
     }
 }

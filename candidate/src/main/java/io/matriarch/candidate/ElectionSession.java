@@ -80,22 +80,48 @@ public final class ElectionSession implements AutoCloseable {
 
     /** Returns an exclusive lock. */
     public DistributedLock lock(String path) {
-        return new DistributedLock(this, checked(path), Layout.WRITE);
+        return lock(path, LockLayout.MATRIARCH);
+    }
+
+    /** Returns an exclusive lock that also excludes the mutex of another library. */
+    public DistributedLock lock(String path, LockLayout layout) {
+        return new DistributedLock(
+                this, checked(path), Objects.requireNonNull(layout, "layout").exclusive(), false);
     }
 
     /** Returns a lock for many readers or one writer. */
     public ReadWriteLock readWriteLock(String path) {
-        return new ReadWriteLock(this, checked(path));
+        return readWriteLock(path, LockLayout.MATRIARCH);
+    }
+
+    /** Returns a lock for many readers or one writer that is shared with the read-write lock of another library. */
+    public ReadWriteLock readWriteLock(String path, LockLayout layout) {
+        return new ReadWriteLock(this, checked(path), Objects.requireNonNull(layout, "layout"));
     }
 
     /** Returns a set of locks that are acquired together or not at all. */
     public MultiLock multiLock(List<String> paths) {
-        return new MultiLock(this, paths.stream().distinct().map(this::lock).toList());
+        return multiLock(paths, LockLayout.MATRIARCH);
+    }
+
+    /** As {@link #multiLock(List)}, with the layout of another library. That library must acquire the locks in the order of their paths too. */
+    public MultiLock multiLock(List<String> paths, LockLayout layout) {
+        return new MultiLock(
+                this, paths.stream().distinct().map(path -> lock(path, layout)).toList());
     }
 
     /** Returns a semaphore with a fixed number of permits. */
     public Semaphore semaphore(String path, int permits) {
-        return new Semaphore(this, checked(path), permits);
+        return semaphore(path, permits, LockLayout.MATRIARCH);
+    }
+
+    /**
+     * Returns a semaphore that shares its permits with the semaphore of another library.
+     *
+     * @throws IllegalArgumentException for {@link LockLayout#KAZOO}
+     */
+    public Semaphore semaphore(String path, int permits, LockLayout layout) {
+        return new Semaphore(this, checked(path), permits, Objects.requireNonNull(layout, "layout"));
     }
 
     /** Returns a shared counter. */

@@ -27,6 +27,7 @@ public final class Group {
     public Candidacy join(byte[] content) {
         return session.candidacy(path)
                 .layout(Layout.MEMBER)
+                .privatePath()
                 .aim(CampaignGoal.BE_THERE, name -> false)
                 .content(content)
                 .start();

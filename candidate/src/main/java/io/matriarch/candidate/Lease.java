@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.apache.zookeeper.Op;
 
 /**
  * A leadership and its expiry time. Written by the session's thread and read by any.
@@ -115,6 +116,15 @@ final class Lease implements Leadership {
     @Override
     public synchronized Duration timeToStop() {
         return Duration.ofNanos(Math.max(0, untilNanos + graceNanos - clock.getAsLong()));
+    }
+
+    /** A Mesos name can repeat after its parent was deleted or restored, so it proves nothing once another candidate may lead. */
+    @Override
+    public Op guard() {
+        boolean mayBeReused = ZnodeNaming.MESOS.isNameOf(path.substring(path.lastIndexOf('/') + 1))
+                && timeToStop().isZero();
+        // An ephemeral znode has no children, so the first check always fails.
+        return mayBeReused ? Op.check(path + "/ended", -1) : Op.check(path, -1);
     }
 
     @Override

@@ -31,8 +31,8 @@ final class OwnZnode {
         this.settings = settings;
         this.ids = ids;
         this.outbox = outbox;
-        this.parents = new ParentPath(settings.parent());
-        this.prefix = settings.layout().prefix(ids.get(), settings.priority());
+        this.parents = new ParentPath(settings.parent(), settings.naming().hasContainerParent());
+        this.prefix = settings.naming().prefix(ids.get(), settings.priority());
     }
 
     /** Whether the znode existed according to the last reply. */
@@ -129,7 +129,7 @@ final class OwnZnode {
      * @param isAfterSync whether the server may not have applied an earlier create yet
      */
     void list(boolean isAfterSync) {
-        if (isAfterSync && !settings.layout().isProtected()) {
+        if (isAfterSync && !settings.naming().isProtected()) {
             outbox.request(generation -> new CampaignEffect.FindOwn(generation, pathPrefix()));
         } else {
             outbox.request(generation -> new CampaignEffect.ListCandidates(generation, isAfterSync));
@@ -147,7 +147,7 @@ final class OwnZnode {
     /** Returns whether the znode is in the list, which must be recent enough to resolve an uncertain create. */
     boolean isAmong(Contenders contenders, long sessionId) {
         isCreateUncertain = false;
-        String own = settings.layout().isProtected() ? contenders.withPrefix(prefix) : ifContained(contenders);
+        String own = settings.naming().isProtected() ? contenders.withPrefix(prefix) : ifContained(contenders);
         if (own != null) {
             entered(own, sessionId);
         }
@@ -192,6 +192,6 @@ final class OwnZnode {
                     new FormerZnodes.Former(sessionId, isKnown() ? path() : pathPrefix(), !isKnown())));
         }
         gone();
-        prefix = settings.layout().prefix(ids.get(), settings.priority());
+        prefix = settings.naming().prefix(ids.get(), settings.priority());
     }
 }

@@ -6,10 +6,11 @@ package io.matriarch.candidate;
  */
 final class ParentPath {
     private final String path;
-    private boolean areContainersOffered = true;
+    private boolean usesContainers;
     private int end;
 
-    ParentPath(String path) {
+    ParentPath(String path, boolean usesContainers) {
+        this.usesContainers = usesContainers;
         this.path = path;
         restart();
     }
@@ -41,10 +42,10 @@ final class ParentPath {
     }
 
     boolean isContainer() {
-        return areContainersOffered;
+        return usesContainers;
     }
 
     void offerNoContainers() {
-        areContainersOffered = false;
+        usesContainers = false;
     }
 }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooKeeper;
 
 /**
  * A fixed number of permits that processes share. Each permit has a lease and a fencing token, like a lock. Callers wait in a queue, and
@@ -14,15 +15,39 @@ public final class Semaphore {
     private final String path;
     private final int permits;
     private final DistributedLock line;
+    private final String root;
+    private final Znodes znodes;
 
-    Semaphore(ElectionSession session, String path, int permits) {
+    /** The children of the semaphore's path in one layout: the callers' queue and the permits. */
+    private enum Znodes {
+        MATRIARCH("/line", "/permits", ZnodeNaming.WRITE),
+        CURATOR("/locks", "/leases", ZnodeNaming.CURATOR_LEASE);
+
+        private final String line;
+        private final String permits;
+        private final ZnodeNaming naming;
+
+        Znodes(String line, String permits, ZnodeNaming naming) {
+            this.line = line;
+            this.permits = permits;
+            this.naming = naming;
+        }
+    }
+
+    Semaphore(ElectionSession session, String path, int permits, LockLayout layout) {
+        if (layout == LockLayout.KAZOO) {
+            throw new IllegalArgumentException(
+                    "Invalid layout KAZOO for the semaphore at " + path + ": expected MATRIARCH or CURATOR.");
+        }
         if (permits < 1) {
             throw new IllegalArgumentException("a semaphore needs at least one permit, not " + permits);
         }
         this.session = session;
-        this.path = path + "/permits";
+        this.root = path;
+        this.znodes = layout == LockLayout.CURATOR ? Znodes.CURATOR : Znodes.MATRIARCH;
+        this.path = path + znodes.permits;
         this.permits = permits;
-        this.line = new DistributedLock(session, path + "/line", Layout.WRITE);
+        this.line = new DistributedLock(session, path + znodes.line, layout.exclusive(), false);
     }
 
     /**
@@ -33,6 +58,7 @@ public final class Semaphore {
      */
     public Optional<HeldLock> tryAcquire(Duration timeout) throws InterruptedException {
         TimeLimit limit = new TimeLimit(session, timeout);
+        warnOfOtherLayout();
         while (true) {
             Optional<HeldLock> first = line.tryAcquire(limit);
             if (first.isEmpty()) {
@@ -52,12 +78,31 @@ public final class Semaphore {
         }
     }
 
+    /** The layouts keep their permits under different paths, so {@link ForeignZnodes} cannot see the other one. Does not wait. */
+    private void warnOfOtherLayout() {
+        Znodes other = znodes == Znodes.CURATOR ? Znodes.MATRIARCH : Znodes.CURATOR;
+        ZooKeeper client = session.keeper().present();
+        if (client != null) {
+            client.exists(
+                    root + other.permits,
+                    false,
+                    (code, p, context, stat) -> {
+                        if (stat != null && stat.getNumChildren() > 0) {
+                            session.warn(ForeignZnodes.warning(
+                                    root, other.naming.family().description(), znodes.naming.family()));
+                        }
+                    },
+                    null);
+        }
+    }
+
     /** No other permit blocks this one, because there was room. */
     private Optional<HeldLock> take(TimeLimit limit) throws InterruptedException {
         return DistributedLock.enter(
-                session.candidacy(path).layout(Layout.WRITE).aim(CampaignGoal.LEAD_ONCE, name -> false),
+                session.candidacy(path).naming(znodes.naming).privatePath().aim(CampaignGoal.LEAD_ONCE, name -> false),
                 session,
-                limit);
+                limit,
+                () -> {});
     }
 
     /** Waits until a permit is free. */

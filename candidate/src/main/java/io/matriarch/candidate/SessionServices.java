@@ -18,6 +18,7 @@ record SessionServices(
         LeaseRenewals renewals,
         Cleanup cleanup,
         FormerZnodes formerZnodes,
+        LockWaiters lockWaiters,
         WriteLocks writeLocks,
         Set<String> drainingQueues) {
     static SessionServices of(
@@ -35,6 +36,7 @@ record SessionServices(
                 new LeaseRenewals(thread),
                 new Cleanup(keeper, thread, formerZnodes),
                 formerZnodes,
+                new LockWaiters(),
                 new WriteLocks(),
                 ConcurrentHashMap.newKeySet());
     }

@@ -64,6 +64,7 @@ public final class Shares implements AutoCloseable {
         problem = session.newProblemSlot();
         presence = SharePlanner.instances(session, path).join(name.getBytes(StandardCharsets.UTF_8));
         planner = session.candidacy(path + "/planner")
+                .privatePath()
                 .whileLeading(new SharePlanner(session, path, List.copyOf(parts), problem))
                 .start();
         plan = session.watchContent(SharePlanner.planPath(path), content -> content.ifPresent(this::follow));
@@ -142,6 +143,7 @@ public final class Shares implements AutoCloseable {
 
     private Candidacy join(String part) {
         return session.candidacy(path + "/parts/" + part)
+                .privatePath()
                 .content(name)
                 .overrun(leadership -> overrun.accept(part, leadership))
                 .whileLeading(leadership -> lead(part, leadership))

@@ -82,6 +82,11 @@ final class Tenure {
         }
     }
 
+    /** Requires a new read of the znode before the next lease. */
+    void forgetRead() {
+        readPath = "";
+    }
+
     void becomeIneligible() {
         isEligible = false;
         isPreparing = false;

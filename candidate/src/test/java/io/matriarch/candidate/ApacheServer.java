@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.NIOServerCnxnFactory;
+import org.apache.zookeeper.server.ServerCnxn;
 import org.apache.zookeeper.server.ServerCnxnFactory;
 import org.apache.zookeeper.server.ZooKeeperServer;
 import org.apache.zookeeper.server.watch.IWatchManager;
@@ -37,10 +38,15 @@ final class ApacheServer implements AutoCloseable {
 
     /** @param longestMillis that a session may live without a sign of life */
     static ApacheServer start(Path directory, int longestMillis) throws Exception {
+        return start(directory, longestMillis, 0);
+    }
+
+    /** Starts on a given port, so that a server can replace another. */
+    static ApacheServer start(Path directory, int longestMillis, int port) throws Exception {
         ZooKeeperServer server = new ZooKeeperServer(directory.toFile(), directory.toFile(), TICK_MILLIS);
         server.setMaxSessionTimeout(longestMillis);
         ServerCnxnFactory connections = new NIOServerCnxnFactory();
-        connections.configure(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1000);
+        connections.configure(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 1000);
         connections.startup(server);
         return new ApacheServer(server, connections);
     }
@@ -70,6 +76,17 @@ final class ApacheServer implements AutoCloseable {
         }
         paths.removeIf(path -> !(path + "/").startsWith(root + "/"));
         return paths;
+    }
+
+    Set<String> containers() {
+        return server.getZKDatabase().getDataTree().getContainers();
+    }
+
+    /** Removes all watches without the clients' knowledge. */
+    void loseWatches() {
+        for (ServerCnxn connection : connections.getConnections()) {
+            server.getZKDatabase().getDataTree().removeCnxn(connection);
+        }
     }
 
     /** As when the session's timeout has passed. */

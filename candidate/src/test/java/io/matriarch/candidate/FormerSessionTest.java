@@ -7,16 +7,22 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A client gives up its session while the server still holds it, as after a long outage of all servers. */
 @Timeout(90)
@@ -56,10 +62,17 @@ class FormerSessionTest {
     private long giveUpSession() {
         ZooKeeper former = session.keeper().client();
         long id = former.getSessionId();
+        giveUpSession(id, request -> ClientProxy.Cut.REQUEST);
+        former.sync("/", (code, path, context) -> {}, null);
+        return id;
+    }
+
+    /** The client gives up the session {@code id} after the first request that {@code cuts} drops. */
+    private void giveUpSession(long id, ClientProxy.Interceptor cuts) {
         proxy.intercept(new ClientProxy.Interceptor() {
             @Override
             public ClientProxy.Cut on(ClientProxy.Request request) {
-                return request.sessionId() == id ? ClientProxy.Cut.REQUEST : ClientProxy.Cut.NONE;
+                return request.sessionId() == id ? cuts.on(request) : ClientProxy.Cut.NONE;
             }
 
             @Override
@@ -67,8 +80,119 @@ class FormerSessionTest {
                 return sessionId != id;
             }
         });
-        former.sync("/", (code, path, context) -> {}, null);
-        return id;
+    }
+
+    private boolean isOwnedByAnotherThan(long sessionId, String path) throws Exception {
+        Stat stat = observer.exists(path, false);
+        return stat != null && stat.getEphemeralOwner() != sessionId;
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MATRIARCH", "KAZOO", "MESOS"})
+    void candidate_removesItsFormerZnode_andLeadsAgain(Layout layout) throws Exception {
+        Candidacy candidacy = session.candidacy("/race").layout(layout).start();
+        Leadership first = candidacy.awaitLeadership(TIMEOUT).orElseThrow();
+
+        giveUpSession();
+
+        Polling.until(() -> !first.isCurrent());
+        assertThat(candidacy.awaitLeadership(TIMEOUT).orElseThrow().fencingToken())
+                .isGreaterThan(first.fencingToken());
+        assertThat(observer.getChildren("/race", false)).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MATRIARCH", "MESOS"})
+    void znodeWhoseCreateGotNoReply_isRemoved_andOtherCandidatesStay(Layout layout) throws Exception {
+        long id = session.candidacy("/probe")
+                .start()
+                .awaitLeadership(TIMEOUT)
+                .orElseThrow()
+                .sessionId();
+        try (Candidacy other =
+                Candidacy.builder(server.address(), "/race").layout(layout).start()) {
+            Leadership leader = other.awaitLeadership(TIMEOUT).orElseThrow();
+            giveUpSession(
+                    id,
+                    request -> request.operation() == ZooDefs.OpCode.create
+                            ? ClientProxy.Cut.REPLY
+                            : ClientProxy.Cut.NONE);
+            Candidacy candidacy = session.candidacy("/race").layout(layout).start();
+
+            candidacy.whenQueued().get();
+            assertThat(observer.exists("/race", false).getCversion())
+                    .as("three creates and one delete")
+                    .isEqualTo(4);
+            assertThat(leader.isCurrent()).isTrue();
+            other.resign();
+            assertThat(candidacy.awaitLeadership(TIMEOUT)).isPresent();
+        }
+    }
+
+    @Test
+    void formerZnode_staysUntilItsTaskHasReturned() throws Exception {
+        CompletableFuture<Void> mayReturn = new CompletableFuture<>();
+        CountDownLatch started = new CountDownLatch(1);
+        Candidacy candidacy = session.candidacy("/race")
+                .whileLeading(leadership -> {
+                    started.countDown();
+                    mayReturn.join();
+                    new CountDownLatch(1).await();
+                })
+                .start();
+        Leadership first = candidacy.awaitLeadership(TIMEOUT).orElseThrow();
+        started.await();
+
+        giveUpSession();
+
+        candidacy.whenQueued().get();
+        assertThat(observer.exists(first.path(), false)).isNotNull();
+        mayReturn.complete(null);
+        assertThat(candidacy.awaitLeadership(TIMEOUT)).isPresent();
+    }
+
+    @Test
+    void locksAndPermitsOfTheFormerSession_areFreed() throws Exception {
+        HeldLock lock = session.lock("/lock").acquire();
+        session.semaphore("/permits", 1).tryAcquire(TIMEOUT).orElseThrow();
+
+        giveUpSession();
+
+        lock.whenReleased().get();
+        try (ElectionSession other = ElectionSession.builder(server.address()).start()) {
+            assertThat(other.lock("/lock").tryAcquire(TIMEOUT)).isPresent();
+            assertThat(other.semaphore("/permits", 1).tryAcquire(TIMEOUT)).isPresent();
+        }
+    }
+
+    @Test
+    void keptZnode_movesToTheNewSession_butIsNotTakenFromAnother() throws Exception {
+        observer.create("/theirs", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+        session.keep("/theirs", new byte[0]);
+        session.keep("/kept", new byte[0]);
+        Polling.until(() -> observer.exists("/kept", false) != null);
+
+        long former = giveUpSession();
+
+        Polling.until(() -> isOwnedByAnotherThan(former, "/kept"));
+        assertThat(observer.exists("/theirs", false).getEphemeralOwner()).isEqualTo(observer.getSessionId());
+    }
+
+    @Test
+    void member_isNeverListedTwice() throws Exception {
+        AtomicInteger most = new AtomicInteger();
+        List<Long> owners = new CopyOnWriteArrayList<>();
+        session.group("/group").join(new byte[0]);
+        session.group("/group").watch(members -> {
+            most.accumulateAndGet(members.size(), Math::max);
+            members.forEach(member -> owners.add(member.sessionId()));
+        });
+        Polling.until(() -> !owners.isEmpty());
+
+        long former = giveUpSession();
+
+        Polling.until(() -> owners.stream().anyMatch(owner -> owner != former));
+        assertThat(most).as("a barrier would count one party as two").hasValue(1);
     }
 
     @Test

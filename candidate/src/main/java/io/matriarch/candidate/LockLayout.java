@@ -1,0 +1,36 @@
+package io.matriarch.candidate;
+
+/**
+ * The naming scheme of a lock's znodes. It lets a fleet move from another library one instance at a time. All users of a path must use the
+ * same layout, or they do not exclude each other.
+ */
+public enum LockLayout {
+    /** The default. */
+    MATRIARCH(ZnodeNaming.WRITE, ZnodeNaming.READ, ZnodeNaming.WRITE),
+    /** Curator's InterProcessMutex, InterProcessReadWriteLock, InterProcessMultiLock and InterProcessSemaphoreV2. */
+    CURATOR(ZnodeNaming.CURATOR_MUTEX, ZnodeNaming.CURATOR_READ, ZnodeNaming.CURATOR_WRITE),
+    /** kazoo's Lock, ReadLock and WriteLock. Its Semaphore is not supported. */
+    KAZOO(ZnodeNaming.KAZOO, ZnodeNaming.KAZOO_READ, ZnodeNaming.KAZOO);
+
+    private final ZnodeNaming exclusive;
+    private final ZnodeNaming read;
+    private final ZnodeNaming write;
+
+    LockLayout(ZnodeNaming exclusive, ZnodeNaming read, ZnodeNaming write) {
+        this.exclusive = exclusive;
+        this.read = read;
+        this.write = write;
+    }
+
+    ZnodeNaming exclusive() {
+        return exclusive;
+    }
+
+    ZnodeNaming read() {
+        return read;
+    }
+
+    ZnodeNaming write() {
+        return write;
+    }
+}

@@ -1,0 +1,94 @@
+package io.matriarch.candidate;
+
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Queues the callers that wait for a lock on one session, so that only the first few have a znode. Every handover lists all znodes of a lock,
+ * and thousands of such lists would delay the session's lease renewals. Thread-safe.
+ */
+final class LockWaiters {
+    /** With more than one, the next caller is ready when the lock is released, and a few callers keep their order across processes. */
+    static final int MAX_ADMITTED = 4;
+
+    private final Map<String, Line> lines = new HashMap<>();
+
+    /** The callers of one path. A caller leaves when it has the lock or gives up. */
+    private static final class Line {
+        final Set<Ticket> admitted = new LinkedHashSet<>();
+        final Set<Ticket> waiting = new LinkedHashSet<>();
+    }
+
+    synchronized Ticket join(String path) {
+        Line line = lines.computeIfAbsent(path, key -> new Line());
+        Ticket ticket = new Ticket(path, line);
+        line.waiting.add(ticket);
+        if (isBlocked(line)) {
+            ticket.blocked.complete(null);
+        }
+        admit(line);
+        return ticket;
+    }
+
+    private static boolean isBlocked(Line line) {
+        return line.admitted.stream().anyMatch(ticket -> ticket.isQueued);
+    }
+
+    private static void admit(Line line) {
+        while (line.admitted.size() < MAX_ADMITTED && !line.waiting.isEmpty()) {
+            Ticket next = line.waiting.iterator().next();
+            line.waiting.remove(next);
+            line.admitted.add(next);
+            next.turn.complete(null);
+        }
+    }
+
+    /** One caller's place. */
+    final class Ticket implements AutoCloseable {
+        private final String path;
+        private final Line line;
+        private final CompletableFuture<Void> turn = new CompletableFuture<>();
+        /** Completes when an earlier caller has found the lock held, which blocks this one too. */
+        private final CompletableFuture<Void> blocked = new CompletableFuture<>();
+
+        private boolean isQueued;
+
+        private Ticket(String path, Line line) {
+            this.path = path;
+            this.line = line;
+        }
+
+        /** Waits until the caller may create its znode. While the lock may be free, the wait counts as one for the servers. */
+        boolean awaitTurn(TimeLimit limit) throws InterruptedException {
+            return limit.awaitReply(CompletableFuture.anyOf(turn, blocked)) && limit.await(turn);
+        }
+
+        /** Records that this caller's znode waits behind another. */
+        void queued() {
+            synchronized (LockWaiters.this) {
+                if (line.admitted.contains(this)) {
+                    boolean isKnown = isBlocked(line);
+                    isQueued = true;
+                    if (!isKnown) {
+                        line.waiting.forEach(other -> other.blocked.complete(null));
+                    }
+                }
+            }
+        }
+
+        @Override
+        public void close() {
+            synchronized (LockWaiters.this) {
+                line.waiting.remove(this);
+                line.admitted.remove(this);
+                admit(line);
+                if (line.admitted.isEmpty()) {
+                    lines.remove(path, line);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package io.matriarch.candidate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** An operator deletes znodes of a running recipe. */
+@Timeout(90)
+class DeletedZnodeTest extends TwoSessions {
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+    private ZooKeeper operator;
+
+    @BeforeEach
+    void connect() throws Exception {
+        operator = server.client();
+    }
+
+    @AfterEach
+    void disconnect() throws Exception {
+        operator.close();
+    }
+
+    @Test
+    void waitingCandidate_rejoins() throws Exception {
+        String leader = one.candidacy("/race")
+                .start()
+                .awaitLeadership(TIMEOUT)
+                .orElseThrow()
+                .path();
+        two.candidacy("/race").start().whenQueued().get();
+        String waiter = "/race/"
+                + Contenders.of(operator.getChildren("/race", false)).names().get(1);
+        Polling.until(() -> server.watchedPaths("/race").containsAll(List.of(leader, waiter)));
+
+        operator.delete(waiter, -1);
+
+        Polling.until(() -> operator.getChildren("/race", false).size() == 2);
+    }
+
+    @Test
+    void plan_isWrittenAgain_andNoPartIsInterrupted() throws Exception {
+        AtomicInteger starts = new AtomicInteger();
+        Shares shares = one.share("/shares", List.of("a", "b"), (part, leadership) -> {
+            starts.incrementAndGet();
+            new CountDownLatch(1).await();
+        });
+        Polling.until(() -> starts.get() == 2);
+        byte[] plan = operator.getData("/shares/plan", false, null);
+
+        operator.delete("/shares/plan", -1);
+
+        Polling.until(() -> operator.exists("/shares/plan", false) != null);
+        assertThat(operator.getData("/shares/plan", false, null)).isEqualTo(plan);
+        assertThat(shares.parts()).containsExactly("a", "b");
+        assertThat(starts).hasValue(2);
+    }
+
+    @Test
+    void mesosParent_isPersistent_soThatNamesDoNotRepeat() throws Exception {
+        one.candidacy("/mesos")
+                .layout(Layout.MESOS)
+                .start()
+                .awaitLeadership(TIMEOUT)
+                .orElseThrow();
+        one.candidacy("/default").start().awaitLeadership(TIMEOUT).orElseThrow();
+        one.lock("/kazoo", LockLayout.KAZOO).acquire();
+
+        assertThat(server.containers()).containsExactly("/default");
+    }
+
+    @Test
+    void mesosLeader_whoseNameAnotherSessionTakes_waitsBehindIt_andItsGuardFails() throws Exception {
+        try (ElectionSession session = ElectionSession.builder(server.address())
+                .sessionTimeout(Duration.ofSeconds(2))
+                .start()) {
+            Candidacy candidacy =
+                    session.candidacy("/mesos").layout(Layout.MESOS).start();
+            Leadership former = candidacy.awaitLeadership(TIMEOUT).orElseThrow();
+            operator.multi(List.of(former.guard()));
+
+            operator.multi(List.of(
+                    Op.delete(former.path(), -1),
+                    Op.delete("/mesos", -1),
+                    Op.create("/mesos", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT),
+                    Op.create(
+                            "/mesos/json.info_",
+                            new byte[0],
+                            ZooDefs.Ids.OPEN_ACL_UNSAFE,
+                            CreateMode.EPHEMERAL_SEQUENTIAL)));
+
+            Polling.until(
+                    () -> candidacy.whenQueued().isDone() && former.timeToStop().isZero());
+            assertThat(operator.exists(former.path(), false)).isNotNull();
+            assertThatExceptionOfType(KeeperException.NoNodeException.class)
+                    .isThrownBy(() -> operator.multi(List.of(former.guard())));
+            operator.delete(former.path(), -1);
+            assertThat(candidacy.awaitLeadership(TIMEOUT)).isPresent();
+        }
+    }
+}
