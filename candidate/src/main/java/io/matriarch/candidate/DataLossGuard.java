@@ -83,7 +83,7 @@ final class DataLossGuard implements SessionKeeper.Follower, SessionKeeper.Prepa
             loss = fact
                     + ". Fencing tokens would fall, so this instance does not lead, lock or take items. Restore the servers' data,"
                     + " or reset the highest token wherever tokens are checked and restart this instance."
-                    + " With the option rejoinAfterDataLoss, it rejoins by itself";
+                    + " With the option rejoinAfterDataLoss (--rejoin-after-data-loss for elect), it rejoins by itself";
             warnings.accept(loss); // candidacies report it to their own listeners when they stay out
         }
     }

@@ -161,6 +161,13 @@ public final class ElectCommand implements Callable<Integer> {
                     + " --health-interval.")
     private @Nullable Long healthTimeoutMillis;
 
+    @Option(
+            names = "--rejoin-after-data-loss",
+            description =
+                    "Rejoin the election after the servers have lost their data, although fencing tokens then start again."
+                            + " Default: report the loss and stay out.")
+    private boolean mayRejoin;
+
     @Mixin
     private ClientOption client;
 
@@ -271,6 +278,7 @@ public final class ElectCommand implements Callable<Integer> {
         ClientAccess access = client.access();
         ElectionSession session = access.apply(ElectionSession.builder(connectString()))
                 .sessionTimeout(Duration.ofMillis(sessionTimeoutMillis))
+                .rejoinAfterDataLoss(mayRejoin)
                 .onWarning(what -> {}) // the candidacy reports the same errors
                 .denied(why -> listeners.execute(() -> service.denied(why)))
                 .witness(() -> guard)

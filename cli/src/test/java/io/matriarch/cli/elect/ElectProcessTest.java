@@ -2,6 +2,7 @@ package io.matriarch.cli.elect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.candidate.ElectionSession;
 import io.matriarch.testkit.TestEnsemble;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -14,9 +15,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import java.util.regex.Matcher;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -109,6 +112,45 @@ class ElectProcessTest {
             only.await("^ends$");
             own.restart(1);
             only.await("^runs");
+        }
+    }
+
+    @Test
+    void serverThatComesBackEmpty_isReported_andRejoinedOnlyOnRequest() throws Exception {
+        try (TestEnsemble own = TestEnsemble.start(1)) {
+            advanceZxid(own);
+            List<String> common = List.of("--servers", own.connectString(), "--session-timeout", "4s");
+            RunningElect careful = new RunningElect(with(common, "--path", "/careful", "--quiet"), POLITE);
+            RunningElect rejoining =
+                    new RunningElect(with(common, "--path", "/rejoining", "--rejoin-after-data-loss"), POLITE);
+            elects.addAll(List.of(careful, rejoining));
+            careful.await("^runs");
+            rejoining.await("^runs");
+            own.kill(1);
+            try (Stream<Path> files = Files.walk(own.server(1).dataDir().resolve("version-2"))) {
+                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.delete(file);
+                }
+            }
+            own.restart(1);
+
+            careful.await("lost their data.*--rejoin-after-data-loss");
+            rejoining.await("Rejoining with lower fencing tokens");
+            rejoining.await("^runs");
+        }
+    }
+
+    private static List<String> with(List<String> options, String... more) {
+        return Stream.concat(options.stream(), Stream.of(more)).toList();
+    }
+
+    /** Goes to a zxid that an empty server does not reach during the test. */
+    private static void advanceZxid(TestEnsemble ensemble) throws InterruptedException {
+        try (ElectionSession session =
+                ElectionSession.builder(ensemble.connectString()).start()) {
+            for (int i = 0; i < 50; i++) {
+                session.counter("/counter").add(1);
+            }
         }
     }
 
