@@ -36,19 +36,17 @@ class DeletedZnodeTest extends TwoSessions {
 
     @Test
     void waitingCandidate_rejoins() throws Exception {
-        String leader = one.candidacy("/race")
-                .start()
-                .awaitLeadership(TIMEOUT)
-                .orElseThrow()
-                .path();
+        assertThat(one.candidacy("/race").start().awaitLeadership(TIMEOUT)).isPresent();
+        one.candidacy("/race").start().whenQueued().get();
+        // The third, because the second candidate would also notice through its confirmations.
         two.candidacy("/race").start().whenQueued().get();
         String waiter = "/race/"
-                + Contenders.of(operator.getChildren("/race", false)).names().get(1);
-        Polling.until(() -> server.watchedPaths("/race").containsAll(List.of(leader, waiter)));
+                + Contenders.of(operator.getChildren("/race", false)).names().get(2);
+        Polling.until(() -> server.watchedPaths("/race").contains(waiter));
 
         operator.delete(waiter, -1);
 
-        Polling.until(() -> operator.getChildren("/race", false).size() == 2);
+        Polling.until(() -> operator.getChildren("/race", false).size() == 3);
     }
 
     @Test
@@ -71,12 +69,9 @@ class DeletedZnodeTest extends TwoSessions {
 
     @Test
     void mesosParent_isPersistent_soThatNamesDoNotRepeat() throws Exception {
-        one.candidacy("/mesos")
-                .layout(Layout.MESOS)
-                .start()
-                .awaitLeadership(TIMEOUT)
-                .orElseThrow();
-        one.candidacy("/default").start().awaitLeadership(TIMEOUT).orElseThrow();
+        assertThat(one.candidacy("/mesos").layout(Layout.MESOS).start().awaitLeadership(TIMEOUT))
+                .isPresent();
+        assertThat(one.candidacy("/default").start().awaitLeadership(TIMEOUT)).isPresent();
         one.lock("/kazoo", LockLayout.KAZOO).acquire();
 
         assertThat(server.containers()).containsExactly("/default");

@@ -41,11 +41,8 @@ class ForeignZnodesTest extends TwoSessions {
 
     @Test
     void candidateBehindAnotherLayout_namesTheLayoutThatMatches() throws Exception {
-        one.candidacy("/race")
-                .layout(Layout.CURATOR_LATCH)
-                .start()
-                .awaitLeadership(TIMEOUT)
-                .orElseThrow();
+        assertThat(one.candidacy("/race").layout(Layout.CURATOR_LATCH).start().awaitLeadership(TIMEOUT))
+                .isPresent();
 
         session.candidacy("/race").start();
 
@@ -81,9 +78,10 @@ class ForeignZnodesTest extends TwoSessions {
 
     @Test
     void semaphore_reportsThePermitsOfTheOtherLayout() throws Exception {
-        one.semaphore("/permits", 1, LockLayout.CURATOR).tryAcquire(TIMEOUT).orElseThrow();
+        assertThat(one.semaphore("/permits", 1, LockLayout.CURATOR).tryAcquire(TIMEOUT))
+                .isPresent();
 
-        session.semaphore("/permits", 1).tryAcquire(TIMEOUT).orElseThrow();
+        assertThat(session.semaphore("/permits", 1).tryAcquire(TIMEOUT)).isPresent();
 
         awaitWarning("/permits", "Curator's InterProcessSemaphoreV2");
     }

@@ -154,7 +154,7 @@ class FormerSessionTest {
     @Test
     void locksAndPermitsOfTheFormerSession_areFreed() throws Exception {
         HeldLock lock = session.lock("/lock").acquire();
-        session.semaphore("/permits", 1).tryAcquire(TIMEOUT).orElseThrow();
+        assertThat(session.semaphore("/permits", 1).tryAcquire(TIMEOUT)).isPresent();
 
         giveUpSession();
 

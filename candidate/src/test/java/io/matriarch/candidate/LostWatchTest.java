@@ -87,7 +87,7 @@ class LostWatchTest {
 
     @Test
     void waitingCandidate_sendsOneRequestPerRecheck_andNoFurtherEvents() throws Exception {
-        other.candidacy("/race").start().awaitLeadership(TIMEOUT).orElseThrow();
+        assertThat(other.candidacy("/race").start().awaitLeadership(TIMEOUT)).isPresent();
         other.candidacy("/race").start().whenQueued().get();
         List<CandidacyEvent> events = new CopyOnWriteArrayList<>();
         waiting.candidacy("/race").listener(events::add).start().whenQueued().get();

@@ -50,7 +50,7 @@ class ProblemsTest extends TwoSessions {
         try {
             operator.create("/closed", new byte[0], ADMIN_ONLY, CreateMode.PERSISTENT);
             AutoCloseable first = recipe.apply(one);
-            recipe.apply(two);
+            AutoCloseable second = recipe.apply(two);
             Polling.until(() -> !one.problems().isEmpty() && !two.problems().isEmpty());
             assertThat(one.problems())
                     .allMatch(problem -> problem.cause() == Problem.Cause.DENIED
@@ -61,6 +61,7 @@ class ProblemsTest extends TwoSessions {
             assertThat(two.problems()).isNotEmpty();
             operator.setACL("/closed", ZooDefs.Ids.OPEN_ACL_UNSAFE, -1);
             Polling.until(() -> two.problems().isEmpty());
+            second.close();
         } finally {
             operator.close();
         }
@@ -96,14 +97,14 @@ class ProblemsTest extends TwoSessions {
     void shortenedSessionTimeout_isAWarning_butNoProblem() throws Exception {
         List<String> warnings = new CopyOnWriteArrayList<>();
         try (Candidacy candidacy = Candidacy.builder(server.address(), "/race")
-                .sessionTimeout(Duration.ofSeconds(120))
+                .sessionTimeout(Duration.ofMinutes(2))
                 .listener(event -> {
                     if (event instanceof CandidacyEvent.Warning warning) {
                         warnings.add(warning.message());
                     }
                 })
                 .start()) {
-            candidacy.awaitLeadership(TIMEOUT).orElseThrow();
+            assertThat(candidacy.awaitLeadership(TIMEOUT)).isPresent();
 
             Polling.until(
                     () -> warnings.stream().anyMatch(warning -> warning.contains("10000 ms instead of 120000 ms")));
