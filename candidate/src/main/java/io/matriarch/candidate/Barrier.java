@@ -143,19 +143,27 @@ public final class Barrier implements AutoCloseable {
         @Override
         public void changed(List<Member> members, List<String> others) {
             if (others.contains(MARK)) {
+                open(members);
+            } else if (members.size() >= parties) {
+                // Does not wait to see the marker, which may be deleted or lose its session before the next list.
+                mark(this, () -> session.execute(() -> open(members)));
+            }
+        }
+
+        private void open(List<Member> members) {
+            if (!reached.isDone()) {
                 Set<String> paths = members.stream().map(Member::path).collect(Collectors.toSet());
                 isOfRound = member -> paths.contains(member.path());
                 reached.complete(null);
-            } else if (members.size() >= parties) {
-                mark(this);
             }
         }
     }
 
-    private void mark(Entering party) {
+    private void mark(Entering party, Runnable then) {
         change(
                 party,
                 "creating",
+                then,
                 (client, answer) -> client.create(
                         path + "/" + MARK,
                         new byte[0],
@@ -169,16 +177,17 @@ public final class Barrier implements AutoCloseable {
         change(
                 party,
                 "deleting",
+                () -> {},
                 (client, answer) -> client.delete(
                         path + "/" + MARK, -1, (code, p, context) -> answer.accept(ResultCodes.codeOf(code)), null));
     }
 
-    /** Creates or deletes the marker, on the session's thread. Retries until the outcome is known. */
-    private void change(Waiting party, String what, BiConsumer<ZooKeeper, Consumer<Code>> request) {
+    /** Creates or deletes the marker, on the session's thread. Retries until the outcome is known. Runs {@code then} on success. */
+    private void change(Waiting party, String what, Runnable then, BiConsumer<ZooKeeper, Consumer<Code>> request) {
         if (party.reached.isDone()) {
             return;
         }
-        Runnable again = () -> session.later(RETRY_NANOS, () -> change(party, what, request));
+        Runnable again = () -> session.later(RETRY_NANOS, () -> change(party, what, then, request));
         if (!session.keeper().hasClient()) {
             again.run();
             return;
@@ -186,7 +195,9 @@ public final class Barrier implements AutoCloseable {
         request.accept(session.keeper().client(), code -> {
             if (ResultCodes.isRefusal(code)) {
                 party.refused(what + " " + path + "/" + MARK + ": " + ResultCodes.text(code));
-            } else if (code != Code.OK && code != Code.NODEEXISTS && code != Code.NONODE) {
+            } else if (code == Code.OK || code == Code.NODEEXISTS) {
+                then.run();
+            } else if (code != Code.NONODE) {
                 again.run();
             }
         });

@@ -3,6 +3,7 @@ package io.matriarch.candidate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.matriarch.harness.proxy.ClientProxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -47,6 +48,22 @@ class DeletedZnodeTest extends TwoSessions {
         operator.delete(waiter, -1);
 
         Polling.until(() -> operator.getChildren("/race", false).size() == 3);
+    }
+
+    @Test
+    void barrier_opens_althoughItsMarkerIsDeletedBeforeItIsListed() throws Exception {
+        proxy.intercept(request -> {
+            if (request.operation() == ZooDefs.OpCode.getChildren) {
+                try {
+                    operator.delete("/barrier/all-here", -1);
+                } catch (KeeperException | InterruptedException e) {
+                    // The marker does not exist yet.
+                }
+            }
+            return ClientProxy.Cut.NONE;
+        });
+
+        assertThat(one.barrier("/barrier", 1).enter(TIMEOUT)).isTrue();
     }
 
     @Test
