@@ -122,7 +122,7 @@ final class DataLossGuard implements SessionKeeper.Follower, SessionKeeper.Prepa
     }
 
     /** The highest zxid that the client has seen, or 0. ZooKeeper offers it only to subclasses, and a {@link ClientFactory} makes none. */
-    private long lastZxid(ZooKeeper client) {
+    long lastZxid(ZooKeeper client) {
         try {
             Field connection = ZooKeeper.class.getDeclaredField("cnxn");
             connection.setAccessible(true);

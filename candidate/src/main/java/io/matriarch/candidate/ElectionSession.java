@@ -346,10 +346,11 @@ public final class ElectionSession implements AutoCloseable {
         }
     }
 
-    private void start() {
+    private void start(ClientSettings client) {
         follow(problems);
         follow(warnings);
         follow(dataLoss);
+        follow(new DataLossProbe(keeper, thread, userThreads, client::newTemporaryClient, dataLoss));
         follow(will);
         execute(keeper::open);
     }
@@ -395,8 +396,8 @@ public final class ElectionSession implements AutoCloseable {
 
         /**
          * Has the clients made by {@code factory}, which decides about their class, hosts and settings. It is asked once for each new
-         * session, on a thread of its own, and each client is closed with its session. That includes the temporary sessions on which
-         * a very long list of children is tried.
+         * session, on a thread of its own, and each client is closed with its session. That includes the temporary sessions that
+         * try a very long list of children, or check during an outage whether the servers have lost their data.
          */
         public Builder clientFactory(ClientFactory factory) {
             client.factory(Objects.requireNonNull(factory, "factory"));
@@ -517,7 +518,7 @@ public final class ElectionSession implements AutoCloseable {
         public ElectionSession start() {
             client.requireUsableLogin();
             ElectionSession session = new ElectionSession(this);
-            session.start();
+            session.start(client);
             return session;
         }
     }

@@ -55,7 +55,6 @@ class DataLossTest {
         startServer(data);
     }
 
-    /** Starts the session, and advances the zxid beyond what an empty server reaches during a test. */
     private void startSession(boolean mayRejoin) throws Exception {
         session = ElectionSession.builder(server.address())
                 .clientFactory(InspectedClient::new)
@@ -63,6 +62,11 @@ class DataLossTest {
                 .rejoinAfterDataLoss(mayRejoin)
                 .onWarning(warnings::add)
                 .start();
+        advanceZxid();
+    }
+
+    /** Goes beyond the zxid that an empty server reaches during a test. */
+    private void advanceZxid() throws InterruptedException {
         for (int i = 0; i < 100; i++) {
             session.counter("/counter").add(1);
         }
@@ -123,6 +127,28 @@ class DataLossTest {
                 .isPresent());
         Polling.until(() -> warnings.stream().anyMatch(warning -> warning.contains("lower fencing tokens")));
         Polling.until(() -> session.problems().isEmpty());
+    }
+
+    @Test
+    void emptyServer_isRecognizedByATemporarySession_whichIsClosedAgain() throws Exception {
+        List<ZooKeeper> clients = new CopyOnWriteArrayList<>();
+        session = ElectionSession.builder(server.address())
+                .clientFactory((servers, timeout, watcher) -> {
+                    clients.add(new InspectedClient(servers, timeout, watcher));
+                    return clients.get(clients.size() - 1);
+                })
+                .onWarning(warnings::add)
+                .start();
+        advanceZxid();
+
+        replaceServer("empty");
+
+        Polling.until(() -> warnings.stream().anyMatch(warning -> warning.contains("lost their data")));
+        assertThat(clients)
+                .as("the former session, the temporary one and the new one")
+                .hasSize(3);
+        assertThat(clients.get(1).getSessionId()).isNotZero();
+        Polling.until(() -> !clients.get(1).getState().isAlive());
     }
 
     @Test
