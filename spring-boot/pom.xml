@@ -111,10 +111,22 @@
                 <dependency>
                   <groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-web</artifactId>
                   <version>${spring-boot.former}</version>
+                  <exclusions>
+                    <exclusion><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter</artifactId></exclusion>
+                    <exclusion><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-json</artifactId></exclusion>
+                  </exclusions>
                 </dependency>
                 <dependency>
                   <groupId>org.springframework.cloud</groupId><artifactId>spring-cloud-starter-zookeeper-discovery</artifactId>
                   <version>${spring-cloud-zookeeper.version}</version>
+                  <exclusions>
+                    <exclusion><groupId>org.springframework.boot</groupId><artifactId>*</artifactId></exclusion>
+                    <exclusion><groupId>org.springframework</groupId><artifactId>*</artifactId></exclusion>
+                    <exclusion><groupId>org.apache.zookeeper</groupId><artifactId>*</artifactId></exclusion>
+                    <exclusion><groupId>com.fasterxml.jackson.core</groupId><artifactId>*</artifactId></exclusion>
+                    <exclusion><groupId>org.slf4j</groupId><artifactId>*</artifactId></exclusion>
+                    <exclusion><groupId>org.springframework.cloud</groupId><artifactId>spring-cloud-starter-loadbalancer</artifactId></exclusion>
+                  </exclusions>
                 </dependency>
               </additionalClasspathDependencies>
             </configuration>
