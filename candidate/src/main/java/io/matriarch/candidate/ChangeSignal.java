@@ -15,6 +15,11 @@ final class ChangeSignal implements AutoCloseable {
         scope = new WatchScope(session.services().watches(), (client, path) -> changes.release(), changes::release);
     }
 
+    /** Ends the current or the next wait. Any thread may call this. */
+    void wake() {
+        changes.release();
+    }
+
     WatchScope scope() {
         return scope;
     }

@@ -3,6 +3,7 @@ package io.matriarch.candidate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 
@@ -66,7 +67,13 @@ public final class Semaphore {
             }
             Optional<HeldLock> permit;
             try (HeldLock turn = first.get()) {
-                permit = awaitRoom(limit) ? take(limit) : Optional.empty();
+                if (!awaitRoom(turn, limit)) {
+                    return Optional.empty();
+                }
+                if (!turn.isHeld()) {
+                    continue; // outside the queue, this caller would lose every permit to those in it
+                }
+                permit = take(limit);
                 if (permit.isPresent() && !turn.isHeld()) {
                     // Another caller may have had its turn in the meantime and taken the last permit.
                     permit.get().close();
@@ -105,20 +112,24 @@ public final class Semaphore {
                 () -> {});
     }
 
-    /** Waits until a permit is free. */
-    private boolean awaitRoom(TimeLimit limit) throws InterruptedException {
+    /** Waits until a permit is free or the turn is lost. Returns false after the timeout. */
+    private boolean awaitRoom(HeldLock turn, TimeLimit limit) throws InterruptedException {
         BlockingRequests calls = new BlockingRequests(session).within(limit);
         try (ChangeSignal signal = new ChangeSignal(session)) {
             // The first look sets no watch, because there usually is room.
             WatchScope scope = null;
-            while (Contenders.of(calls.children(path, scope).orElse(List.of()))
-                            .names()
-                            .size()
-                    >= permits) {
+            while (turn.isHeld()
+                    && Contenders.of(calls.children(path, scope).orElse(List.of()))
+                                    .names()
+                                    .size()
+                            >= permits) {
                 if (limit.isOver() || (scope != null && !signal.await(limit.remainingNanos()))) {
                     return false;
                 }
-                scope = signal.scope();
+                if (scope == null) {
+                    CompletableFuture<Void> unused = turn.whenReleased().thenRun(signal::wake);
+                    scope = signal.scope();
+                }
             }
             return true;
         } catch (KeeperException.RequestTimeoutException e) {

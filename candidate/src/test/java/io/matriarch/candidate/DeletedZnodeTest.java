@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.matriarch.harness.proxy.ClientProxy;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -64,6 +66,23 @@ class DeletedZnodeTest extends TwoSessions {
         });
 
         assertThat(one.barrier("/barrier", 1).enter(TIMEOUT)).isTrue();
+    }
+
+    @Test
+    void semaphoreCaller_thatLosesItsTurn_queuesAgain() throws Exception {
+        HeldLock held = one.semaphore("/s", 1).tryAcquire(TIMEOUT).orElseThrow();
+        FutureTask<Optional<HeldLock>> next =
+                new FutureTask<>(() -> two.semaphore("/s", 1).tryAcquire(TIMEOUT));
+        new Thread(next).start();
+        Polling.until(() -> server.watchedPaths("/s").contains("/s/permits"));
+        List<String> turn = operator.getChildren("/s/line", false);
+
+        operator.delete("/s/line/" + turn.get(0), -1);
+
+        // Outside the queue, the caller would lose every permit to those in it.
+        Polling.until(() -> !operator.getChildren("/s/line", false).isEmpty());
+        held.close();
+        assertThat(next.get()).isPresent();
     }
 
     @Test
