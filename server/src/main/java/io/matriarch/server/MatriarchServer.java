@@ -17,6 +17,7 @@ import io.matriarch.server.internal.host.EventLoopPauser;
 import io.matriarch.server.internal.host.HttpPorts;
 import io.matriarch.server.internal.host.MisplacedData;
 import io.matriarch.server.internal.host.ServerHost;
+import io.matriarch.server.internal.host.SessionFaults;
 import io.matriarch.server.internal.host.StartupException;
 import io.matriarch.server.internal.host.StopReason;
 import io.matriarch.server.internal.host.TlsKeys;
@@ -344,6 +345,11 @@ public final class MatriarchServer implements AutoCloseable {
             return known;
         }
         throw new IllegalStateException("server " + config.self() + " has stopped");
+    }
+
+    /** For the test kit only. This method is not part of the API. */
+    public SessionFaults sessionFaults() {
+        return host.sessionFaults();
     }
 
     /** Returns the current digest of the tree (DISK-9). */

@@ -139,7 +139,7 @@ class AdminAccessTest {
     }
 
     private int restore(byte[] backup, String authorization) throws Exception {
-        HttpRequest upload = request("/commands/restore", authorization)
+        HttpRequest upload = request("/commands/restore?wait=false", authorization)
                 .POST(BodyPublishers.ofByteArray(backup))
                 .build();
         return http.send(upload, BodyHandlers.ofString()).statusCode();

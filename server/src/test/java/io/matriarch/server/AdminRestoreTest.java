@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
@@ -123,6 +124,30 @@ class AdminRestoreTest {
             String children =
                     client.ask(new Request.GetChildren("/", false, false)).asUtf8();
             return children.contains(path.substring(1));
+        }
+    }
+
+    @Test
+    void theResponseWaitsForOldLeases_andAnInvalidWaitParameterIsRejected() throws Exception {
+        MatriarchServer server = startAlone("tickTime=500");
+        byte[] backup = snapshot(server);
+        HttpRequest invalid = request(server, "restore?wait=no")
+                .POST(BodyPublishers.ofByteArray(backup))
+                .build();
+        HttpResponse<String> rejected = HttpClient.newHttpClient().send(invalid, BodyHandlers.ofString());
+        assertThat(rejected.statusCode()).isEqualTo(400);
+        assertThat(rejected.body()).contains("'no'", "false");
+
+        try (BlockingClient owner = new BlockingClient(server.clientPort(), 2_000)) {
+            long createdNanos = System.nanoTime();
+            owner.ask(new Request.Create(OpCode.CREATE, "/lock", Bytes.EMPTY, Acl.OPEN, 1, Request.Create.NO_TTL));
+
+            assertThat(restore(server, backup).statusCode()).isEqualTo(200);
+
+            assertThat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - createdNanos))
+                    .isGreaterThanOrEqualTo(2_000);
+            assertThat(server.status().sessionCount()).isZero();
+            assertThat(has(server, "/lock")).isFalse();
         }
     }
 

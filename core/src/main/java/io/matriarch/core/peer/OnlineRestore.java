@@ -5,6 +5,7 @@ import io.matriarch.core.port.Now;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.FrozenTree;
+import io.matriarch.core.tree.LeaseWait;
 import io.matriarch.core.tree.RestoredTree;
 import io.matriarch.core.zab.leader.Leader;
 import io.matriarch.core.zab.learner.Learner;
@@ -24,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * writes the snapshot to disk                  are served
  * installs it as its history on disk           can read; writes wait
  * installs it in memory and steps down         wait
- * wins the election, sends it to the learners  are served in the next epoch
+ * wins the election, sends it to the learners  find their sessions expired
+ * lets the former leases run out               get new sessions afterward
  * </pre>
  *
  * <p>Safety: the restore acts as a transaction that only this leader can have proposed, that is ordered after all others of its epoch
@@ -34,10 +36,11 @@ import org.jspecify.annotations.Nullable;
  * <p>The next epoch is higher than every zxid in the restored tree, so clients that saw those zxids can reconnect (CLIENT-3).
  *
  * <p>The restored tree has no sessions and no ephemeral znodes, so every global session has expired on any server that has the tree.
- * Servers expire their local sessions when they see its restore marker ({@link RestoredTree}).
+ * Servers expire their local sessions when they see its restore marker ({@link RestoredTree}). New sessions wait for the {@link
+ * LeaseWait}, which is part of the restored tree.
  *
  * <p>Once the installation has started, the outcome is known only when this server serves again. The marker in the tree that it then serves
- * decides, whichever server leads.
+ * decides, whichever server leads. Success is reported when clients can create sessions again, or at the deadline for the outcome.
  */
 final class OnlineRestore {
     /** The outcome is reported as unknown after this long without a leader, or after {@code initLimit} if that is longer. */
@@ -53,6 +56,9 @@ final class OnlineRestore {
     /** The restore that became this server's history, until it is known whether the ensemble has adopted it. */
     private @Nullable Zxid undecided;
 
+    /** The first zxid at which the restored database was served, while the report waits for leases to run out; otherwise null. */
+    private @Nullable Zxid adopted;
+
     private long outcomeDeadlineNanos = Long.MAX_VALUE;
     private long leaderlessDeadlineNanos = Long.MAX_VALUE;
 
@@ -60,11 +66,13 @@ final class OnlineRestore {
         final long snapshotId;
         final DataTree tree;
         final FrozenTree view;
+        final boolean waitsForLeases;
         boolean isEndGiven;
         boolean isWritten;
         boolean isInstalled;
 
-        Incoming(long snapshotId, DataTree tree) {
+        Incoming(long snapshotId, DataTree tree, boolean waitsForLeases) {
+            this.waitsForLeases = waitsForLeases;
             this.snapshotId = snapshotId;
             this.tree = tree;
             this.view = tree.freeze();
@@ -77,9 +85,9 @@ final class OnlineRestore {
     }
 
     /** Starts restoring {@code tree} and takes ownership of it. Cancels an earlier restore that is not being installed yet. */
-    void begin(ZabRole role, DataTree tree) {
+    void begin(ZabRole role, DataTree tree, boolean waitsForLeases) {
         abandon("a newer restore request replaced this one");
-        if (installing != null) {
+        if (installing != null || adopted != null) {
             refuse("another restore is in progress");
         } else if (!(role instanceof Leader leader) || !leader.isServing()) {
             refuse("this server is not the leader");
@@ -87,7 +95,7 @@ final class OnlineRestore {
             refuse("the snapshot contains epoch " + tree.newest().epoch() + ", and no higher epoch is available");
         } else {
             RestoredTree.expireSessions(tree);
-            write(leader.epoch(), tree);
+            write(leader, tree, waitsForLeases);
         }
     }
 
@@ -105,9 +113,12 @@ final class OnlineRestore {
         }
     }
 
-    private void write(long epoch, DataTree tree) {
-        RestoredTree.mark(tree, Zxid.ofRestored(epoch), zab.now().wallMillis());
-        Incoming next = new Incoming(zab.history().nextSnapshotId(), tree);
+    private void write(Leader leader, DataTree tree, boolean waitsForLeases) {
+        if (waitsForLeases) {
+            LeaseWait.begin(tree, leader.longestLeaseMillis());
+        }
+        RestoredTree.mark(tree, Zxid.ofRestored(leader.epoch()), zab.now().wallMillis());
+        Incoming next = new Incoming(zab.history().nextSnapshotId(), tree, waitsForLeases);
         incoming = next;
         writeNext(next);
     }
@@ -146,15 +157,24 @@ final class OnlineRestore {
         }
         if (!(role instanceof Leader leader) || !leader.isServing() || leader.exitReason() != null) {
             abandon("this server is no longer the leader");
-        } else if (current.isWritten && current.view.zxid().epoch() != leader.epoch()) {
+        } else if (current.isWritten && isOutdated(current, leader)) {
             current.view.close();
             zab.out().emit(new Effect.AbandonSnapshot(current.snapshotId));
-            write(leader.epoch(), current.tree); // the epoch rolled over during the write
+            write(leader, current.tree, current.waitsForLeases);
         } else if (current.isWritten && leader.hold()) {
             incoming = null;
             current.view.close();
             install(current);
         }
+    }
+
+    /**
+     * Whether the epoch rolled over during the write, or a session with a longer timeout became an owner. The wait only grows, and there
+     * is a maximum session timeout, so the snapshot is not written again forever.
+     */
+    private static boolean isOutdated(Incoming current, Leader leader) {
+        return current.view.zxid().epoch() != leader.epoch()
+                || (current.waitsForLeases && leader.longestLeaseMillis() > LeaseWait.millis(current.tree));
     }
 
     private void reportIfOverdue(ZabRole role) {
@@ -168,7 +188,12 @@ final class OnlineRestore {
             leaderlessDeadlineNanos =
                     now.plusMillis(Math.max(MIN_LEADERLESS_MILLIS, zab.limits().initMillis()));
         }
-        if (now.isAtOrAfter(deadlineNanos())) {
+        if (!now.isAtOrAfter(deadlineNanos())) {
+            return;
+        }
+        if (adopted != null) {
+            reportRestored(adopted);
+        } else {
             cancelDeadlines();
             reportUnknown("this server has not rejoined a quorum since it installed the snapshot");
         }
@@ -182,6 +207,12 @@ final class OnlineRestore {
     private void cancelDeadlines() {
         outcomeDeadlineNanos = Long.MAX_VALUE;
         leaderlessDeadlineNanos = Long.MAX_VALUE;
+    }
+
+    private void reportRestored(Zxid firstServed) {
+        adopted = null;
+        cancelDeadlines();
+        zab.out().trace(new TraceEvent.DatabaseRestored(firstServed));
     }
 
     private void reportUnknown(String reason) {
@@ -224,17 +255,25 @@ final class OnlineRestore {
 
     /** Reports the outcome of a restore. Called while this server is serving, when its tree is the ensemble's. */
     void served() {
-        Zxid restore = undecided;
-        if (restore == null) {
-            return;
-        }
-        undecided = null;
-        cancelDeadlines();
         DataTree tree = zab.history().tree();
+        if (undecided != null) {
+            decide(undecided, tree);
+        }
+        boolean isAwaited = outcomeDeadlineNanos != Long.MAX_VALUE;
+        if (adopted != null && !(isAwaited && LeaseWait.isInProgress(tree))) {
+            reportRestored(adopted);
+        }
+    }
+
+    private void decide(Zxid restore, DataTree tree) {
+        undecided = null;
         Zxid marker = RestoredTree.marker(tree);
         if (marker.equals(restore)) {
-            zab.out().trace(new TraceEvent.DatabaseRestored(tree.lastApplied()));
-        } else if (marker.isAfter(restore)) {
+            adopted = tree.lastApplied();
+            return;
+        }
+        cancelDeadlines();
+        if (marker.isAfter(restore)) {
             reportUnknown("another restore, or a write to /zookeeper, followed at " + marker);
         } else {
             refuse("a server without the restored database was elected, and its data replaced the restore");

@@ -11,8 +11,10 @@ import io.matriarch.core.port.Recovered;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.quorum.Membership;
 import io.matriarch.core.quorum.Oracle;
+import io.matriarch.core.request.BlockedSession;
 import io.matriarch.core.request.ClientService;
 import io.matriarch.core.request.ClientServiceMetrics;
+import io.matriarch.core.session.SessionTracker;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.zab.leader.Leader;
 import io.matriarch.core.zab.learner.Learner;
@@ -219,6 +221,18 @@ public final class Peer {
                 history.memory(),
                 roles.role().zabRole() instanceof Leader leader ? leader.sessions() : null,
                 roles.role().zabRole().observerLinks());
+    }
+
+    /** Returns the state of a session, as of the last step, for a test that has blocked it. */
+    public BlockedSession blockedSession(long sessionId) {
+        SessionTracker tracker = roles.role().zabRole() instanceof Leader leader ? leader.sessions() : null;
+        return new BlockedSession(
+                clientService.isLocal(sessionId),
+                history.tree().hasSession(sessionId),
+                !history.tree().ephemeralNodes(sessionId).isEmpty(),
+                clientService.contactSinceBlock(sessionId),
+                tracker == null ? 0 : tracker.timeoutMillis(sessionId),
+                tracker == null ? Long.MAX_VALUE : tracker.millisSinceMulti(zab.now(), sessionId));
     }
 
     private void emitWithClaim(Effect effect) {
@@ -440,7 +454,7 @@ public final class Peer {
 
         @Override
         public void on(Event.RestoreRequested event) {
-            restoration.begin(role().zabRole(), event.tree());
+            restoration.begin(role().zabRole(), event.tree(), event.waitsForLeases());
         }
 
         @Override

@@ -206,6 +206,9 @@ public sealed interface Event {
     /** An operator requests closing this session, whichever server its client is connected to. */
     record SessionEndRequested(long sessionId) implements OfClient {}
 
+    /** A test cuts this session's client off from this server until the session ends. */
+    record SessionBlocked(long sessionId) implements OfClient {}
+
     // --- storage -------------------------------------------------------------------------------------------------
 
     /** Every storage effect with a ticket up to and including this one is durable. */
@@ -333,8 +336,15 @@ public sealed interface Event {
     /**
      * An operator requests restoring {@code tree}, of which the core takes ownership. Only a leader accepts the request. The result is
      * traced as {@link TraceEvent.DatabaseRestored} or {@link TraceEvent.DatabaseNotRestored}.
+     *
+     * @param waitsForLeases whether new sessions wait until the leases of the former sessions have run out
      */
-    record RestoreRequested(DataTree tree) implements Event {
+    record RestoreRequested(DataTree tree, boolean waitsForLeases) implements Event {
+        /** Requests a restore that waits for leases. */
+        public RestoreRequested(DataTree tree) {
+            this(tree, true);
+        }
+
         @Override
         public void deliverTo(Handler handler) {
             handler.on(this);

@@ -478,6 +478,15 @@ public sealed interface TraceEvent {
         }
     }
 
+    /** A new leader found that the leases from before a restore have yet to run out. */
+    record LeaseWaitStarted(int millis) implements OfSession {
+        @Override
+        public String sentence() {
+            return "accepts no new session for " + millis
+                    + " ms, until the leases from before the restore have run out";
+        }
+    }
+
     /** An online restore succeeded, and the restored database is being served. */
     record DatabaseRestored(Zxid zxid) implements OfStorage {
         @Override

@@ -18,6 +18,8 @@ final class ClientConnection {
     enum Phase {
         /** No connect request has been answered or forwarded yet. */
         CONNECTING,
+        /** A new session was requested, and the leases from before a restore have yet to run out. */
+        WAITING_FOR_LEASES,
         /** The session is being created. */
         CREATING,
         /** Waiting for the leader to confirm that the session may resume here. */

@@ -52,6 +52,7 @@ public final class ClientService {
     private final RequestPipeline pipeline;
     private final FrameIntake intake;
     private final ClientSessions sessions;
+    private final BlockedSessions blocked;
     private final TransactionOutcomes outcomes;
     private final ConnectionTimeouts overdue;
     private final ClientMemory memory;
@@ -79,7 +80,9 @@ public final class ClientService {
         this.connections = new ClientConnections(watches, orphans, backlog, window, out);
         this.overdue = new ConnectionTimeouts(config, serving, connections, sessions, window, out);
         this.memory = new ClientMemory(database, connections, watches, window, out);
-        this.handshakes = new Handshakes(serving, connections, sessions, config, database, orphans, output, out);
+        this.blocked = new BlockedSessions(sessions, connections);
+        this.handshakes =
+                new Handshakes(serving, connections, sessions, blocked, config, database, orphans, output, out);
         this.keeper = new KeeperService(config, serving, out);
         this.identification = new ClientAuthenticator(config.authentication(), connections, out, output);
         this.pipeline = new RequestPipeline(
@@ -112,6 +115,8 @@ public final class ClientService {
             proofJudged(now, judged);
         } else if (event instanceof Event.SessionEndRequested request) {
             sessions.end(request.sessionId(), connections, serving.upstream());
+        } else if (event instanceof Event.SessionBlocked block) {
+            blocked.block(block.sessionId());
         }
     }
 
@@ -231,8 +236,9 @@ public final class ClientService {
         lost = mayPropose;
         sessions.local().stopClocks();
         for (ClientConnection link : connections.copy()) {
-            boolean isInHandshake =
-                    link.phase == ClientConnection.Phase.CREATING || link.phase == ClientConnection.Phase.REVALIDATING;
+            boolean isInHandshake = link.phase == ClientConnection.Phase.WAITING_FOR_LEASES
+                    || link.phase == ClientConnection.Phase.CREATING
+                    || link.phase == ClientConnection.Phase.REVALIDATING;
             if (isInHandshake || !pipeline.canResend(link)) {
                 connections.close(link, reason);
             } else {
@@ -316,6 +322,11 @@ public final class ClientService {
     }
 
     // --- sessions ------------------------------------------------------------------------------------------------
+
+    /** Returns this server's last contact with the client of a session that a test has blocked. */
+    public BlockedSession.Contact contactSinceBlock(long sessionId) {
+        return blocked.contact(sessionId);
+    }
 
     /** Closes the session's connection, if any, because the session has moved to an observer that this server serves. */
     public void moved(long sessionId) {
@@ -407,6 +418,7 @@ public final class ClientService {
                 connections.close(link, "session 0x" + Long.toHexString(expired) + " expired");
             }
         }
+        handshakes.releaseAfterLeaseWait(now).forEach(link -> intake.takeHeldIfOpen(now, link));
         handshakes.tick(now);
         if (deferred.takeTurn(now)) {
             memory.enforce(now);

@@ -3,6 +3,7 @@ package io.matriarch.core.request;
 import io.matriarch.core.database.Database;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.Now;
+import io.matriarch.core.tree.LeaseWait;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.client.ConnectRequest;
@@ -12,6 +13,7 @@ import io.matriarch.wire.client.Request;
 import io.matriarch.wire.client.SessionPassword;
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +25,7 @@ final class Handshakes {
     private final ServingState serving;
     private final ClientConnections connections;
     private final ClientSessions sessions;
+    private final BlockedSessions blocked;
     private final ClientServiceConfig config;
     private final Database database;
     private final OrphanedWrites orphans;
@@ -38,10 +41,13 @@ final class Handshakes {
     /** Connections that wait for the leader to revalidate their session, in request order. Includes closed connections. */
     private final Map<Long, ArrayDeque<ClientConnection>> revalidating = new HashMap<>();
 
+    private long releaseNanos = Long.MAX_VALUE;
+
     Handshakes(
             ServingState serving,
             ClientConnections connections,
             ClientSessions sessions,
+            BlockedSessions blocked,
             ClientServiceConfig config,
             Database database,
             OrphanedWrites orphans,
@@ -50,6 +56,7 @@ final class Handshakes {
         this.serving = serving;
         this.connections = connections;
         this.sessions = sessions;
+        this.blocked = blocked;
         this.config = config;
         this.database = database;
         this.orphans = orphans;
@@ -94,14 +101,7 @@ final class Handshakes {
         link.isReadOnly = serving.isReadOnly();
         link.timeoutMillis = config.clampTimeoutMillis(request.timeoutMillis());
         if (request.sessionId() == 0) {
-            if (serving.isReadOnly() || sessions.rules().hasLocal()) {
-                openLocal(now, link);
-            } else {
-                link.phase = ClientConnection.Phase.CREATING;
-                if (!newcomers.mustWait(now, link)) {
-                    create(now, link);
-                }
-            }
+            open(now, link);
         } else if (serving.isReadOnly() && !sessions.isLocal(request.sessionId())) {
             // Without a quorum it is unknown whether the session is alive, so do not report it as expired.
             connections.close(link, "there is no quorum to resume session 0x" + Long.toHexString(request.sessionId()));
@@ -115,9 +115,41 @@ final class Handshakes {
         }
     }
 
+    /** Starts a new session. During a lease wait the connection is held, so that the client does not back off. */
+    private void open(Now now, ClientConnection link) {
+        if (!serving.isReadOnly() && LeaseWait.isInProgress(database.tree())) {
+            link.phase = ClientConnection.Phase.WAITING_FOR_LEASES;
+        } else if (serving.isReadOnly() || sessions.rules().hasLocal()) {
+            openLocal(now, link);
+        } else {
+            link.phase = ClientConnection.Phase.CREATING;
+            if (!newcomers.mustWait(now, link)) {
+                create(now, link);
+            }
+        }
+    }
+
+    /** Schedules {@link #releaseAfterLeaseWait}. No request may be submitted while a transaction is being applied. */
+    void leaseWaitEnded(Now now) {
+        releaseNanos = now.nanos();
+    }
+
+    /** Continues the handshakes that a lease wait has held, if it has just ended, and returns their connections. */
+    List<ClientConnection> releaseAfterLeaseWait(Now now) {
+        if (!now.isAtOrAfter(releaseNanos)) {
+            return List.of();
+        }
+        releaseNanos = Long.MAX_VALUE;
+        List<ClientConnection> held = connections.all().stream()
+                .filter(link -> link.phase == ClientConnection.Phase.WAITING_FOR_LEASES)
+                .toList();
+        held.forEach(link -> open(now, link));
+        return held;
+    }
+
     /** Returns the time of the next {@link #tick}, or Long.MAX_VALUE if no session creation is deferred. */
     long deadlineNanos() {
-        return newcomers.deadlineNanos();
+        return Math.min(newcomers.deadlineNanos(), releaseNanos);
     }
 
     /** Creates the deferred sessions that are now due. */
@@ -160,6 +192,9 @@ final class Handshakes {
      * arrives after the outcomes of those writes.
      */
     private void resume(Now now, ClientConnection link) {
+        if (blocked.refuses(link)) {
+            return;
+        }
         connections.closeOf(link.sessionId, link, "connection");
         boolean isInDoubt = !serving.isReadOnly() && orphans.has(link.sessionId);
         if (sessions.isLocal(link.sessionId) && !isInDoubt) {
@@ -211,7 +246,7 @@ final class Handshakes {
         if (serving.upstream().revalidatesBehindWrites()) {
             orphans.forget(sessionId);
         }
-        if (!link.isOpen()) {
+        if (!link.isOpen() || blocked.refuses(link)) {
             return null;
         }
         if (isValid || sessions.isLocal(sessionId)) {

@@ -227,6 +227,11 @@ final class PendingTree {
         }
     }
 
+    /** Returns the owners of the ephemeral znodes in the overlay, in ascending order. */
+    List<Long> owners() {
+        return keptByOwner.keySet().stream().sorted().toList();
+    }
+
     private static boolean isEphemeral(PendingNode node) {
         return node.exists && node.ephemeralOwner != 0;
     }

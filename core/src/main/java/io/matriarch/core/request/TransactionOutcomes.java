@@ -1,6 +1,7 @@
 package io.matriarch.core.request;
 
 import io.matriarch.core.port.Now;
+import io.matriarch.core.tree.LeaseWait;
 import io.matriarch.core.tree.TxnResult;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.txn.Txn;
@@ -72,6 +73,9 @@ final class TransactionOutcomes {
         long sessionId = txn.header().clientId();
         orphans.forget(sessionId);
         sessions.forget(sessionId);
+        if (sessionId == LeaseWait.SESSION_ID) {
+            handshakes.leaseWaitEnded(now);
+        }
         ClientConnection link = connections.release(sessionId);
         if (link == null) {
             return null;

@@ -161,6 +161,11 @@ public final class TxnPreparation {
         admission = new WriteAdmission(tree, limits, out);
     }
 
+    /** Returns the sessions whose ephemeral znodes are created or changed by transactions that are not applied yet. */
+    public List<Long> pendingOwners() {
+        return pending.owners();
+    }
+
     /** Drops the pending state up to {@code zxid}, which the tree has now applied. */
     public void applied(Zxid zxid) {
         pending.applied(zxid);

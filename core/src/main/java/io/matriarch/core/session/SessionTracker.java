@@ -34,6 +34,9 @@ public final class SessionTracker {
         /** The zxid of the session's latest transaction. */
         long lastWrite;
 
+        /** When the session last sent a multi, or may have; Long.MAX_VALUE if it never did. */
+        long multiNanos = Long.MAX_VALUE;
+
         /** The neighbors in the session's bucket. */
         @Nullable
         Session previous;
@@ -172,10 +175,32 @@ public final class SessionTracker {
         }
     }
 
+    /** Records a multi of the session, which may have renewed a lease. */
+    public void sentMulti(Now now, long sessionId) {
+        Session session = sessions.get(sessionId);
+        if (session != null) {
+            session.multiNanos = now.nanos();
+        }
+    }
+
+    /** Returns the time since {@link #sentMulti}, or Long.MAX_VALUE if there was none. */
+    public long millisSinceMulti(Now now, long sessionId) {
+        Session session = sessions.get(sessionId);
+        return session == null || session.multiNanos == Long.MAX_VALUE
+                ? Long.MAX_VALUE
+                : now.millisSince(session.multiNanos);
+    }
+
     /** Returns the zxid last passed to {@link #wrote} for the session, or {@code otherwise} if the session is unknown. */
     public Zxid lastWrite(long sessionId, Zxid otherwise) {
         Session session = sessions.get(sessionId);
         return session == null ? otherwise : new Zxid(session.lastWrite);
+    }
+
+    /** Returns the session's current timeout, or 0 if it is unknown. */
+    public int timeoutMillis(long sessionId) {
+        Session session = sessions.get(sessionId);
+        return session == null ? 0 : session.timeoutMillis;
     }
 
     /** Returns the number of sessions, including closing ones. */

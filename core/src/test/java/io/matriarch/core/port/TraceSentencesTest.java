@@ -166,6 +166,10 @@ class TraceSentencesTest {
                 said(new TraceEvent.ReadOnlyChanged(true), Level.INFO, "has no quorum and enters read-only mode"),
                 said(new TraceEvent.SnapshotTaken(LAST, true), Level.INFO, "has written a snapshot at 0x500000003"),
                 said(
+                        new TraceEvent.LeaseWaitStarted(10_000),
+                        Level.INFO,
+                        "accepts no new session for 10000 ms, until the leases from before the restore have run out"),
+                said(
                         new TraceEvent.DatabaseRestored(LAST),
                         Level.INFO,
                         "serves the restored database, starting at 0x500000003"),

@@ -128,6 +128,11 @@ public interface AskedServer extends MonitoredServer {
          */
         CompletableFuture<Zxid> restore(DataTree tree);
 
+        /** Like {@link #restore}, but accepts new sessions at once, although leases of the former sessions may still be valid. */
+        default CompletableFuture<Zxid> restoreWithoutWait(DataTree tree) {
+            return restore(tree);
+        }
+
         /** Closes a session and deletes its ephemeral znodes, whichever server its client is connected to. */
         void endSession(long sessionId);
 

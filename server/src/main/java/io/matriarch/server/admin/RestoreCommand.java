@@ -20,6 +20,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
@@ -71,13 +72,18 @@ final class RestoreCommand {
         return MemberConfig.of(member).host();
     }
 
-    /** Completes when the outcome is known, or known to be uncertain. Call on the event loop. */
+    /** Completes when the restore has failed, is uncertain, or is done and old leases have run out. Call on the event loop. */
     @SuppressWarnings("FutureReturnValueIgnored") // the caller waits for the inner future
     CompletableFuture<HttpAnswer> answer(
             HttpRequest request, AdminCaller caller, AskedServer server, AskedServer.Now now) {
         HttpAnswer refusal = refusal(now);
         if (refusal != null) {
             return CompletableFuture.completedFuture(refusal);
+        }
+        String wait = Objects.requireNonNullElse(request.parameter("wait"), "true");
+        if (!wait.equals("true") && !wait.equals("false")) {
+            return CompletableFuture.completedFuture(DatabaseCommands.error(
+                    400, NAME, "Invalid value '" + wait + "' for wait: expected true or false."));
         }
         long heapLimitBytes = heapLimitBytes(now.inspection());
         if (!isBusy.compareAndSet(false, true)) {
@@ -94,20 +100,21 @@ final class RestoreCommand {
         return CompletableFuture.runAsync(() -> requireSpace(request, file), BlockingWork.THREADS)
                 .thenCompose(fits -> request.saveBody(file))
                 .thenApplyAsync(saved -> load(file, heapLimitBytes), BlockingWork.THREADS)
-                .thenCompose(tree -> Command.ask(server, later -> install(tree, caller, later)))
+                .thenCompose(tree -> Command.ask(server, later -> install(tree, wait.equals("true"), caller, later)))
                 .thenCompose(restored -> restored)
                 .handle((zxid, failure) -> finish(zxid, failure, beganNanos));
     }
 
     /** Checks the caller again, because the ACLs may have changed during the upload. */
-    private static CompletableFuture<Zxid> install(DataTree uploaded, AdminCaller caller, AskedServer.Now now) {
+    private static CompletableFuture<Zxid> install(
+            DataTree uploaded, boolean waitsForLeases, AdminCaller caller, AskedServer.Now now) {
         DataTree current = now.inspection().tree();
         String reason =
                 caller.controlsRoot(current) ? caller.whyNotReplace(current, uploaded) : "the ACL of / has changed";
         if (reason != null) {
             throw new AdminCaller.DeniedException(reason);
         }
-        return now.restore(uploaded);
+        return waitsForLeases ? now.restore(uploaded) : now.restoreWithoutWait(uploaded);
     }
 
     /** The new tree must be within every member's limit, and both trees within two thirds of this server's heap. */

@@ -34,8 +34,8 @@ public final class DeliveredHistory {
     private final Set<Long> reusing = new HashSet<>();
     private final Map<Long, Integer> lastCxid = new HashMap<>();
     private final Map<Long, Long> digests = new HashMap<>();
-    /** Whether an operator restored a database, whose contents the checks do not know. */
-    private boolean isRestored;
+    /** The zxid at which an operator first restored a database, whose contents the checks do not know; Long.MAX_VALUE if none did. */
+    private long firstRestore = Long.MAX_VALUE;
 
     /** {@code logs} contains the logs of servers 1, 2, … in order. */
     public DeliveredHistory(Proposals proposals, List<ServerLog> logs, Electorate quorums, boolean hasLocalSessions) {
@@ -48,6 +48,10 @@ public final class DeliveredHistory {
     /** Returns the last zxid that any server delivered. */
     public long last() {
         return delivered.lastOr(0);
+    }
+
+    long firstRestore() {
+        return firstRestore;
     }
 
     ReferenceTree tree() {
@@ -129,7 +133,7 @@ public final class DeliveredHistory {
                 () -> "server " + sid + " delivers " + Zxids.show(zxid) + ", which the disks of " + quorums.who(holds)
                         + " hold; " + quorums);
         if (new Zxid(zxid).isOfRestored()) {
-            isRestored = true;
+            firstRestore = Math.min(firstRestore, zxid);
             delivered.add(zxid);
             return;
         }
@@ -145,7 +149,7 @@ public final class DeliveredHistory {
         delivered.add(zxid);
         Txn txn = proposals.txn(zxid);
         recordRequest(zxid, txn);
-        if (!isRestored) {
+        if (zxid < firstRestore) {
             tree.apply(zxid, txn);
         }
     }

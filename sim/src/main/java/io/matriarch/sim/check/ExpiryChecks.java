@@ -39,6 +39,11 @@ public final class ExpiryChecks {
         leadingSinceNanos = localNanos;
     }
 
+    /** Returns how long this server has been serving as leader. */
+    long ledNanos(long localNanos) {
+        return localNanos - leadingSinceNanos;
+    }
+
     /** Records activity of this session on the leader. */
     public void touched(long sessionId, long localNanos) {
         touchedNanos.put(sessionId, localNanos);

@@ -16,6 +16,7 @@ public final class RunChecks {
     private final SessionRules sessionRules;
     private final DeliveredHistory history;
     private final ClientChecks clients;
+    private final RestoreChecks restores;
     private final VoteChecks.Candidacies candidacies = new VoteChecks.Candidacies();
     private final StaleLeaderChecks staleLeaders;
     private final Map<Long, Integer> leaderOfEpoch = new HashMap<>();
@@ -45,6 +46,7 @@ public final class RunChecks {
         }
         epochs.addAll(epochFiles);
         history = new DeliveredHistory(proposals, logs, new Electorate(quorums, servers), sessionRules.hasLocal());
+        restores = new RestoreChecks(history, timeouts);
         clients = new ClientChecks(history, homes, sessionRules.mayUpgrade(), bounds.ourBytes());
     }
 
@@ -88,6 +90,7 @@ public final class RunChecks {
                 new LocalSessionChecks(sid, sessionRules, history, homes),
                 new ReadOnlyChecks(sid, sessionRules.hasReadOnly()),
                 staleLeaders,
+                restores,
                 history);
     }
 }

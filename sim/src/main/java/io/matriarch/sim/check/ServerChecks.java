@@ -40,6 +40,7 @@ public final class ServerChecks {
     private final LocalSessionChecks local;
     private final ReadOnlyChecks readOnly;
     private final StaleLeaderChecks staleLeaders;
+    private final RestoreChecks restores;
     private final DeliveredHistory history;
     private final DatabaseChecks database;
     private final LeaderConnectChecks approach;
@@ -78,6 +79,7 @@ public final class ServerChecks {
             LocalSessionChecks local,
             ReadOnlyChecks readOnly,
             StaleLeaderChecks staleLeaders,
+            RestoreChecks restores,
             DeliveredHistory history) {
         this.sid = sid;
         this.quorums = quorums;
@@ -89,6 +91,7 @@ public final class ServerChecks {
         this.local = local;
         this.readOnly = readOnly;
         this.staleLeaders = staleLeaders;
+        this.restores = restores;
         this.history = history;
         this.database = new DatabaseChecks(sid, history);
         this.approach = new LeaderConnectChecks(sid);
@@ -259,6 +262,8 @@ public final class ServerChecks {
             wire.linkEnded(down.link());
         } else if (event instanceof Event.ClientFrame frame) {
             local.heard(frame.link(), localNanos);
+        } else if (event instanceof Event.RestoreRequested restore && !restore.waitsForLeases()) {
+            restores.waived();
         }
     }
 
@@ -427,6 +432,9 @@ public final class ServerChecks {
                 Invariant.PREFIX_CONSISTENCY,
                 () -> "server " + sid + " serves at " + Zxids.show(applied) + " after " + Zxids.show(verified));
         delivers(tree);
+        if (isLeading) {
+            restores.led(sid, tree, expiry.ledNanos(localNanos));
+        }
     }
 
     /**

@@ -173,6 +173,36 @@ class RestorationTest {
         }
     }
 
+    /** The invariant LEASES_RUN_OUT judges each run. Every fourth one has a ZooKeeper follower, which forwards each new session. */
+    @Test
+    void nobodySucceedsAnOwnerBeforeItsTimeout_evenIfTheLeaderFails_andThenSomebodyDoes() {
+        for (int seed = 1; seed <= SEEDS; seed++) {
+            boolean isMixed = seed % 4 == 0;
+            ScriptedWorld world = started(seed, isMixed ? Map.of(1, ApacheRelease.R3_9_5) : Map.of());
+            RandomSource random = new RandomSource(seed).fork("leases");
+            int leader = leader(world);
+            DataTree backup = copyOf(world, leader);
+            long epoch = world.applied(leader).epoch();
+            writeAll(world, 2);
+            world.owner(2);
+            // The znode is created before, during or after the write of the snapshot.
+            world.runMicros(random.between(0, 30_000));
+            bring(world, leader, backup);
+            world.until(() -> world.applied(leader).epoch() > epoch && world.isAtRest(SERVERS));
+
+            List<ScriptedWriter> rivals = new ArrayList<>();
+            int failureRound = isMixed ? -1 : (int) random.between(0, 12);
+            for (int round = 0; rivals.stream().allMatch(rival -> rival.acknowledged() == 0); round++) {
+                assertThat(round).as("seed %d", seed).isLessThan(40);
+                if (round == failureRound) {
+                    world.host(leader).losePower("while leases run out");
+                }
+                rivals.add(world.owner(round % SERVERS + 1));
+                world.runFor(500);
+            }
+        }
+    }
+
     /** The leader, or the network around it, fails at any moment: the ensemble has the one or the other, and goes on. */
     @Test
     void whateverFailsMeanwhileAllServersHaveOneDatabase() {

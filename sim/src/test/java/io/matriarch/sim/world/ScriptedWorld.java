@@ -35,8 +35,17 @@ final class ScriptedWorld {
 
     /** A client that creates so many znodes through {@code sid}, one after the other. */
     ScriptedWriter writer(int sid, int writes) {
+        return writer(sid, writes, 0);
+    }
+
+    /** A client that creates one ephemeral znode and is then silent. */
+    ScriptedWriter owner(int sid) {
+        return writer(sid, 1, 1);
+    }
+
+    private ScriptedWriter writer(int sid, int writes, int flags) {
         clients++;
-        ScriptedWriter writer = new ScriptedWriter(clients, writes);
+        ScriptedWriter writer = new ScriptedWriter(clients, writes, flags);
         world.network().dial(FIRST_CLIENT + clients, sid, host(sid).clientPort(), writer);
         return writer;
     }

@@ -18,6 +18,7 @@ final class ScriptedWriter implements VirtualNetwork.Dialler, StreamEnd {
 
     private final int client;
     private final int writes;
+    private final int flags;
     private Stream stream;
     private boolean isEstablished;
     private boolean isOver;
@@ -25,8 +26,14 @@ final class ScriptedWriter implements VirtualNetwork.Dialler, StreamEnd {
     private int acknowledged;
 
     ScriptedWriter(int client, int writes) {
+        this(client, writes, 0);
+    }
+
+    /** Creates znodes with the given create flags. */
+    ScriptedWriter(int client, int writes, int flags) {
         this.client = client;
         this.writes = writes;
+        this.flags = flags;
     }
 
     int acknowledged() {
@@ -66,7 +73,7 @@ final class ScriptedWriter implements VirtualNetwork.Dialler, StreamEnd {
         if (sent < writes) {
             sent++;
             Request create = new Request.Create(
-                    OpCode.CREATE, "/c" + client + "-" + sent, Bytes.EMPTY, Acl.OPEN, 0, Request.Create.NO_TTL);
+                    OpCode.CREATE, "/c" + client + "-" + sent, Bytes.EMPTY, Acl.OPEN, flags, Request.Create.NO_TTL);
             stream.send(0, new ClientRequest(sent, create.opcode(), create.encode()).encode());
         }
     }

@@ -114,6 +114,11 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
         return broadcast == null ? null : broadcast.sessions();
     }
 
+    /** The longest timeout of a session that may hold a lease; 0 if there is none, or the leader is not established. */
+    public int longestLeaseMillis() {
+        return broadcast == null ? 0 : broadcast.longestLeaseMillis();
+    }
+
     /** The number of unanswered syncs, from this server's clients and from learners. */
     public int pendingSyncs() {
         return broadcast == null ? 0 : broadcast.pendingSyncs();

@@ -8,6 +8,8 @@ import io.matriarch.core.request.TxnLimit;
 import io.matriarch.core.request.TxnPreparation;
 import io.matriarch.core.request.WriteRequest;
 import io.matriarch.core.session.SessionTracker;
+import io.matriarch.core.tree.DataTree;
+import io.matriarch.core.tree.LeaseWait;
 import io.matriarch.core.tree.Quotas;
 import io.matriarch.core.zab.log.DeferredCommits;
 import io.matriarch.core.zab.log.Proposal;
@@ -20,6 +22,7 @@ import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
 import io.matriarch.wire.quorum.SessionTouch;
 import io.matriarch.wire.quorum.TreeLimit;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -122,9 +125,17 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
         MemberTreeLimits.apply(zab);
         KeeperSurvey.refresh(zab, links);
         Now now = zab.now();
-        zab.history().tree().sessions().forEach((id, timeoutMillis) -> sessions.track(now, id, timeoutMillis));
+        zab.history().tree().sessions().forEach((id, timeoutMillis) -> {
+            sessions.track(now, id, timeoutMillis);
+            sessions.sentMulti(now, id); // for all that this leader knows
+        });
         // ZAB-R24: close unknown sessions that own znodes with a transaction, so that all servers delete those znodes.
         zab.history().tree().unknownOwners().forEach(this::closeSession);
+        if (LeaseWait.isInProgress(zab.history().tree())) {
+            zab.out()
+                    .trace(new TraceEvent.LeaseWaitStarted(
+                            LeaseWait.millis(zab.history().tree())));
+        }
         lease.renew();
         zab.clientService().serve(now, requests);
     }
@@ -137,6 +148,18 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
     /** The expiration tracker for global sessions. */
     SessionTracker sessions() {
         return sessions;
+    }
+
+    /** Adds what the tree does not show: owners whose znode is only proposed, and timeouts that changed on a reconnect. */
+    int longestLeaseMillis() {
+        DataTree tree = zab.history().tree();
+        List<Long> owners = new ArrayList<>(tree.ephemeralOwners());
+        owners.addAll(proposer.pendingOwners());
+        int longest = LeaseWait.requiredMillis(tree);
+        for (long owner : owners) {
+            longest = Math.max(longest, sessions.timeoutMillis(owner));
+        }
+        return longest;
     }
 
     /** The number of syncs that are waiting for earlier proposals or for leadership to be confirmed. */

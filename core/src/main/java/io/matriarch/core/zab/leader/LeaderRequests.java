@@ -4,6 +4,7 @@ import io.matriarch.core.request.ClientService;
 import io.matriarch.core.request.Upstream;
 import io.matriarch.core.request.WriteRequest;
 import io.matriarch.core.session.SessionTracker;
+import io.matriarch.core.tree.LeaseWait;
 import io.matriarch.core.zab.role.StepClock;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
@@ -134,6 +135,8 @@ final class LeaderRequests implements Upstream {
     }
 
     private boolean resume(Revalidation asked, ServerId through) {
-        return sessions.resume(clock.now(), asked.sessionId(), asked.timeoutMillis(), through);
+        // A client could otherwise prolong or end the lease wait.
+        return asked.sessionId() != LeaseWait.SESSION_ID
+                && sessions.resume(clock.now(), asked.sessionId(), asked.timeoutMillis(), through);
     }
 }

@@ -82,6 +82,8 @@ final class LeaderSessions {
         if (txn.body() instanceof CreateSessionTxn created) {
             tracker.track(clock.now(), sessionId, created.timeoutMillis());
             tracker.setOwner(sessionId, serverOf(origin));
+        } else if (txn.header().type() == OpCode.MULTI) {
+            tracker.sentMulti(clock.now(), sessionId);
         }
         tracker.wrote(sessionId, zxid);
     }

@@ -3,6 +3,7 @@ package io.matriarch.core.zab.leader;
 import io.matriarch.core.request.LegacyWriteCompatibility;
 import io.matriarch.core.request.TxnPreparation;
 import io.matriarch.core.request.WriteRequest;
+import io.matriarch.core.tree.LeaseWait;
 import io.matriarch.core.zab.ReplicationConfig;
 import io.matriarch.core.zab.log.History;
 import io.matriarch.core.zab.log.Proposal;
@@ -10,9 +11,11 @@ import io.matriarch.core.zab.role.RoleExit;
 import io.matriarch.core.zab.role.StepClock;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.client.ErrorCode;
+import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.txn.Txn;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +63,11 @@ final class Proposer {
 
     Zxid lastProposed() {
         return lastProposed;
+    }
+
+    /** The sessions whose ephemeral znodes are created or changed by proposals that are not applied yet. */
+    List<Long> pendingOwners() {
+        return preparation.pendingOwners();
     }
 
     /** Whether the epoch has reached the rollover threshold. */
@@ -116,7 +124,9 @@ final class Proposer {
      */
     void propose(WriteRequest request, @Nullable LearnerLink origin, boolean isLocalHere) {
         inTurn(origin, () -> {
-            int refusal = sessions.admit(request, origin, isLocalHere);
+            // A learner that does not know the lease wait, such as a ZooKeeper server, forwards new sessions during it.
+            boolean isEarly = request.opcode() == OpCode.CREATE_SESSION && LeaseWait.isInProgress(history.tree());
+            int refusal = isEarly ? ErrorCode.CONNECTION_LOSS : sessions.admit(request, origin, isLocalHere);
             if (!links.hasMet34()) {
                 proposeOrRefuse(request, refusal, origin);
             } else if (refusal == ErrorCode.OK && LegacyWriteCompatibility.isUnsupported(request)) {

@@ -191,7 +191,12 @@ final class AdminServerAdapter implements AskedServer, AskedServer.Now {
 
     @Override
     public CompletableFuture<Zxid> restore(DataTree tree) {
-        return restore.request(tree);
+        return restore.request(tree, true);
+    }
+
+    @Override
+    public CompletableFuture<Zxid> restoreWithoutWait(DataTree tree) {
+        return restore.request(tree, false);
     }
 
     @Override

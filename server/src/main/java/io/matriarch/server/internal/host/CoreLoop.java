@@ -8,6 +8,7 @@ import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.port.TraceEvent;
+import io.matriarch.core.request.BlockedSession;
 import io.matriarch.server.internal.disk.StorageThread;
 import io.matriarch.server.internal.log.TraceLog;
 import io.matriarch.server.internal.monitoring.StepMonitor;
@@ -126,6 +127,12 @@ final class CoreLoop implements EventQueue {
     @Nullable
     PeerInspection inspection() {
         return peer == null ? null : peer.inspection();
+    }
+
+    /** Returns the state of a blocked session, or null before the core has started. */
+    @Nullable
+    BlockedSession blockedSession(long sessionId) {
+        return peer == null ? null : peer.blockedSession(sessionId);
     }
 
     StepMonitor steps() {

@@ -449,6 +449,10 @@ public final class ServerHost implements CoreLoop.Owner {
         coreLoop.awaitService(waiting);
     }
 
+    public SessionFaults sessionFaults() {
+        return new SessionFaults(this, coreLoop);
+    }
+
     public long treeDigest() {
         return coreLoop.treeDigest();
     }

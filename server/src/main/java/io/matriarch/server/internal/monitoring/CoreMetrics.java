@@ -8,6 +8,7 @@ import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.core.request.ClientStats;
 import io.matriarch.core.request.KeeperStatus;
 import io.matriarch.core.request.ThrottleFigures;
+import io.matriarch.core.tree.LeaseWait;
 import io.matriarch.core.tree.QuotaTotals.Total;
 import io.matriarch.core.tree.Quotas;
 import io.matriarch.core.tree.SequenceCounters;
@@ -68,6 +69,10 @@ final class CoreMetrics {
         metrics.learners(core);
         if (details != null) {
             metrics.memory(details);
+            metrics.gauge(
+                    "matriarch_lease_wait_ms",
+                    "the length of the wait for old leases after a restore, during which no session is created; otherwise 0",
+                    LeaseWait.millis(details.tree()));
             metrics.quotas(details.tree().quotas());
             metrics.sequences(details.tree().sequences());
         }

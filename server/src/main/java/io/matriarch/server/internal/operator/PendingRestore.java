@@ -22,10 +22,10 @@ public final class PendingRestore {
      * Starts a restore. Only one may be in progress. The future completes with the first zxid at which {@code tree} is served. It fails
      * with an {@link IllegalStateException} if the restore did not happen, or a {@link TimeoutException} if it may have.
      */
-    public CompletableFuture<Zxid> request(DataTree tree) {
+    public CompletableFuture<Zxid> request(DataTree tree, boolean waitsForLeases) {
         CompletableFuture<Zxid> restored = new CompletableFuture<>();
         open = restored;
-        events.add(new Event.RestoreRequested(tree));
+        events.add(new Event.RestoreRequested(tree, waitsForLeases));
         return restored;
     }
 
