@@ -1,65 +1,108 @@
 package io.matriarch.testkit;
 
-import io.matriarch.wire.Bytes;
-import io.matriarch.wire.client.ClientRequest;
-import io.matriarch.wire.client.ConnectRequest;
-import io.matriarch.wire.client.ConnectResponse;
-import io.matriarch.wire.client.OpCode;
-import io.matriarch.wire.client.SessionPassword;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
-import java.io.EOFException;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.Socket;
+import io.matriarch.core.peer.PeerStatus;
+import io.matriarch.core.request.BlockedSession;
+import io.matriarch.core.request.BlockedSession.Contact;
+import io.matriarch.server.MatriarchServer;
+import io.matriarch.wire.election.PeerState;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
- * Simulates the expiry of a client's session by connecting with its id and password and closing it. This produces the same transaction as
- * an expiry (CLIENT-3.4). The client receives the expiry when it reconnects.
+ * Expires one session. Its client is first cut off from all servers, without being told why, and the leader then closes the session.
+ *
+ * <p>A real expiry follows a session timeout T of silence. This class skips the part of that silence on which no client relies. A
+ * candidate's lease and its time to stop end 3T/4 after its last multi. Any other client relies on its connection, and notices the loss
+ * within 2T/3. The caller polls, and each poll blocks the session again, because a server may have restarted or resumed.
  */
 final class SessionExpirer {
-    private static final int TIMEOUT_MILLIS = 10_000;
+    private final List<TestServer> servers;
+    private final long sessionId;
+    private final Transcript transcript;
+    private final long blockedNanos = System.nanoTime();
 
-    private SessionExpirer() {}
+    private boolean isLeaseNoted;
+    /** The epoch whose leader was asked to close the session. */
+    private long askedEpoch = -1;
 
-    /**
-     * Closes the session and waits for the response. Returns false if the server does not know the session.
-     *
-     * @param port the client port of a server that is serving
-     */
-    static boolean close(int port, long sessionId) {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            socket.setSoTimeout(TIMEOUT_MILLIS);
-            DataOutputStream out = new DataOutputStream(socket.getOutputStream());
-            DataInputStream in = new DataInputStream(socket.getInputStream());
-            write(
-                    out,
-                    new ConnectRequest(0, 0, TIMEOUT_MILLIS, sessionId, SessionPassword.of(sessionId), true, false)
-                            .encode());
-            if (ConnectResponse.decode(readFrame(in)).timeoutMillis() <= 0) {
-                return false;
+    private record View(MatriarchServer server, PeerStatus status, BlockedSession session) {
+        boolean isKnown() {
+            return status.isServing() && (session.isGlobal() || session.isLocal());
+        }
+    }
+
+    SessionExpirer(List<TestServer> servers, long sessionId, Transcript transcript) {
+        this.servers = servers;
+        this.sessionId = sessionId;
+        this.transcript = transcript;
+    }
+
+    /** Blocks the session, and returns its timeout (0 for a local session); empty if no server knows it. */
+    Optional<Integer> begin() {
+        return block().stream()
+                .filter(View::isKnown)
+                .map(view -> view.session.timeoutMillis())
+                .max(Comparator.naturalOrder());
+    }
+
+    /** Whether the client has stopped relying on its ephemeral znodes, or has none. */
+    boolean hasClientLetGo() {
+        List<View> views = block();
+        BlockedSession session = leader(views).map(View::session).orElse(null);
+        if (session == null || !session.ownsZnodes()) {
+            return session != null;
+        }
+        long leaseMillis = (session.timeoutMillis() * 3L + 3) / 4 - session.millisSinceMulti();
+        if (leaseMillis > 0 && !isLeaseNoted) {
+            isLeaseNoted = true;
+            transcript.note("the expiry waits " + leaseMillis + " ms for the session's lease to run out");
+        }
+        boolean hasNoticed = !has(views, Contact.DISCONNECTED)
+                || has(views, Contact.RETURNED)
+                || TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - blockedNanos) > session.timeoutMillis() * 2L / 3;
+        return leaseMillis <= 0 && hasNoticed;
+    }
+
+    /** Requests the end of the session. Returns true once no serving server knows it. */
+    boolean end() {
+        List<View> views = block();
+        views.stream()
+                .filter(view -> view.session.isLocal())
+                .forEach(view -> view.server.sessionFaults().end(sessionId));
+        View leader = leader(views).orElse(null);
+        if (leader != null && leader.session.isGlobal() && leader.status.currentEpoch() != askedEpoch) {
+            askedEpoch = leader.status.currentEpoch();
+            leader.server.sessionFaults().end(sessionId);
+        }
+        return leader != null && views.stream().noneMatch(View::isKnown);
+    }
+
+    private static boolean has(List<View> views, Contact contact) {
+        return views.stream().anyMatch(view -> view.session.contact() == contact);
+    }
+
+    private static Optional<View> leader(List<View> views) {
+        return views.stream()
+                .filter(view -> view.status.role() == PeerState.LEADING && view.status.isServing())
+                .max(Comparator.comparingLong(view -> view.status.currentEpoch()));
+    }
+
+    /** Blocks the session on each server that is running and not paused. */
+    private List<View> block() {
+        List<View> views = new ArrayList<>();
+        for (TestServer each : servers) {
+            PeerStatus status = each.status().orElse(null);
+            MatriarchServer server = each.server().orElse(null);
+            if (status != null && server != null) {
+                BlockedSession session = server.sessionFaults().block(sessionId);
+                if (session != null) {
+                    views.add(new View(server, status, session));
+                }
             }
-            write(out, new ClientRequest(1, OpCode.CLOSE_SESSION, Bytes.EMPTY).encode());
-            readFrame(in);
-            return true;
-        } catch (IOException e) {
-            throw new UncheckedIOException(
-                    "cannot close session 0x" + Long.toHexString(sessionId) + " through port " + port, e);
         }
-    }
-
-    private static void write(DataOutputStream out, Bytes frame) throws IOException {
-        out.writeInt(frame.length());
-        out.write(frame.array(), frame.offset(), frame.length());
-    }
-
-    private static Bytes readFrame(DataInputStream in) throws IOException {
-        int length = in.readInt();
-        byte[] frame = in.readNBytes(length);
-        if (frame.length < length) {
-            throw new EOFException();
-        }
-        return Bytes.wrap(frame);
+        return views;
     }
 }

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -209,14 +210,22 @@ public final class TestEnsemble implements AutoCloseable {
     }
 
     private <T> T await(Supplier<Optional<T>> wanted, String otherwise) {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        return await(wanted, TIMEOUT, otherwise);
+    }
+
+    private void awaitTrue(BooleanSupplier condition, Duration timeout, String otherwise) {
+        await(() -> condition.getAsBoolean() ? Optional.of(true) : Optional.empty(), timeout, otherwise);
+    }
+
+    private <T> T await(Supplier<Optional<T>> wanted, Duration timeout, String otherwise) {
+        long deadline = System.nanoTime() + timeout.toNanos();
         Optional<T> found = wanted.get();
         while (found.isEmpty() && System.nanoTime() - deadline < 0) {
             awaitChange();
             found = wanted.get();
         }
         return found.orElseThrow(
-                () -> new IllegalStateException(otherwise + " within " + TIMEOUT.toSeconds() + " s: " + states()));
+                () -> new IllegalStateException(otherwise + " within " + timeout.toSeconds() + " s: " + states()));
     }
 
     private void awaitChange() {
@@ -287,21 +296,43 @@ public final class TestEnsemble implements AutoCloseable {
     // --- clients -----------------------------------------------------------------------------------------------------
 
     /**
-     * Expires a client session. Its ephemeral znodes are deleted before this method returns, and its connection is closed. The client
-     * receives the expiry when it reconnects.
+     * Expires a client session as the servers would, so that no lease outlives it. The client is disconnected and cannot reconnect. Its
+     * ephemeral znodes are deleted once it has stopped relying on them, and before this method returns. The client receives the expiry when
+     * it next reconnects.
+     *
+     * <p>For a session without ephemeral znodes, the method does not wait. For an owner, it waits until the client tries to reconnect,
+     * usually for a second or two. It also waits until 3/4 of the session timeout have passed since the session's last {@code multi}, which
+     * renews a candidate's lease, and since the election of the ensemble's leader if the session is older.
      *
      * @param sessionId the value of {@code ZooKeeper.getSessionId()}
      * @throws IllegalArgumentException if no server knows the session
      */
     public void expire(long sessionId) {
-        transcript.note("session 0x" + Long.toHexString(sessionId) + " is expired by the test");
+        expire(sessionId, true);
+    }
+
+    /**
+     * Like {@link #expire}, but deletes the ephemeral znodes at once. The client's lease stays valid while a successor leads, which no real
+     * expiry causes. Use it to test fencing.
+     *
+     * @param sessionId the value of {@code ZooKeeper.getSessionId()}
+     * @throws IllegalArgumentException if no server knows the session
+     */
+    public void expireImmediately(long sessionId) {
+        expire(sessionId, false);
+    }
+
+    private void expire(long sessionId, boolean waits) {
+        String session = "session 0x" + Long.toHexString(sessionId);
+        transcript.note(session + " is expired by the test");
         leader();
-        boolean isEnded = servers.stream()
-                .filter(server -> server.status().filter(PeerStatus::isServing).isPresent())
-                .anyMatch(server -> SessionExpirer.close(server.boundClientPort(), sessionId));
-        if (!isEnded) {
-            throw new IllegalArgumentException("no server knows session 0x" + Long.toHexString(sessionId));
+        SessionExpirer expirer = new SessionExpirer(servers, sessionId, transcript);
+        int timeoutMillis =
+                expirer.begin().orElseThrow(() -> new IllegalArgumentException("no server knows " + session));
+        if (waits) {
+            awaitTrue(expirer::hasClientLetGo, TIMEOUT.plusMillis(timeoutMillis), "no leader to expire " + session);
         }
+        awaitTrue(expirer::end, TIMEOUT, "no end of " + session);
     }
 
     // --- transcript and shutdown ---

@@ -189,7 +189,7 @@ class FaultsTest {
     }
 
     @Test
-    void expiredSessionLosesItsEphemeralsAtOnce_andItsClientIsTold() throws Exception {
+    void expiredSessionLosesItsEphemerals_andItsClientIsTold() throws Exception {
         try (TestEnsemble ensemble = TestEnsemble.start(3);
                 Client watcher = Client.connect(ensemble.leader().connectString());
                 Client client = Client.connect(ensemble.follower().connectString())) {

@@ -77,7 +77,7 @@ class FailoverExampleTest {
             ensemble.heal(); // all links
             ensemble.restore(); // links, paused servers and dead ones
 
-            ensemble.expire(service.sessionId()); // at once; its ephemeral znodes are gone on return
+            ensemble.expire(service.sessionId()); // its lease has run out and its ephemeral znodes are gone on return
             // page end
         }
     }
