@@ -19,7 +19,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -37,7 +39,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Make a survivor a working ensemble after a majority is lost for good.%n",
             "Run it on the stopped survivor, as the server's user. It compares the survivors, names the one with the newest history, and"
-                    + " says what may be lost. With --yes it keeps a copy, expires all sessions, raises the epoch, makes this server the"
+                    + " says what may be lost. With --yes it waits for old leases to run out, keeps a copy,"
+                    + " expires all sessions, raises the epoch, makes this server the"
                     + " only member, and prints the steps back to three servers. An interrupted run can be repeated. Exit codes: 0 on"
                     + " success, 1 if it refused or failed, 2 for invalid arguments or configuration.%n"
         },
@@ -79,6 +82,12 @@ public final class RecoverCommand implements Callable<Integer> {
                     "The highest zxid or fencing token that a client has seen. New ones will be higher. Needed only if a clock"
                             + " is wrong, or was during an earlier recovery or restore.")
     private @Nullable String above;
+
+    @Option(
+            names = "--no-wait",
+            description =
+                    "Do not wait for old leases. This is safe if the quorum was lost more than a session timeout ago.")
+    private boolean skipsWait;
 
     @Override
     public Integer call() throws InterruptedException {
@@ -146,6 +155,7 @@ public final class RecoverCommand implements Callable<Integer> {
 
     private void run(LocalServer server, List<Location> locations, List<Survivor> running, long seenEpoch)
             throws RefusedException, InterruptedException {
+        long examinedNanos = System.nanoTime();
         RecoveryText text = new RecoveryText(spec.commandLine().getOut());
         StoredSurvivors stored = new StoredSurvivors(server.config());
         Survivor own = stored.own();
@@ -174,11 +184,36 @@ public final class RecoverCommand implements Callable<Integer> {
         if (fresh.doubt() != null) {
             text.paragraph("Warning: " + fresh.doubt() + " Check the clock, and see --above.");
         }
+        int waitMillis = skipsWait ? 0 : longestLeaseMillis(comparison);
         if (isConfirmed) {
+            awaitLeases(waitMillis, examinedNanos, text);
             FreshEpoch.reserve();
             recover(server, epoch, text);
         } else {
-            text.plan(server, epoch);
+            text.plan(server, epoch, waitMillis);
+        }
+    }
+
+    private static int longestLeaseMillis(Comparison comparison) {
+        return comparison.all().stream()
+                .map(Survivor::history)
+                .filter(Objects::nonNull)
+                .mapToInt(History::leaseMillis)
+                .max()
+                .orElse(0);
+    }
+
+    /**
+     * No lease has been renewed since {@code examinedNanos}, when there was no quorum. Unlike a restore, the command can therefore do the
+     * waiting, and the server accepts sessions as soon as it starts. No file changes before the wait is over.
+     */
+    private static void awaitLeases(int waitMillis, long examinedNanos, RecoveryText text) throws InterruptedException {
+        long endNanos = examinedNanos + TimeUnit.MILLISECONDS.toNanos(waitMillis);
+        if (endNanos - System.nanoTime() > 0) {
+            text.paragraph("Waiting up to " + waitMillis
+                    + " ms, the longest session timeout of a client that owns an ephemeral"
+                    + " znode, so that old leases run out. If the quorum was lost longer ago, --no-wait is safe.");
+            TimeUnit.NANOSECONDS.sleep(endNanos - System.nanoTime());
         }
     }
 

@@ -93,8 +93,11 @@ final class RecoveryText {
                 "Writes that this server logged but never confirmed take effect. All sessions expire, and ephemeral znodes are deleted.");
     }
 
-    void plan(LocalServer server, long epoch) {
+    void plan(LocalServer server, long epoch, int waitMillis) {
         paragraph("This was a dry run. With --yes, the command:");
+        if (waitMillis > 0) {
+            line("- waits " + waitMillis + " ms for old leases to run out, unless you add --no-wait");
+        }
         line("- copies the snapshots and logs to " + server.config().dataDir().resolve("version-2") + "/former.N");
         line("- starts a new ensemble in epoch " + epoch + ", which former members cannot join or overwrite");
         line(

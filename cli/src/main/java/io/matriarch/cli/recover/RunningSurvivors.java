@@ -111,7 +111,7 @@ final class RunningSurvivors {
                 sid,
                 source,
                 new Survivor.History(
-                        peer.currentEpoch(), peer.lastLogged(), peer.acceptedEpoch(), null, EnsembleId.NONE));
+                        peer.currentEpoch(), peer.lastLogged(), peer.acceptedEpoch(), null, EnsembleId.NONE, 0));
     }
 
     /** Finds the members that run although no client address responded, for example because they accept only TLS. */

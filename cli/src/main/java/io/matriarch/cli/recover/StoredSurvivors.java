@@ -3,6 +3,7 @@ package io.matriarch.cli.recover;
 import io.matriarch.core.database.DatabaseLoader;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.port.Recovered;
+import io.matriarch.core.tree.LeaseWait;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.config.ToolConfig;
 import io.matriarch.server.internal.disk.StorageSetup;
@@ -122,7 +123,8 @@ final class StoredSurvivors {
                         found.lastLogged(),
                         highestEpoch,
                         timeOfLast(found.recent()),
-                        found.ensemble()));
+                        found.ensemble(),
+                        LeaseWait.requiredMillis(found.tree())));
     }
 
     private static @Nullable Instant timeOfLast(List<LogEntry> entries) {

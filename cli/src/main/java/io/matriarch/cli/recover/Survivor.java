@@ -23,13 +23,15 @@ record Survivor(
      * @param highestEpoch the highest epoch that the server has accepted or has in its tree
      * @param lastWritten the time of the last transaction, or null if it is unknown
      * @param ensemble the ensemble ID, which running servers do not report
+     * @param leaseMillis the longest timeout of a session that owns an ephemeral znode; 0 for a running server
      */
     record History(
             long currentEpoch,
             Zxid last,
             long highestEpoch,
             @Nullable Instant lastWritten,
-            EnsembleId ensemble) {
+            EnsembleId ensemble,
+            int leaseMillis) {
         /** The order of votes in an election (ELECTION-3.3), without the server id, which only breaks ties. */
         static final Comparator<History> BY_VOTE =
                 Comparator.comparingLong(History::currentEpoch).thenComparing(History::last);

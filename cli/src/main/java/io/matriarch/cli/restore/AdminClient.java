@@ -26,7 +26,10 @@ import org.jspecify.annotations.Nullable;
 final class AdminClient {
     private static final int MAX_REPLY_BYTES = 1 << 20;
 
-    /** A leader reports an unknown outcome five minutes after it began to install a snapshot, which it must first load and write. */
+    /**
+     * A leader responds at most five minutes after it began to install a snapshot, which it must first load and write. That includes the
+     * wait for leases.
+     */
     private static final int DATABASE_TIMEOUT_MILLIS = 600_000;
 
     private static final int CHUNK_BYTES = 1 << 16;
@@ -93,8 +96,9 @@ final class AdminClient {
      * @throws IOException if the server did not receive the whole file
      */
     @Nullable
-    Reply restore(Path snapshot, RestoreOutput output) throws IOException {
-        HttpURLConnection connection = authorized(open("restore", DATABASE_TIMEOUT_MILLIS));
+    Reply restore(Path snapshot, boolean waitsForLeases, RestoreOutput output) throws IOException {
+        HttpURLConnection connection =
+                authorized(open(waitsForLeases ? "restore" : "restore?wait=false", DATABASE_TIMEOUT_MILLIS));
         long size = Files.size(snapshot);
         connection.setDoOutput(true);
         connection.setFixedLengthStreamingMode(size);

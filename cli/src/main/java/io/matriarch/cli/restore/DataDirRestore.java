@@ -2,6 +2,7 @@ package io.matriarch.cli.restore;
 
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.FrozenTree;
+import io.matriarch.core.tree.LeaseWait;
 import io.matriarch.core.tree.RestoredTree;
 import io.matriarch.storage.NewDataDirectory;
 import io.matriarch.storage.RealFileSystem;
@@ -59,9 +60,13 @@ final class DataDirRestore {
         output.line("Write a database of " + tree.nodeCount() + " znodes, without sessions and ephemeral znodes, to "
                 + target.resolve(VERSIONED) + ". Its zxids continue above " + Zxid.of(epoch, 0) + " (epoch " + epoch
                 + ").");
+        if (LeaseWait.isInProgress(tree)) {
+            output.line("After their first start, the servers accept no session for " + LeaseWait.millis(tree)
+                    + " ms, so that old leases run out. --no-wait skips this.");
+        }
     }
 
-    /** Writes {@code tree}, which has no sessions, as the state at the start of {@code epoch}. */
+    /** Writes {@code tree}, which has no sessions of clients, as the state at the start of {@code epoch}. */
     void run(DataTree tree, long epoch) throws IOException {
         Path staging = Files.createDirectories(target.resolve(STAGING));
         Path lockFile = staging.resolve("lock");

@@ -6,12 +6,14 @@ import io.matriarch.storage.SnapshotScan;
 import io.matriarch.storage.StoredFile;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.disk.SnapshotPiece;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.data.Stat;
+import org.jspecify.annotations.Nullable;
 
 /** Replaces the database of a running Matriarch ensemble through the leader's restore command, after saving the current one. */
 final class EnsembleRestore {
@@ -20,9 +22,14 @@ final class EnsembleRestore {
 
     private final LiveEnsemble live;
     private final AdminClient admin;
+    private final boolean waitsForLeases;
     private final RestoreOutput output;
 
-    EnsembleRestore(LiveEnsemble live, AdminClient admin, RestoreOutput output) {
+    /** The longest session timeout in the saved database. The wait for leases is rarely longer. */
+    private int longestTimeoutMillis;
+
+    EnsembleRestore(LiveEnsemble live, AdminClient admin, boolean waitsForLeases, RestoreOutput output) {
+        this.waitsForLeases = waitsForLeases;
         this.live = live;
         this.admin = admin;
         this.output = output;
@@ -65,7 +72,8 @@ final class EnsembleRestore {
     private void save(Path saved) throws IOException {
         try {
             Path snapshot = admin.downloadSnapshot(saved.resolve(VERSIONED), output);
-            String damage = SnapshotScan.read(new RealFileSystem(), StoredFile.at(snapshot.toString()), piece -> {})
+            String damage = SnapshotScan.read(
+                            new RealFileSystem(), StoredFile.at(snapshot.toString()), this::noteTimeouts)
                     .damage();
             if (damage != null) {
                 throw new RestoreException("the download is damaged: " + damage + ".");
@@ -81,24 +89,63 @@ final class EnsembleRestore {
                 + " --at latest --allow-foreign --servers " + RestoreOutput.quoted(live) + " --yes");
     }
 
+    private void noteTimeouts(SnapshotPiece piece) {
+        if (piece instanceof SnapshotPiece.Tables tables) {
+            longestTimeoutMillis = tables.sessions().values().stream().reduce(0, Math::max);
+        }
+    }
+
     private void upload(Path snapshot, long markerBefore) throws IOException, InterruptedException {
-        AdminClient.Reply reply;
+        try (LeaseWaitProgress wait = new LeaseWaitProgress(admin, output)) {
+            if (waitsForLeases) {
+                wait.start();
+            }
+            AdminClient.Reply reply = send(snapshot);
+            // The session has expired if the restore took effect.
+            live.close();
+            if (reply != null && reply.isSuccess() && reply.fields().has("last_zxid")) {
+                if (wait.isSeen()) {
+                    awaitSessions();
+                }
+            } else if (reply != null && !mayHaveRestored(reply)) {
+                throw new RestoreException(
+                        "Nothing was changed. The leader rejected the restore: " + AdminClient.explained(reply));
+            } else {
+                awaitOutcome(markerBefore, reply == null ? "no response" : reply.toString());
+            }
+        }
+        output.line("Restored the database. All sessions have expired, and the ensemble continues in a higher epoch.");
+    }
+
+    private AdminClient.@Nullable Reply send(Path snapshot) throws RestoreException {
         try {
-            reply = admin.restore(snapshot, output);
+            return admin.restore(snapshot, waitsForLeases, output);
         } catch (IOException e) {
             throw new RestoreException(
                     "Nothing was changed: the upload to " + admin + " failed (" + e.getMessage() + "). Try again.", e);
         }
-        // The session has expired if the restore took effect.
-        live.close();
-        if (reply != null && reply.isSuccess() && reply.fields().has("last_zxid")) {
-            restored();
-        } else if (reply != null && !mayHaveRestored(reply)) {
-            throw new RestoreException(
-                    "Nothing was changed. The leader rejected the restore: " + AdminClient.explained(reply));
-        } else {
-            awaitOutcome(markerBefore, reply == null ? "no response" : reply.toString());
-        }
+    }
+
+    /** The time by which the ensemble should accept sessions, if a new leader has just started the wait for leases again. */
+    private long sessionDeadlineNanos() {
+        long millis = (long) live.network().timeoutMillis() + (waitsForLeases ? longestTimeoutMillis : 0);
+        return System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+    }
+
+    /** The leader responds before the end of a very long wait, and if it loses its quorum during the wait. */
+    private void awaitSessions() throws IOException, InterruptedException {
+        long deadline = sessionDeadlineNanos();
+        String problem;
+        do {
+            try {
+                live.synced();
+                return;
+            } catch (RestoreException e) {
+                problem = e.getMessage();
+            }
+            Thread.sleep(POLL_MILLIS);
+        } while (System.nanoTime() - deadline < 0);
+        output.warn("The ensemble accepts no session yet. " + problem);
     }
 
     /** A proxy responds with 502 or 504 when it loses the server. */
@@ -108,24 +155,28 @@ final class EnsembleRestore {
     }
 
     private void awaitOutcome(long markerBefore, String reason) throws IOException, InterruptedException {
-        output.line("The leader did not confirm the restore (" + reason + "). Checking the ensemble.");
+        output.line("The leader did not confirm the restore (" + reason
+                + "). Checking the ensemble, which accepts no session until old leases have run out.");
         long deadline =
                 System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(live.network().timeoutMillis());
+        long sessionDeadline = sessionDeadlineNanos();
+        boolean hasSession;
         String state;
         do {
             try {
                 live.synced();
                 long marker = marker();
                 if (marker != markerBefore && new Zxid(marker).isOfRestored()) {
-                    restored();
                     return;
                 }
                 state = "The ensemble shows no sign of it, but the leader may still complete it.";
+                hasSession = true;
             } catch (RestoreException e) {
                 state = e.getMessage();
+                hasSession = false;
             }
             Thread.sleep(POLL_MILLIS);
-        } while (System.nanoTime() - deadline < 0);
+        } while (System.nanoTime() - (hasSession ? deadline : sessionDeadline) < 0);
         throw new RestoreException("The outcome of the restore is unknown. " + state
                 + " Run 'stat /zookeeper' in the shell: the restore took" + " effect if mZxid is no longer "
                 + new Zxid(markerBefore) + ".");
@@ -135,9 +186,5 @@ final class EnsembleRestore {
     private long marker() throws IOException, InterruptedException {
         Stat stat = live.stats(List.of(ZnodePaths.RESERVED)).get(ZnodePaths.RESERVED);
         return stat == null ? 0 : stat.getMzxid();
-    }
-
-    private void restored() {
-        output.line("Restored the database. All sessions have expired, and the ensemble continues in a higher epoch.");
     }
 }

@@ -7,6 +7,7 @@ import io.matriarch.cli.archive.RestorePoint;
 import io.matriarch.cli.terminal.AnsiStyle;
 import io.matriarch.cli.terminal.Progress;
 import io.matriarch.core.tree.DataTree;
+import io.matriarch.core.tree.LeaseWait;
 import io.matriarch.core.tree.RestoredTree;
 import io.matriarch.core.tree.Znode;
 import java.io.IOException;
@@ -41,7 +42,8 @@ import picocli.CommandLine.Spec;
                     + " through client requests. It skips ephemeral znodes, keeps newer changes by default, and can be run again"
                     + " after an interruption. It cannot restore stat fields or sequence counters.%n",
             "Without --path, it restores the whole database: into a running Matriarch ensemble, or into a new data directory. All"
-                    + " sessions expire, and the epoch rises, so zxids never repeat.%n",
+                    + " sessions expire, and the epoch rises, so zxids never repeat. If clients owned ephemeral znodes, the servers"
+                    + " then accept no new session for the longest of their session timeouts, so that old leases run out.%n",
             "Without --yes, it only prints what would change. Exit codes: 0 done, 1 failed or incomplete, 2 invalid arguments."
         },
         optionListHeading = "%nOptions:%n",
@@ -95,7 +97,9 @@ public final class RestoreCommand implements Callable<Integer> {
             Archive archive = Archive.open(options.from, options.logDir);
             DataTree tree = load(archive, output);
             long epoch = newEpoch(archive, highestEpoch(archive, tree), output);
+            int waitMillis = options.skipsWait ? 0 : LeaseWait.requiredMillis(tree);
             RestoredTree.expireSessions(tree);
+            LeaseWait.begin(tree, waitMillis);
             restore.preview(tree, epoch);
             if (options.isConfirmed) {
                 restore.run(tree, epoch);
@@ -199,8 +203,12 @@ public final class RestoreCommand implements Callable<Integer> {
                 "Replace the database at zxid " + leader.zxid() + " with one of " + tree.nodeCount()
                         + " znodes, through " + leader.admin()
                         + ". All sessions expire, and their ephemeral znodes are deleted. Versions and sequence counters go back.");
+        output.line(
+                options.skipsWait
+                        ? "With --no-wait, a new leader or lock holder can start while the lease of the old one is valid."
+                        : "If clients own ephemeral znodes, new sessions then wait for their longest timeout. --no-wait skips this.");
         if (options.isConfirmed) {
-            new EnsembleRestore(live, leader.admin(), output).run(tree, epoch, options.saveDir);
+            new EnsembleRestore(live, leader.admin(), !options.skipsWait, output).run(tree, epoch, options.saveDir);
         } else {
             new SubtreePlanner(tree, live, new SubtreePlanner.Policy(true, true, false), null)
                     .plan(Objects.requireNonNull(tree.find(ZnodePaths.ROOT)), ZnodePaths.ROOT, output)

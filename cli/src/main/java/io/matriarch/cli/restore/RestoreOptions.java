@@ -109,6 +109,12 @@ final class RestoreOptions {
     boolean allowsForeign;
 
     @Option(
+            names = "--no-wait",
+            description =
+                    "Accept new sessions before old leases have run out. Two instances of a service may then lead at once.")
+    boolean skipsWait;
+
+    @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
             description = "How long to wait for a connection or a leader (default: ${DEFAULT-VALUE}).")
@@ -131,6 +137,7 @@ final class RestoreOptions {
         require(
                 path != null || (to == null && !overwrites && !deletesExtra),
                 "--to, --overwrite and --delete-extra need --path");
+        require(path == null || !skipsWait, "--no-wait applies only to the whole database; remove it or --path");
         require(path == null || epoch == null, "--epoch applies only to the whole database; remove it or --path");
         require(
                 adminUrls.isEmpty() || (path == null && dataDir == null),

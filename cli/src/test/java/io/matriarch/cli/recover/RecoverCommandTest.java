@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -195,12 +196,39 @@ class RecoverCommandTest {
                 assertRefused(
                         site.recover(1, "--servers", site.address(4)), "Cannot compare server 4", "did not respond");
 
-                assertSucceeds(site.recover(4, site.zooCfg(1), "--yes"));
+                assertThat(assertSucceeds(site.recover(4, site.zooCfg(1))).text())
+                        .contains("waits 40000 ms");
+                assertThat(assertSucceeds(site.recover(4, site.zooCfg(1), "--yes", "--no-wait"))
+                                .text())
+                        .doesNotContain("Waiting");
                 site.serve(4);
                 assertThat(site.children(4)).containsExactly("kept", "last", "observed");
                 Site.await(() -> !owner.getState().isAlive());
                 assertThatThrownBy(() -> owner.exists("/", false))
                         .isInstanceOf(KeeperException.SessionExpiredException.class);
+            } finally {
+                owner.close();
+            }
+        }
+    }
+
+    @Test
+    void itLetsOldLeasesRunOutBeforeTheSurvivorCanStart() throws Exception {
+        try (Site site = new Site(directory, 3, 0, "minSessionTimeout=4000", "maxSessionTimeout=4000")) {
+            site.serve(1, 2, 3);
+            ZooKeeper owner = site.connect(1);
+            try {
+                owner.create("/lock", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+                site.create(1, "/kept");
+                site.kill(1, 2, 3);
+                long lostNanos = System.nanoTime();
+
+                assertSucceeds(site.recover(1, "--yes"));
+
+                assertThat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lostNanos))
+                        .isGreaterThanOrEqualTo(4000);
+                site.serve(1);
+                assertThat(site.children(1)).containsExactly("kept");
             } finally {
                 owner.close();
             }

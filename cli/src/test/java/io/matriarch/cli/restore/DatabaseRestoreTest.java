@@ -138,9 +138,10 @@ class DatabaseRestoreTest {
                         new EnsembleId(1),
                         piecesOf(new DataTree()));
                 online(foreign, "latest", servers, admins, "--yes").failedWith("another ensemble");
-                text = online(from, wanted, servers, admins, "--yes")
+                text = online(from, wanted, servers, admins, "--yes", "--no-wait")
                         .succeeded()
                         .text();
+                assertThat(text).doesNotContain("accept no new session");
             }
             try (ZooKeeper client = superuser(servers)) {
                 assertThat(put(client, "/after", "").epoch()).isBetween(last.epoch() + 1, last.epoch() + 100);
@@ -413,6 +414,7 @@ class DatabaseRestoreTest {
             --at latest --before latest --data-dir new            | --before
             --at latest                                           | --servers
             --at yesterday --data-dir new                         | yesterday
+            --at latest --servers localhost:1 --path /a --no-wait | --no-wait
             --at latest --data-dir new --path /a                  | --path
             --at latest --servers localhost:1 --overwrite         | --path
             --at latest --servers localhost:1/chroot              | chroot
