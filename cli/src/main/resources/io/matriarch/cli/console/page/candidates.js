@@ -27,7 +27,7 @@ export default (parts) => {
     draw({ elections, chosen, complete }) {
       if (!chosen) {
         return h('div.state', answer('No candidates found.', 'To run a service only on the elected leader:'),
-          copyable('matriarch elect --servers HOST:2181 --path /services/billing -- ./billing'));
+          copyable('matriarch elect --servers HOST:2181 --path /elections/billing -- ./billing'));
       }
       const now = Date.now();
       const from = Math.min(began, ...elections.flatMap((one) => one.reigns.slice(0, 1).map((first) => first.fromMillis)));
