@@ -48,6 +48,8 @@ final class FaultyEnsemble implements AutoCloseable {
                 .withSetting("tickTime", Long.toString(timeout.toMillis() / 10))
                 .withSetting("initLimit", "30")
                 .withSetting("syncLimit", "10")
+                // A killed process loses no written data, and a busy disk must not count against a recipe.
+                .withSetting("forceSync", "no")
                 .withJvmFlag(
                         "-XX:TieredStopAtLevel=1") // the servers are too short-lived to repay the optimizing compiler
                 .withJvmFlag("-XX:+UseSerialGC");

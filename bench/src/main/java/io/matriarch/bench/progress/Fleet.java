@@ -2,6 +2,7 @@ package io.matriarch.bench.progress;
 
 import io.matriarch.candidate.Leadership;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -10,6 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.apache.zookeeper.KeeperException;
 
 /**
  * The instances of one deployment, which keep using their recipe as an application would. They work slowly, to keep the load light, and
@@ -103,6 +105,19 @@ abstract class Fleet implements ProgressChecker.Subject, AutoCloseable {
     @Override
     public final List<Health> health() {
         return instances.stream().map(Instance::health).toList();
+    }
+
+    @Override
+    public final void logState() throws InterruptedException {
+        for (Thread thread : threads) {
+            context.log().accept(thread.getName() + " is at " + Arrays.toString(thread.getStackTrace()));
+        }
+        context.log().accept(health().toString());
+        try {
+            context.log().accept("znodes: " + context.operator().descendants(path));
+        } catch (KeeperException e) {
+            context.log().accept("cannot list the znodes: " + e.getMessage());
+        }
     }
 
     final synchronized void record(String what) {

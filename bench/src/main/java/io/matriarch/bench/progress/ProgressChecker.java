@@ -30,6 +30,9 @@ final class ProgressChecker {
         List<String> missing() throws InterruptedException;
 
         List<Health> health();
+
+        /** Logs the state that explains a violation. Called at the moment when the bound is missed. */
+        default void logState() throws InterruptedException {}
     }
 
     /** One look at the subject. It satisfies the checker if nothing is {@code missing}. */
@@ -56,12 +59,14 @@ final class ProgressChecker {
     /** Checks that the recipe works before any fault. The bound is generous, because the JVMs are still cold. */
     Outcome checkBaseline(Subject subject, boolean isRollCall) throws InterruptedException {
         subject.challenge(isRollCall);
-        return await("before the fault", clock.read(), timeout.multipliedBy(5), () -> look(subject, null, true));
+        return await(
+                subject, "before the fault", clock.read(), timeout.multipliedBy(5), () -> look(subject, null, true));
     }
 
     /** Checks that every instance reports an outage that is still going on. */
     Outcome checkOutageReport(Subject subject) throws InterruptedException {
         return await(
+                subject,
                 "during the outage",
                 clock.read(),
                 timeout,
@@ -76,13 +81,15 @@ final class ProgressChecker {
     Outcome check(Subject subject, StallClock.Reading faultEnd, @Nullable String justifiedCause)
             throws InterruptedException {
         subject.challenge(false);
-        Outcome first = await("after the fault", faultEnd, timeout, () -> look(subject, justifiedCause, false));
+        Outcome first =
+                await(subject, "after the fault", faultEnd, timeout, () -> look(subject, justifiedCause, false));
         if (first.verdict() == Outcome.Verdict.VIOLATION) {
             return first;
         }
         clock.sleep(timeout.minus(clock.read().wallSince(faultEnd)));
         subject.challenge(true);
-        Outcome second = await("in the roll call", clock.read(), timeout, () -> look(subject, justifiedCause, true));
+        Outcome second =
+                await(subject, "in the roll call", clock.read(), timeout, () -> look(subject, justifiedCause, true));
         return second.verdict().compareTo(first.verdict()) > 0
                 ? new Outcome(second.verdict(), first.took(), second.detail())
                 : first;
@@ -109,7 +116,7 @@ final class ProgressChecker {
                 .toList();
     }
 
-    private Outcome await(String phase, StallClock.Reading start, Duration bound, Probe probe)
+    private Outcome await(Subject subject, String phase, StallClock.Reading start, Duration bound, Probe probe)
             throws InterruptedException {
         StallClock.Reading budgetStart = start;
         StallClock.Reading previous = start;
@@ -129,10 +136,11 @@ final class ProgressChecker {
                 return new Outcome(
                         Outcome.Verdict.INCONCLUSIVE,
                         took,
-                        phase + ": took " + Outcome.seconds(took) + " s, of which this JVM was starved for "
+                        phase + ": took " + Outcome.seconds(took) + " s, of which threads waited for a CPU for "
                                 + Outcome.seconds(after.stalledSince(start)) + " s");
             }
             if (before.runningSince(budgetStart).compareTo(bound) > 0) {
+                subject.logState();
                 return violation(phase + ", at " + Outcome.seconds(took) + " s: ", look, start, probe);
             }
             clock.sleep(POLL_INTERVAL);

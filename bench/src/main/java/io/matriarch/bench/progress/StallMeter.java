@@ -1,15 +1,28 @@
 package io.matriarch.bench.progress;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Measures starvation with a thread that sleeps for short intervals and adds up how late it wakes. Thread-safe. */
+/**
+ * Measures starvation with a thread that sleeps for short intervals and adds up how late it wakes. Schedulers favor such a thread over one
+ * that has work to do. Where Linux reports the number of runnable threads, their share of the CPUs therefore counts too, which also covers
+ * the servers. Thread-safe.
+ */
 final class StallMeter implements StallClock, AutoCloseable {
-    private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     /** An idle machine wakes a thread within this time. */
     private static final long SLACK_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    /** Running time must pass even on a hopelessly busy machine, so that a stuck recipe is found. */
+    private static final double MAX_WAITING_SHARE = 0.75;
+
+    private static final Path LOAD_AVERAGE = Path.of("/proc/loadavg");
+    private static final int CPUS = Runtime.getRuntime().availableProcessors();
 
     private final Thread thread = new Thread(this::measure, "stall-meter");
     private long wokeNanos = System.nanoTime();
@@ -24,13 +37,29 @@ final class StallMeter implements StallClock, AutoCloseable {
         return meter;
     }
 
+    /** Returns the part of its time that a runnable thread waits for a CPU, given the content of /proc/loadavg. */
+    static double waitingShare(String loadAverage, int cpus) {
+        int others = Integer.parseInt(loadAverage.split("[ /]")[3]) - 1; // the reader is running too
+        return others <= cpus ? 0 : Math.min(MAX_WAITING_SHARE, 1 - (double) cpus / others);
+    }
+
+    private static double waitingShare() {
+        try {
+            return waitingShare(Files.readString(LOAD_AVERAGE), CPUS);
+        } catch (IOException notLinux) {
+            return 0;
+        }
+    }
+
     private void measure() {
         while (!Thread.currentThread().isInterrupted()) {
             LockSupport.parkNanos(INTERVAL_NANOS);
+            double waiting = waitingShare();
             synchronized (this) {
                 Reading now = read();
+                long waitedNanos = (long) (waiting * (now.wallNanos() - wokeNanos));
                 wokeNanos = now.wallNanos();
-                stalledNanos = now.stalledNanos();
+                stalledNanos = Math.max(now.stalledNanos(), stalledNanos + waitedNanos);
             }
         }
     }
