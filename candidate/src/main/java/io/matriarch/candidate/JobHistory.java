@@ -122,7 +122,7 @@ final class JobHistory {
             return JobRun.parse(znode.text());
         } catch (IllegalStateException e) {
             throw new IllegalStateException(
-                    "Invalid content of " + path + ": " + e.getMessage() + ". Correct or delete that znode.", e);
+                    "Invalid content of " + path + ": " + e.getMessage() + ". Correct or delete that znode", e);
         }
     }
 

@@ -5,20 +5,28 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /** Tracks this instance's membership in the election of a {@link ScheduledJob}. Thread-safe. */
 final class JobMembership implements Consumer<CandidacyEvent> {
     private static final int REMEMBERED_CHANGES = 64;
+    /** A leader that cannot run the job resigns at once, so one that stays this long can run it. */
+    private static final long PROVEN_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final ElectionSession session;
     private final InstantSource clock;
+    private final Problems.Slot problem;
+    private final AtomicLong terms = new AtomicLong();
     /** Whether the instance was connected from each time on. */
     private final NavigableMap<Instant, Boolean> connected = new TreeMap<>();
 
     private volatile boolean hasWaited;
 
-    JobMembership(ElectionSession session, InstantSource clock) {
+    /** @param problem this instance's failure to run the job, which ends when another instance runs it */
+    JobMembership(ElectionSession session, InstantSource clock, Problems.Slot problem) {
+        this.problem = problem;
         this.session = session;
         this.clock = clock;
     }
@@ -31,6 +39,16 @@ final class JobMembership implements Consumer<CandidacyEvent> {
             setConnected(false);
         } else if (event instanceof CandidacyEvent.Waiting) {
             hasWaited = true;
+            long before = terms.get();
+            session.later(PROVEN_NANOS, () -> {
+                if (terms.get() == before) {
+                    problem.clear();
+                }
+            });
+        } else if (event instanceof CandidacyEvent.Leading) {
+            terms.incrementAndGet();
+        } else if (event instanceof CandidacyEvent.Closed) {
+            problem.clear();
         } else if (event instanceof CandidacyEvent.Warning warning) {
             session.warn(warning.message());
         }

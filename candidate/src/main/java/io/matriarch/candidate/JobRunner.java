@@ -20,8 +20,6 @@ import org.jspecify.annotations.Nullable;
 final class JobRunner implements CandidacyBuilder.Task {
     /** The wall clock can jump, so it is read again at least this often. */
     private static final long RECHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
-    /** The history is read at least this often, in case a watch was lost. */
-    private static final long REREAD_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final ElectionSession session;
     private final String path;
@@ -30,6 +28,7 @@ final class JobRunner implements CandidacyBuilder.Task {
     private final JobPlanner planner;
     private final ScheduledJob.FencedWork work;
     private final InstantSource clock;
+    private final Problems.Slot problem;
     private final JobMembership membership;
 
     /** The last position that this instance has stored. */
@@ -58,7 +57,8 @@ final class JobRunner implements CandidacyBuilder.Task {
         this.planner = planner;
         this.work = work;
         this.clock = clock;
-        this.membership = new JobMembership(session, clock);
+        this.problem = session.newProblemSlot();
+        this.membership = new JobMembership(session, clock, problem);
     }
 
     /** The listener for the job's election. */
@@ -84,10 +84,10 @@ final class JobRunner implements CandidacyBuilder.Task {
         try (ChangeSignal signal = new ChangeSignal(session)) {
             new Term(leadership, signal, leadingSince).run();
         } catch (KeeperException e) {
-            session.warnings().failure(e.code(), "running the job at " + path + ": " + ResultCodes.text(e.code()));
-        } catch (IllegalStateException e) {
+            problem.failed(e.code(), "running the job at " + path + ": " + ResultCodes.text(e.code()));
+        } catch (RuntimeException e) { // an invalid history, or a schedule that throws
             if (leadership.isCurrent()) { // else the session was closed
-                throw e;
+                problem.failed(KeeperException.Code.SYSTEMERROR, "running the job at " + path + ": " + e);
             }
         }
     }
@@ -119,8 +119,8 @@ final class JobRunner implements CandidacyBuilder.Task {
             if (!takeOver(history.read(null))) {
                 return;
             }
+            problem.clear();
             JobHistory.Snapshot stored = history.read(signal.scope());
-            long readNanos = System.nanoTime();
             boolean wasMissing = false;
             while (leadership.isCurrent()) {
                 Instant now = clock.instant();
@@ -144,8 +144,7 @@ final class JobRunner implements CandidacyBuilder.Task {
                 } else {
                     Instant due = planner.next(runs, position, failover, idleSince, now);
                     if (due.isAfter(now)) {
-                        if (!signal.await(Math.min(RECHECK_NANOS, Deadline.nanos(Duration.between(now, due))))
-                                && System.nanoTime() - readNanos < REREAD_NANOS) {
+                        if (!signal.await(Math.min(RECHECK_NANOS, Deadline.nanos(Duration.between(now, due))))) {
                             continue;
                         }
                     } else if (!runOnce(stored, due)) {
@@ -153,7 +152,6 @@ final class JobRunner implements CandidacyBuilder.Task {
                     }
                 }
                 stored = history.read(signal.scope());
-                readNanos = System.nanoTime();
             }
         }
 

@@ -13,13 +13,16 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZKUtil;
+import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A job loses and repeats no run silently in a deployment, in a failover, or when its znodes are damaged. The tests set its clock. */
@@ -203,5 +206,45 @@ class JobRecoveryTest extends TwoSessions {
         awaitWarning(PATH, "deleted");
         now = hour(24 + 3);
         assertThat(nextRun()).isEqualTo(hour(24 + 3));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FAILING", "DENIED"})
+    void unusableHistory_isAProblemOfEachInstance_untilItIsRepaired(Problem.Cause cause) throws Exception {
+        runOnce(dailyAt(3, one)).close();
+        if (cause == Problem.Cause.FAILING) {
+            operator.setData(PATH + "/runs", "nonsense".getBytes(StandardCharsets.UTF_8), -1);
+        } else {
+            operator.setACL(PATH + "/runs", ZooDefs.Ids.READ_ACL_UNSAFE, -1);
+        }
+        List<ElectionSession> instances = List.of(session, two);
+        instances.forEach(instance -> dailyAt(3, instance).start(recorded));
+        for (ElectionSession instance : instances) {
+            Polling.untilAsserted(() -> assertThat(instance.problems())
+                    .anyMatch(problem ->
+                            problem.cause() == cause && problem.message().contains(PATH)));
+        }
+        now = hour(24 + 10);
+        operator.delete(PATH + "/runs", -1);
+        assertThat(nextRun()).isEqualTo(hour(24 + 3));
+        Polling.until(() -> session.problems().isEmpty() && two.problems().isEmpty());
+    }
+
+    @Test
+    void historyThatWentBack_isReported_andItsRunIsRepeated() throws Exception {
+        ScheduledJob job = runOnce(dailyAt(3, session));
+        byte[] earlierRuns = operator.getData(PATH + "/runs", false, null);
+        byte[] earlierPosition = operator.getData(PATH + "/next", false, null);
+        now = hour(24 + 3);
+        assertThat(nextRun()).isEqualTo(now);
+        awaitOutcomes(job, JobRun.Outcome.DONE, JobRun.Outcome.DONE);
+
+        String leader = operator.getChildren(PATH + "/instances", false).get(0);
+        operator.multi(List.of(
+                Op.setData(PATH + "/runs", earlierRuns, -1),
+                Op.setData(PATH + "/next", earlierPosition, -1),
+                Op.delete(PATH + "/instances/" + leader, -1)));
+        assertThat(nextRun()).isEqualTo(now);
+        awaitWarning(PATH, "restore");
     }
 }
