@@ -1,6 +1,7 @@
 package io.matriarch.candidate;
 
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
@@ -10,11 +11,15 @@ import org.apache.zookeeper.Op;
  * counter. Each addition is applied exactly once, even if its reply is lost or the session expires. Thread-safe.
  */
 public final class Counter {
+    private final ElectionSession session;
+    private final CounterVersions versions;
     private final BlockingRequests calls;
     private final Receipts receipts;
     private final String path;
 
     Counter(ElectionSession session, String path) {
+        this.session = session;
+        this.versions = session.services().counterVersions();
         this.calls = new BlockingRequests(session);
         this.receipts = new Receipts(session, path);
         this.path = path;
@@ -27,7 +32,7 @@ public final class Counter {
      */
     public long get() throws InterruptedException {
         try {
-            return calls.read(path).map(this::valueOf).orElse(0L);
+            return read().map(this::valueOf).orElse(0L);
         } catch (KeeperException e) {
             throw refused(e);
         }
@@ -40,9 +45,12 @@ public final class Counter {
      * @throws InterruptedException if the caller is interrupted; the number was then added once or not at all
      */
     public long add(long number) throws InterruptedException {
-        try {
+        // Concurrent additions would invalidate each other's reads, at a cost that grows with the square of their
+        // number.
+        try (LockWaiters.Ticket ticket = session.services().lockWaiters().join("add " + path, 1)) {
+            ticket.awaitTurn(TimeLimit.none(session));
             while (true) {
-                BlockingRequests.Znode current = calls.read(path).orElse(null);
+                BlockingRequests.Znode current = read().orElse(null);
                 if (current == null) {
                     calls.make(path, new byte[Long.BYTES]);
                     continue;
@@ -50,12 +58,29 @@ public final class Counter {
                 long sum = valueOf(current) + number;
                 byte[] content = ByteBuffer.allocate(Long.BYTES).putLong(sum).array();
                 if (receipts.apply(Op.setData(path, content, current.stat().getVersion()), Code.BADVERSION)) {
+                    versions.remember(
+                            path, CounterVersions.Version.of(current.stat()).next());
                     return sum;
                 }
             }
         } catch (KeeperException e) {
             throw refused(e);
         }
+    }
+
+    /** Warns if the counter has gone back, because its numbers are often used as unique IDs. */
+    private Optional<BlockingRequests.Znode> read() throws KeeperException, InterruptedException {
+        CounterVersions.Version known = versions.of(path); // before the read, which then cannot be older
+        Optional<BlockingRequests.Znode> znode = calls.read(path);
+        Optional<CounterVersions.Version> found = znode.map(one -> CounterVersions.Version.of(one.stat()));
+        if (known != null && found.filter(version -> version.follows(known)).isEmpty()) {
+            versions.forget(path);
+            session.warn("The counter at " + path
+                    + " has lost additions, because it was deleted or the servers' data was restored or lost."
+                    + " It may return numbers that it has returned before.");
+        }
+        found.ifPresent(version -> versions.remember(path, version));
+        return znode;
     }
 
     private long valueOf(BlockingRequests.Znode znode) {

@@ -8,7 +8,8 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Queues the callers that wait for a lock on one session, so that only the first few have a znode. Every handover lists all znodes of a lock,
- * and thousands of such lists would delay the session's lease renewals. Thread-safe.
+ * and thousands of such lists would delay the session's lease renewals. Counters and queues limit their callers in the same
+ * way. Thread-safe.
  */
 final class LockWaiters {
     /** With more than one, the next caller is ready when the lock is released, and a few callers keep their order across processes. */
@@ -20,10 +21,20 @@ final class LockWaiters {
     private static final class Line {
         final Set<Ticket> admitted = new LinkedHashSet<>();
         final Set<Ticket> waiting = new LinkedHashSet<>();
+        final int capacity;
+
+        Line(int capacity) {
+            this.capacity = capacity;
+        }
     }
 
-    synchronized Ticket join(String path) {
-        Line line = lines.computeIfAbsent(path, key -> new Line());
+    Ticket join(String path) {
+        return join(path, MAX_ADMITTED);
+    }
+
+    /** @param path of a lock, or a text that is no path for another kind of caller */
+    synchronized Ticket join(String path, int capacity) {
+        Line line = lines.computeIfAbsent(path, key -> new Line(capacity));
         Ticket ticket = new Ticket(path, line);
         line.waiting.add(ticket);
         if (isBlocked(line)) {
@@ -38,7 +49,7 @@ final class LockWaiters {
     }
 
     private static void admit(Line line) {
-        while (line.admitted.size() < MAX_ADMITTED && !line.waiting.isEmpty()) {
+        while (line.admitted.size() < line.capacity && !line.waiting.isEmpty()) {
             Ticket next = line.waiting.iterator().next();
             line.waiting.remove(next);
             line.admitted.add(next);

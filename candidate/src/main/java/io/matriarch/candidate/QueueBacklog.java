@@ -3,6 +3,8 @@ package io.matriarch.candidate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -21,9 +23,11 @@ final class QueueBacklog {
     /** The capacity of the head and of each bucket. */
     static final int CAPACITY = 1000;
     /** Long ids lower the capacity, to about this size of a list. */
-    private static final int LIST_BYTES = 128 * 1024;
+    static final int LIST_BYTES = 128 * 1024;
     /** The head may exceed its capacity by this factor when most of its items are claimed. */
     private static final int OVERFILL = 4;
+    /** The size up to which the head grows while all of its items are claimed. It leaves a margin to the default jute.maxbuffer. */
+    private static final int MAX_HEAD_BYTES = 6 * LIST_BYTES;
 
     private static final int MOVE_ITEMS = 200;
     private static final int MOVE_BYTES = 256 * 1024;
@@ -112,6 +116,64 @@ final class QueueBacklog {
                 .toList();
     }
 
+    /** The paths of the overflow buckets, oldest first. */
+    List<String> overflowPaths(BlockingRequests calls, boolean includesOwned, @Nullable WatchScope scope)
+            throws KeeperException, InterruptedException {
+        Set<String> names =
+                new TreeSet<>(calls.children(layout.overflow(), scope).orElse(List.of()));
+        return names.stream()
+                .filter(name -> !name.endsWith(QueueLayout.OWNER))
+                .filter(name -> includesOwned || !names.contains(name + QueueLayout.OWNER))
+                .map(name -> layout.overflow() + "/" + name)
+                .toList();
+    }
+
+    /** As {@link #refillIfLow}, for overflow buckets whose session has ended. They come before the backlog and before new items. */
+    boolean recoverOverflow(BlockingRequests calls, List<String> head, int unclaimed, @Nullable WatchScope scope)
+            throws KeeperException, InterruptedException {
+        if (unclaimed > CAPACITY + 1) {
+            return false;
+        }
+        for (String bucket : overflowPaths(calls, false, scope)) {
+            int roomBytes = roomBytes(head, unclaimed);
+            if (roomBytes <= 0) {
+                return false;
+            }
+            List<String> names = calls.children(bucket);
+            if (names.isEmpty() ? deleteIfEmpty(calls, bucket) : moveToHead(calls, bucket, names, roomBytes)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Ends the problem of a full head, if there is one. */
+    void itemAvailable() {
+        Problems.Slot problem = session.services().fullQueues().remove(layout.path());
+        if (problem != null) {
+            problem.clear();
+        }
+    }
+
+    /** The room for further items in the head. Reports a problem if the lack of it stops all deliveries. */
+    private int roomBytes(List<String> head, int unclaimed) {
+        int headBytes = Limits.listBytes(head);
+        if (unclaimed > 0) {
+            return head.size() >= OVERFILL * CAPACITY ? 0 : OVERFILL * LIST_BYTES - headBytes;
+        }
+        if (headBytes >= MAX_HEAD_BYTES) {
+            session.services()
+                    .fullQueues()
+                    .computeIfAbsent(layout.path(), path -> session.newProblemSlot())
+                    .failed(
+                            Code.SYSTEMERROR,
+                            "The queue at " + layout.path() + " delivers no further items, because " + layout.items()
+                                    + " is full of items that are claimed or wait for a retry. Upgrade the library of all consumers,"
+                                    + " and allow them to create " + layout.overflow());
+        }
+        return MAX_HEAD_BYTES - headBytes;
+    }
+
     /**
      * Moves items to the head if it runs low. Returns true if the caller should list the head again.
      *
@@ -121,11 +183,11 @@ final class QueueBacklog {
      */
     boolean refillIfLow(BlockingRequests calls, List<String> head, int unclaimed, @Nullable WatchScope scope)
             throws KeeperException, InterruptedException {
-        if (!head.contains(QueueLayout.BACKLOG) || unclaimed >= CAPACITY / 2 || head.size() >= OVERFILL * CAPACITY) {
+        if (!head.contains(QueueLayout.BACKLOG) || unclaimed >= CAPACITY / 2) {
             return false;
         }
         int headBytes = Limits.listBytes(head);
-        int roomBytes = OVERFILL * LIST_BYTES - headBytes;
+        int roomBytes = roomBytes(head, unclaimed);
         if (roomBytes <= 0) {
             return false;
         }
@@ -142,22 +204,40 @@ final class QueueBacklog {
             if (names.isEmpty()) {
                 return !(isTailNeeded && bucket.equals(buckets.get(buckets.size() - 1))) && deleteIfEmpty(calls, path);
             }
-            List<String> items = QueueLayout.inOrder(names);
-            if (!items.isEmpty()) {
-                List<Op> moves = moves(
-                        calls,
-                        path,
-                        items.subList(0, Math.min(items.size(), MOVE_ITEMS)),
-                        Math.min(roomBytes, MOVE_BYTES));
-                // Fails as a whole if another instance has moved or removed one of the items. The queue has changed
-                // either way.
-                if (!moves.isEmpty()) {
-                    calls.multi(moves).isOk(Code.NONODE);
-                }
+            if (moveToHead(calls, path, names, roomBytes)) {
                 return true;
             }
         }
         return false;
+    }
+
+    /** Moves the oldest items of a bucket. Returns false if none of its children is an item. */
+    private boolean moveToHead(BlockingRequests calls, String bucket, List<String> children, int roomBytes)
+            throws KeeperException, InterruptedException {
+        List<String> items = QueueLayout.inOrder(children);
+        List<Op> moves = moves(
+                calls, bucket, items.subList(0, Math.min(items.size(), MOVE_ITEMS)), Math.min(roomBytes, MOVE_BYTES));
+        // Fails as a whole if another instance has moved or removed one of the items. The queue has changed either way.
+        if (!moves.isEmpty()) {
+            calls.multi(moves).isOk(Code.NONODE);
+        }
+        return !items.isEmpty();
+    }
+
+    /** Moves one item to where a new item belongs. Returns false if it or that place is gone. */
+    boolean moveToEnd(BlockingRequests calls, String source, String name) throws KeeperException, InterruptedException {
+        BlockingRequests.Copy copy =
+                calls.copy(List.of(source)).map(copies -> copies.get(0)).orElse(null);
+        if (copy == null) {
+            return false;
+        }
+        String prefix = QueueLayout.prefixOf(name);
+        Op create = Op.create(
+                parentFor(calls, prefix) + "/" + prefix,
+                copy.content(),
+                aclOf(session, copy),
+                CreateMode.PERSISTENT_SEQUENTIAL);
+        return calls.multi(List.of(Op.delete(source, -1), create)).isOk(Code.NONODE);
     }
 
     /** Returns true, because the znode is gone or a producer has just added to it. */
@@ -192,14 +272,14 @@ final class QueueBacklog {
                 }
                 ops.add(Op.delete(source, -1));
                 String target = layout.items() + "/" + QueueLayout.prefixOf(group.get(i));
-                ops.add(Op.create(target, copy.content(), aclOf(copy), CreateMode.PERSISTENT_SEQUENTIAL));
+                ops.add(Op.create(target, copy.content(), aclOf(session, copy), CreateMode.PERSISTENT_SEQUENTIAL));
             }
         }
         return ops;
     }
 
     /** An item keeps its ACL. Servers mask digests for a client without the ADMIN permission; the session's ACL is used then. */
-    private List<ACL> aclOf(BlockingRequests.Copy copy) {
+    static List<ACL> aclOf(ElectionSession session, BlockingRequests.Copy copy) {
         boolean isMasked = copy.acl().stream()
                 .map(ACL::getId)
                 .anyMatch(id -> id.getScheme().equals("digest") && id.getId().endsWith(":x"));

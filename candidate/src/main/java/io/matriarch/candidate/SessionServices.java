@@ -1,6 +1,7 @@
 package io.matriarch.candidate;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -10,6 +11,7 @@ import java.util.concurrent.Executor;
  *
  * @param writeLocks the write locks that threads hold
  * @param drainingQueues the paths of the queues whose backlog this session is moving forward; see {@link QueueBacklog}
+ * @param fullQueues the problems of the queues whose head has no room, by path
  */
 record SessionServices(
         Watches watches,
@@ -20,7 +22,10 @@ record SessionServices(
         FormerZnodes formerZnodes,
         LockWaiters lockWaiters,
         WriteLocks writeLocks,
-        Set<String> drainingQueues) {
+        Set<String> drainingQueues,
+        Map<String, Problems.Slot> fullQueues,
+        OverflowBuckets overflowBuckets,
+        CounterVersions counterVersions) {
     static SessionServices of(
             SessionKeeper keeper,
             SessionThread thread,
@@ -29,15 +34,19 @@ record SessionServices(
             Duration recheckInterval) {
         ChildLists childLists = new ChildLists(clients::newTemporaryClient, userThreads);
         FormerZnodes formerZnodes = new FormerZnodes(keeper, thread, childLists);
+        Cleanup cleanup = new Cleanup(keeper, thread, formerZnodes);
         return new SessionServices(
                 new Watches(),
                 new Rechecks(keeper, thread, recheckInterval),
                 childLists,
                 new LeaseRenewals(thread),
-                new Cleanup(keeper, thread, formerZnodes),
+                cleanup,
                 formerZnodes,
                 new LockWaiters(),
                 new WriteLocks(),
-                ConcurrentHashMap.newKeySet());
+                ConcurrentHashMap.newKeySet(),
+                new ConcurrentHashMap<>(),
+                new OverflowBuckets(cleanup, userThreads),
+                new CounterVersions());
     }
 }

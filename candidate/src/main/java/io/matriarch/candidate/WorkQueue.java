@@ -8,11 +8,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
+import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
@@ -24,12 +26,18 @@ import org.jspecify.annotations.Nullable;
 public final class WorkQueue {
     private static final long FIRST_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long MAX_BACKOFF_NANOS = TimeUnit.MINUTES.toNanos(1);
-    /** Limits the delay when the first idle consumer is paused or cut off. */
-    private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(5);
+    /** Limits the delay when the first idle consumer is paused or cut off, or a watch is lost. */
+    private static final long MAX_POLL_NANOS = TimeUnit.SECONDS.toNanos(5);
     /** The time for which a list of available items serves further takes. */
     private static final long LIST_REUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     /** Paths up to this size fit into the room that {@link Limits#content} reserves in a request. */
     private static final int SHORT_PATH_BYTES = 200;
+    /** Further idle threads of a session wait in the process, because each handover lists all idle consumers. */
+    private static final int MAX_IDLE_THREADS = 32;
+    /** Further threads of a session wait for their turn to claim, so that their lists do not delay a lease renewal. */
+    private static final int MAX_CLAIMING_THREADS = 8;
+    /** Beyond this many times the capacity of the head, claimed items go to the overflow. */
+    private static final int CLAIMED_HEADS = 2;
 
     private final ElectionSession session;
     private final QueueLayout layout;
@@ -38,9 +46,12 @@ public final class WorkQueue {
     private final QueueBacklog backlog;
 
     /** Items that were available at {@link #listedNanos}, oldest first. Guards both. */
-    private final Deque<String> available = new ArrayDeque<>();
+    private final Deque<Available> available = new ArrayDeque<>();
 
     private long listedNanos;
+
+    /** @param isOverflow the head has no room for another claimed item */
+    private record Available(String name, boolean isOverflow) {}
 
     WorkQueue(ElectionSession session, String path) {
         this.session = session;
@@ -81,7 +92,7 @@ public final class WorkQueue {
         /**
          * Removes the item from the queue. Waits while the servers are unreachable.
          *
-         * @return false if the item was closed or its session has ended, in which case another consumer may get it
+         * @return false if the item was closed, its session has ended or its claim was deleted, in which case another consumer may get it
          * @throws IllegalStateException if the servers reject the request
          */
         public synchronized boolean done() throws InterruptedException {
@@ -97,8 +108,7 @@ public final class WorkQueue {
          * ends. Does not wait.
          */
         public void retryAfter(Duration delay) {
-            claim.release(Deadline.nanos(Objects.requireNonNull(delay, "delay")));
-            setAvailable(List.of());
+            release(Deadline.nanos(Objects.requireNonNull(delay, "delay")));
         }
 
         /**
@@ -107,7 +117,11 @@ public final class WorkQueue {
          */
         @Override
         public void close() {
-            if (claim.release(backoffNanos(deliveries()))) {
+            release(backoffNanos(deliveries()));
+        }
+
+        private void release(long delayNanos) {
+            if (claim.release(delayNanos) && delayNanos == 0) {
                 setAvailable(List.of());
             }
         }
@@ -167,8 +181,8 @@ public final class WorkQueue {
         Objects.requireNonNull(id, "id");
         int removed = 0;
         try {
-            // Items move from the backlog to the head, so this order misses none.
-            for (String bucket : backlog.bucketPaths(calls)) {
+            // Items move from the buckets to the head, so this order misses none.
+            for (String bucket : bucketPaths(false)) {
                 for (String name : withId(id, bucket)) {
                     removed += receipts.apply(Op.delete(bucket + "/" + name, -1), Code.NONODE) ? 1 : 0;
                 }
@@ -180,6 +194,12 @@ public final class WorkQueue {
             throw refused(e);
         }
         return removed;
+    }
+
+    private List<String> bucketPaths(boolean includesClaimed) throws KeeperException, InterruptedException {
+        List<String> paths = new ArrayList<>(backlog.overflowPaths(calls, includesClaimed, null));
+        paths.addAll(backlog.bucketPaths(calls));
+        return paths;
     }
 
     private List<String> withId(String id, String parent) throws KeeperException, InterruptedException {
@@ -211,7 +231,7 @@ public final class WorkQueue {
     public long size() throws InterruptedException {
         try {
             long size = QueueLayout.inOrder(calls.children(layout.items())).size();
-            for (String bucket : backlog.bucketPaths(calls)) {
+            for (String bucket : bucketPaths(true)) {
                 Stat stat = calls.exists(bucket);
                 size += stat == null ? 0 : stat.getNumChildren();
             }
@@ -225,18 +245,36 @@ public final class WorkQueue {
      * Waits for an item, and returns empty after the timeout, also while the servers are unreachable. An available item is returned even
      * with a timeout of zero: the attempt gets up to 3 seconds while the servers are reachable.
      *
-     * @throws IllegalStateException if the servers reject a request or the session is closed
+     * @throws IllegalStateException if the servers reject a request or have lost their data, or the session is closed
      */
     public Optional<Item> take(Duration timeout) throws InterruptedException {
         TimeLimit limit = new TimeLimit(session, timeout);
-        BlockingRequests limited = calls.within(limit);
         try {
-            Optional<Item> item = claimNext(limited, null);
-            return item.isPresent() || limit.isOver() ? item : await(limited, limit);
+            Optional<Item> item = claimInTurn(limit, null);
+            return item.isPresent() || limit.isOver() ? item : awaitInTurn(limit);
         } catch (KeeperException.RequestTimeoutException e) {
             return Optional.empty();
         } catch (KeeperException e) {
             throw refused(e);
+        }
+    }
+
+    private Optional<Item> awaitInTurn(TimeLimit limit) throws KeeperException, InterruptedException {
+        try (LockWaiters.Ticket ticket =
+                session.services().lockWaiters().join("idle " + layout.path(), MAX_IDLE_THREADS)) {
+            if (!ticket.awaitTurn(limit)) {
+                return Optional.empty();
+            }
+            ticket.queued();
+            return await(calls.within(limit), limit);
+        }
+    }
+
+    private Optional<Item> claimInTurn(TimeLimit limit, @Nullable WatchScope scope)
+            throws KeeperException, InterruptedException {
+        try (LockWaiters.Ticket ticket =
+                session.services().lockWaiters().join("claim " + layout.path(), MAX_CLAIMING_THREADS)) {
+            return ticket.awaitTurn(limit) ? claimNext(calls.within(limit), scope) : Optional.empty();
         }
     }
 
@@ -250,67 +288,114 @@ public final class WorkQueue {
                 isFirst = isFirst || (hasChanged && place.advance(limited, signal.scope()));
                 Optional<Item> item = Optional.empty();
                 if (isFirst || !hasChanged) {
-                    item = claimNext(limited, isFirst ? signal.scope() : null);
+                    item = claimInTurn(limit, isFirst ? signal.scope() : null);
                 }
                 if (item.isPresent()) {
                     return item;
                 }
-                hasChanged = signal.await(Math.min(limit.remainingNanos(), POLL_NANOS));
+                hasChanged = signal.await(Math.min(limit.remainingNanos(), pollNanos()));
             } while (!limit.isOver());
             return Optional.empty();
         }
     }
 
+    /** At most half a session timeout, because restarted servers keep the idle consumers of former sessions for a whole one. */
+    private long pollNanos() {
+        ZooKeeper client = session.keeper().present();
+        int granted = client == null ? 0 : client.getSessionTimeout();
+        int millis = granted > 0 ? granted : session.requestedTimeoutMillis();
+        return Math.min(MAX_POLL_NANOS, TimeUnit.MILLISECONDS.toNanos(millis) / 2);
+    }
+
     /** Claims the oldest available item. If there is none, {@code scope} watches for one. */
     private Optional<Item> claimNext(BlockingRequests limited, @Nullable WatchScope scope)
             throws KeeperException, InterruptedException {
-        String name = nextAvailable();
+        String refusal = session.dataLoss().refusal();
+        if (refusal != null) {
+            throw new IllegalStateException(refusal);
+        }
+        Available next = nextAvailable();
         while (true) {
-            if (name == null) {
-                List<String> names = list(limited, scope);
-                if (names.isEmpty()) {
+            if (next == null) {
+                List<Available> listed = list(limited, scope);
+                if (listed.isEmpty()) {
                     return Optional.empty();
                 }
-                name = names.get(0);
-                setAvailable(names.subList(1, names.size()));
+                backlog.itemAvailable();
+                next = listed.get(0);
+                setAvailable(listed.subList(1, listed.size()));
             }
-            Optional<QueueClaim> claim = QueueClaim.tryClaim(session, limited, layout, name);
+            Optional<QueueClaim> claim = next.isOverflow
+                    ? OverflowClaim.tryClaim(session, limited, layout, next.name)
+                    : HeadClaim.tryClaim(session, limited, layout, next.name);
             if (claim.isPresent()) {
-                return Optional.of(new Item(claim.get()));
+                return Optional.of(deliver(claim.get()));
             }
-            name = null; // another consumer is ahead, probably by more than one item
+            next = null; // another consumer is ahead, probably by more than one item
         }
     }
 
-    private List<String> list(BlockingRequests limited, @Nullable WatchScope scope)
+    private Item deliver(QueueClaim claim) {
+        try {
+            session.requireRisingToken(claim.fencingToken());
+        } catch (IllegalStateException e) {
+            claim.release(0);
+            throw e;
+        }
+        return new Item(claim);
+    }
+
+    private List<Available> list(BlockingRequests limited, @Nullable WatchScope scope)
             throws KeeperException, InterruptedException {
         while (true) {
-            Optional<List<String>> head = limited.children(layout.items(), scope);
-            if (head.isEmpty()) {
+            List<String> head = limited.children(layout.items(), scope).orElse(null);
+            if (head == null) {
                 limited.make(layout.items(), new byte[0]);
                 continue;
             }
-            List<String> names = new ArrayList<>(QueueLayout.inOrder(head.get()));
-            if (!names.isEmpty()) {
-                names.removeAll(
-                        new HashSet<>(limited.children(layout.taken(), scope).orElse(List.of())));
-            }
-            if (!backlog.refillIfLow(limited, head.get(), names.size(), scope) || !names.isEmpty()) {
-                return names;
+            List<String> items = QueueLayout.inOrder(head);
+            Set<String> taken = new HashSet<>(
+                    items.isEmpty()
+                            ? List.of()
+                            : limited.children(layout.taken(), scope).orElse(List.of()));
+            List<Available> found = unclaimed(items, taken);
+            boolean hasMoved = backlog.recoverOverflow(limited, head, found.size(), scope)
+                    || backlog.refillIfLow(limited, head, found.size(), scope);
+            if (!hasMoved || !found.isEmpty()) {
+                return found;
             }
         }
     }
 
-    private @Nullable String nextAvailable() {
+    private static List<Available> unclaimed(List<String> items, Set<String> taken) {
+        List<String> claimed = items.stream().filter(taken::contains).toList();
+        int count = claimed.size();
+        int bytes = Limits.listBytes(claimed);
+        List<Available> found = new ArrayList<>();
+        for (String name : items) {
+            if (!taken.contains(name)) {
+                // Assumes that each item is still claimed when the next one is taken.
+                count++;
+                bytes += Limits.bytes(name);
+                found.add(new Available(
+                        name,
+                        count > CLAIMED_HEADS * QueueBacklog.CAPACITY
+                                || bytes > CLAIMED_HEADS * QueueBacklog.LIST_BYTES));
+            }
+        }
+        return found;
+    }
+
+    private @Nullable Available nextAvailable() {
         synchronized (available) {
             return System.nanoTime() - listedNanos < LIST_REUSE_NANOS ? available.poll() : null;
         }
     }
 
-    private void setAvailable(List<String> names) {
+    private void setAvailable(List<Available> items) {
         synchronized (available) {
             available.clear();
-            available.addAll(names);
+            available.addAll(items);
             listedNanos = System.nanoTime();
         }
     }

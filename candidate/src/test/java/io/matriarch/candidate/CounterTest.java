@@ -2,8 +2,19 @@ package io.matriarch.candidate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.harness.proxy.ClientProxy;
 import java.nio.ByteBuffer;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
@@ -49,5 +60,40 @@ class CounterTest extends TwoSessions {
             assertThat(counter.add(1)).isEqualTo(i);
             assertThat(proxy.isDropPending()).isFalse();
         }
+    }
+
+    @Test
+    void counterThatWasDeleted_startsAgain_andIsReported() throws Exception {
+        BlockingQueue<String> warnings = new LinkedBlockingQueue<>();
+        try (ElectionSession session = ElectionSession.builder(server.address())
+                .onWarning(warnings::add)
+                .start()) {
+            CompletableFuture<Void> other = CompletableFuture.runAsync(() -> add(session.counter("/counts/healthy")));
+            add(session.counter("/counts/healthy"));
+            other.join();
+
+            session.counter("/counts/c").add(7);
+            BlockingRequests calls = new BlockingRequests(session);
+            calls.multi(List.of(Op.delete("/counts/c", -1))).isOk();
+            assertThat(two.counter("/counts/c").add(1)).isOne();
+            assertThat(session.counter("/counts/c").add(1)).isEqualTo(2);
+            assertThat(warnings.poll(20, TimeUnit.SECONDS)).contains("/counts/c", "deleted");
+        }
+    }
+
+    @Test
+    void threadsOfOneSession_doNotRetryAgainstEachOther() throws Exception {
+        one.counter("/counts/d").add(1);
+        AtomicInteger transactions = new AtomicInteger();
+        proxy.intercept(request -> {
+            transactions.addAndGet(request.operation() == ZooDefs.OpCode.multi ? 1 : 0);
+            return ClientProxy.Cut.NONE;
+        });
+        ExecutorService threads = Executors.newCachedThreadPool();
+        Callable<Long> addition = () -> one.counter("/counts/d").add(1);
+        threads.invokeAll(Collections.nCopies(ADDITIONS, addition));
+        threads.shutdown();
+        assertThat(two.counter("/counts/d").get()).isEqualTo(ADDITIONS + 1);
+        assertThat(transactions).hasValue(ADDITIONS);
     }
 }

@@ -116,6 +116,43 @@ final class DataScenarios {
         assertThat(consumed).doesNotHaveDuplicates().contains('1', '2');
     }
 
+    /** The victim moves an item to the overflow and returns it, and completes a second one there. */
+    static void queueOverflow(FaultTrial trial) throws Exception {
+        WorkQueue rival = trial.rival.queue(trial.root);
+        rival.add("returned", CONTENT);
+        Optional<QueueClaim> first = claimInOverflow(trial);
+        first.ifPresent(claim -> claim.release(0));
+        WorkQueue.Item second = rival.take(TIMEOUT).orElseThrow();
+        assertThat(second.content()).isEqualTo(CONTENT);
+        if (first.isPresent()) {
+            assertThat(second.deliveries()).isEqualTo(2);
+            assertThat(second.fencingToken()).isGreaterThan(first.get().fencingToken());
+        }
+        assertThat(second.done()).isTrue();
+
+        rival.add("completed", CONTENT);
+        Optional<QueueClaim> third = claimInOverflow(trial);
+        if (third.isPresent() && trial.retry(third.get()::complete)) {
+            assertThat(rival.take(Duration.ZERO)).isEmpty();
+        } else {
+            trial.check(third.isEmpty() || trial.faults.hasExpired(), "a claim lasts as long as its session");
+        }
+        trial.until("the item is done", () -> {
+            Optional<WorkQueue.Item> left = rival.take(Duration.ZERO);
+            return (left.isEmpty() || left.get().done())
+                    && trial.children(trial.root + "/overflow") + trial.children(trial.root + "/items") == 0;
+        });
+    }
+
+    /** Claims the only item as a consumer does when the head is full. Empty after an interrupt or a session expiry. */
+    private static Optional<QueueClaim> claimInOverflow(FaultTrial trial) throws Exception {
+        QueueLayout layout = new QueueLayout(trial.root);
+        String name = new BlockingRequests(trial.rival).children(layout.items()).get(0);
+        return trial.attempt(
+                        () -> OverflowClaim.tryClaim(trial.victim, new BlockingRequests(trial.victim), layout, name))
+                .flatMap(claim -> claim);
+    }
+
     static void keptZnode(FaultTrial trial) throws Exception {
         String path = trial.root + "/a/kept";
         KeptZnode victim = trial.victim.keep(path, new byte[] {1});

@@ -14,6 +14,7 @@ enum RecipeScenario {
     QUEUE_PRODUCER(DataScenarios::queueProducer),
     QUEUE_CONSUMER(DataScenarios::queueConsumer),
     QUEUE_BACKLOG(DataScenarios::queueBacklog),
+    QUEUE_OVERFLOW(DataScenarios::queueOverflow),
     KEPT_ZNODE(DataScenarios::keptZnode),
     GROUP(WatchScenarios::group),
     FOLLOWER(WatchScenarios::follower),
