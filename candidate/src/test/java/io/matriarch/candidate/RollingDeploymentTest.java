@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.candidate.rolling.Application;
@@ -31,6 +32,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.apache.zookeeper.ZooKeeper;
@@ -41,14 +43,17 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * The library of commit 2143cacb and the current one share each recipe on one server, as they do during a rolling deployment or a
- * rollback. Both run the same application, which is compiled against the old API; see {@link LibraryVersions}.
+ * The libraries of commits 2143cacb and 5d536485 each share every recipe with the current one on one server, as in a rolling deployment or
+ * a rollback. All run the same application, which is compiled against the oldest API; see {@link LibraryVersions}.
  */
 @Timeout(120)
+@Execution(ExecutionMode.CONCURRENT) // each test has its own path, and mostly waits
 class RollingDeploymentTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -57,20 +62,47 @@ class RollingDeploymentTest {
 
     private static final Duration PERIOD = Duration.ofMillis(100);
 
+    /** A queue's head holds only a few ids of this length. */
+    private static final String LONG_ID = "x".repeat(50_000);
+
     private static LibraryVersions versions;
     private static ApacheServer server;
     private static ZooKeeper observer;
-    private static int tests;
+    private static final AtomicInteger TESTS = new AtomicInteger();
 
     private final List<Application> applications = new ArrayList<>();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private String path;
 
-    /** Runs a test twice. The argument is the version that starts first. */
+    /** The versions of the instances that start first and second. */
+    enum Pair {
+        V1_THEN_NEW(Version.V1, Version.NEW),
+        NEW_THEN_V1(Version.NEW, Version.V1),
+        V2_THEN_NEW(Version.V2, Version.NEW),
+        NEW_THEN_V2(Version.NEW, Version.V2);
+
+        final Version first;
+        final Version second;
+
+        Pair(Version first, Version second) {
+            this.first = first;
+            this.second = second;
+        }
+    }
+
+    /** Runs a test for each {@link Pair}. */
     @Retention(RetentionPolicy.RUNTIME)
-    @ParameterizedTest(name = "{0} first")
-    @EnumSource(Version.class)
+    @ParameterizedTest(name = "{0}")
+    @EnumSource(Pair.class)
     @interface BothDirections {}
+
+    /** Runs a test for each earlier version. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @ParameterizedTest(name = "{0}")
+    @EnumSource(
+            value = Version.class,
+            names = {"V1", "V2"})
+    @interface EachOldVersion {}
 
     @BeforeAll
     static void startServer(@TempDir Path classes, @TempDir Path data) throws Exception {
@@ -88,7 +120,7 @@ class RollingDeploymentTest {
 
     @BeforeEach
     void choosePath() {
-        path = "/test-" + ++tests;
+        path = "/test-" + TESTS.incrementAndGet();
     }
 
     @AfterEach
@@ -114,16 +146,16 @@ class RollingDeploymentTest {
         Polling.untilAsserted(() -> assertThat(latest).hasValue(expected));
     }
 
-    @Test
-    void onlyTheNewApplication_usesTheCurrentClasses() throws Exception {
+    @EachOldVersion
+    void onlyTheNewApplication_usesTheCurrentClasses(Version old) throws Exception {
         assertThat(start(Version.NEW).libraryLoader()).isSameAs(ElectionSession.class.getClassLoader());
-        assertThat(start(Version.OLD).libraryLoader()).isNotSameAs(ElectionSession.class.getClassLoader());
+        assertThat(start(old).libraryLoader()).isNotSameAs(ElectionSession.class.getClassLoader());
     }
 
     @BothDirections
-    void election_hasOneLeaderAndIncreasingTokens(Version version) throws Exception {
-        Application first = start(version);
-        Application second = start(version.other());
+    void election_hasOneLeaderAndIncreasingTokens(Pair pair) throws Exception {
+        Application first = start(pair.first);
+        Application second = start(pair.second);
         AtomicReference<String> followed = new AtomicReference<>();
         second.followElection(path, followed::set);
         Candidate a = first.joinElection(path, "a", 0);
@@ -142,13 +174,13 @@ class RollingDeploymentTest {
     }
 
     @BothDirections
-    void election_honorsThePriorityOfTheOtherVersion(Version version) throws Exception {
-        Application first = start(version);
+    void election_honorsThePriorityOfTheOtherVersion(Pair pair) throws Exception {
+        Application first = start(pair.first);
         Candidate leader = first.joinElection(path, "leader", 0);
         assertThat(leader.awaitLeadership(TIMEOUT)).isPresent();
         Candidate low = first.joinElection(path, "low", 0);
         awaitChildren(path, 2);
-        Candidate high = start(version.other()).joinElection(path, "high", 5);
+        Candidate high = start(pair.second).joinElection(path, "high", 5);
         awaitChildren(path, 3);
 
         leader.close();
@@ -157,10 +189,10 @@ class RollingDeploymentTest {
     }
 
     @BothDirections
-    void lock_excludesTheOtherVersion(Version version) throws Exception {
-        Application second = start(version.other());
+    void lock_excludesTheOtherVersion(Pair pair) throws Exception {
+        Application second = start(pair.second);
         Ownership held =
-                start(version).tryLock(path, LockKind.EXCLUSIVE, TIMEOUT).orElseThrow();
+                start(pair.first).tryLock(path, LockKind.EXCLUSIVE, TIMEOUT).orElseThrow();
         assertThat(second.tryLock(path, LockKind.EXCLUSIVE, SHORT)).isEmpty();
         awaitChildren(path, 1);
 
@@ -171,9 +203,9 @@ class RollingDeploymentTest {
     }
 
     @BothDirections
-    void readWriteLock_admitsReadersOfBothVersionsOrOneWriter(Version version) throws Exception {
-        Application first = start(version);
-        Application second = start(version.other());
+    void readWriteLock_admitsReadersOfBothVersionsOrOneWriter(Pair pair) throws Exception {
+        Application first = start(pair.first);
+        Application second = start(pair.second);
         Ownership firstReader = first.tryLock(path, LockKind.READ, TIMEOUT).orElseThrow();
         second.tryLock(path, LockKind.READ, TIMEOUT).orElseThrow().close();
         assertThat(second.tryLock(path, LockKind.WRITE, SHORT)).isEmpty();
@@ -187,9 +219,9 @@ class RollingDeploymentTest {
     }
 
     @BothDirections
-    void semaphore_countsThePermitsOfBothVersions(Version version) throws Exception {
-        Application first = start(version);
-        Application second = start(version.other());
+    void semaphore_countsThePermitsOfBothVersions(Pair pair) throws Exception {
+        Application first = start(pair.first);
+        Application second = start(pair.second);
         Ownership permit = first.tryPermit(path, 2, TIMEOUT).orElseThrow();
         assertThat(second.tryPermit(path, 2, TIMEOUT)).isPresent();
         assertThat(second.tryPermit(path, 2, SHORT)).isEmpty();
@@ -201,8 +233,8 @@ class RollingDeploymentTest {
     }
 
     @BothDirections
-    void counter_returnsEachValueOnce(Version version) throws Exception {
-        List<Application> both = List.of(start(version), start(version.other()));
+    void counter_returnsEachValueOnce(Pair pair) throws Exception {
+        List<Application> both = List.of(start(pair.first), start(pair.second));
         List<Long> values = new CopyOnWriteArrayList<>(List.of(both.get(0).addToCounter(path, 1)));
         onEach(both, application -> {
             for (int i = 0; i < 20; i++) {
@@ -230,22 +262,22 @@ class RollingDeploymentTest {
     }
 
     @BothDirections
-    void group_listsTheMembersOfBothVersions(Version version) throws Exception {
-        Application first = start(version);
+    void group_listsTheMembersOfBothVersions(Pair pair) throws Exception {
+        Application first = start(pair.first);
         AtomicReference<List<String>> members = new AtomicReference<>();
         first.watchGroup(path, members::set);
         first.joinGroup(path, "a");
         awaitValue(members, List.of("a"));
-        Resource b = start(version.other()).joinGroup(path, "b");
+        Resource b = start(pair.second).joinGroup(path, "b");
         awaitValue(members, List.of("a", "b"));
         b.close();
         awaitValue(members, List.of("a"));
     }
 
     @BothDirections
-    void barrier_opensForPartiesOfBothVersions_inEachRound(Version version) throws Exception {
-        Party first = start(version).barrier(path, 2);
-        Party second = start(version.other()).barrier(path, 2);
+    void barrier_opensForPartiesOfBothVersions_inEachRound(Pair pair) throws Exception {
+        Party first = start(pair.first).barrier(path, 2);
+        Party second = start(pair.second).barrier(path, 2);
         assertThat(first.enter(SHORT)).isFalse();
         for (int round = 0; round < 2; round++) {
             onEach(List.of(first, second), party -> assertThat(party.enter(TIMEOUT))
@@ -256,8 +288,8 @@ class RollingDeploymentTest {
     }
 
     @BothDirections
-    void queue_deliversItemsOfBothVersionsInOrder(Version version) throws Exception {
-        List<Application> both = List.of(start(version), start(version.other()));
+    void queue_deliversItemsOfBothVersionsInOrder(Pair pair) throws Exception {
+        List<Application> both = List.of(start(pair.first), start(pair.second));
         List<String> ids =
                 IntStream.range(0, 8).mapToObj(i -> "order-" + i + "x").toList();
         for (int i = 0; i < ids.size(); i++) {
@@ -273,18 +305,18 @@ class RollingDeploymentTest {
     }
 
     @BothDirections
-    void queue_wakesAConsumerOfTheOtherVersion(Version version) throws Exception {
-        Application consumer = start(version);
+    void queue_wakesAConsumerOfTheOtherVersion(Pair pair) throws Exception {
+        Application consumer = start(pair.first);
         assertThat(consumer.take(path, SHORT)).isEmpty();
         Future<Optional<Claim>> waiting = threads.submit(() -> consumer.take(path, TIMEOUT));
-        start(version.other()).enqueue(path, "late", "");
+        start(pair.second).enqueue(path, "late", "");
         assertThat(waiting.get().orElseThrow().id()).isEqualTo("late");
     }
 
     @BothDirections
-    void queue_respectsAClaimOfTheOtherVersion_untilItIsReleased(Version version) throws Exception {
-        Application first = start(version);
-        Application second = start(version.other());
+    void queue_respectsAClaimOfTheOtherVersion_untilItIsReleased(Pair pair) throws Exception {
+        Application first = start(pair.first);
+        Application second = start(pair.second);
         first.enqueue(path, "claimed", "x");
         Claim original = first.take(path, TIMEOUT).orElseThrow();
         assertThat(second.take(path, SHORT)).isEmpty();
@@ -305,9 +337,9 @@ class RollingDeploymentTest {
     }
 
     @BothDirections
-    void queue_letsTheOtherVersionFinishOrRemoveAReturnedItem(Version version) throws Exception {
-        Application first = start(version);
-        Application second = start(version.other());
+    void queue_letsTheOtherVersionFinishOrRemoveAReturnedItem(Pair pair) throws Exception {
+        Application first = start(pair.first);
+        Application second = start(pair.second);
         first.enqueue(path, "finished", "");
         first.take(path, TIMEOUT).orElseThrow().close();
         assertThat(second.take(path, TIMEOUT).orElseThrow().done()).isTrue();
@@ -320,11 +352,11 @@ class RollingDeploymentTest {
         assertThat(first.take(path, SHORT)).isEmpty();
     }
 
-    @Test
-    @Timeout(300) // The old consumer lists and sorts the whole queue for each item.
-    void queue_deliversALargeBacklogOfANewProducerToAnOldConsumer() throws Exception {
+    @EachOldVersion
+    @Timeout(300) // A version 1 consumer lists and sorts the whole queue for each item.
+    void queue_deliversALargeBacklogOfANewProducerToAnOldConsumer(Version old) throws Exception {
         Application producer = start(Version.NEW);
-        Application consumer = start(Version.OLD);
+        Application consumer = start(old);
         List<String> ids = IntStream.range(0, 1500).mapToObj(i -> "n" + i).toList();
         for (String id : ids) {
             producer.enqueue(path, id, id);
@@ -339,14 +371,85 @@ class RollingDeploymentTest {
         assertThat(producer.take(path, SHORT)).isEmpty();
     }
 
+    @EachOldVersion
+    void queue_deliversToAnOldConsumer_whatANewOneLeavesOrReturnsFromItsOverflow(Version old) throws Exception {
+        Application holder = start(Version.NEW);
+        Application consumer = start(old);
+        List<Claim> held = new ArrayList<>();
+        for (int i = 0; i < 12; i++) {
+            holder.enqueue(path, LONG_ID + i, "content " + i);
+            held.add(holder.take(path, TIMEOUT).orElseThrow());
+        }
+        holder.enqueue(path, "fine", "");
+        Claim fine = consumer.take(path, TIMEOUT).orElseThrow();
+        assertThat(fine.content()).isEmpty();
+        assertThat(fine.done()).isTrue();
+
+        for (int i : List.of(0, 11)) {
+            held.get(i).close();
+            Claim returned = consumer.take(path, TIMEOUT).orElseThrow();
+            assertThat(returned.id().substring(LONG_ID.length())).isEqualTo("" + i);
+            assertThat(returned.content()).isEqualTo("content " + i);
+            assertThat(returned.fencingToken()).isGreaterThan(held.get(i).fencingToken());
+            assertThat(returned.done()).isTrue();
+        }
+    }
+
+    @Test
+    void queue_deliversToANewConsumer_whenAnOldOneHasClaimedAsMuchAsItCan() throws Exception {
+        Application holder = start(Version.V2);
+        for (int i = 0; i < 11; i++) {
+            holder.enqueue(path, LONG_ID + i, "");
+            assertThat(holder.take(path, TIMEOUT)).isPresent();
+        }
+        holder.enqueue(path, LONG_ID, "fine");
+        assertThat(holder.take(path, SHORT)).isEmpty();
+        assertThat(start(Version.NEW).take(path, TIMEOUT).orElseThrow().content())
+                .isEqualTo("fine");
+    }
+
+    @EachOldVersion
+    void job_continuesAfterARollbackAndASecondUpgrade(Version old) throws Exception {
+        List<Instant> executed = new CopyOnWriteArrayList<>();
+        List<Run> history = List.of();
+        for (Version version : List.of(Version.NEW, old, Version.NEW)) {
+            int before = executed.size();
+            Job job = start(version).schedule(path, PERIOD, executed::add);
+            Polling.until(() -> executed.size() >= before + 2);
+            job.close();
+            history = job.runs();
+        }
+        assertThat(executed).isSorted().doesNotHaveDuplicates();
+        Instant first = history.get(0).due();
+        assertThat(history.get(history.size() - 1).due())
+                .isEqualTo(first.plus(PERIOD.multipliedBy(history.size() - 1)));
+    }
+
+    @EachOldVersion
+    void job_whoseScheduleChangesWithTheUpgrade_runsNoPastTime(Version old) throws Exception {
+        Job before = start(old).schedule(path, PERIOD, due -> {});
+        Polling.until(() -> !before.runs().isEmpty());
+        before.close();
+        List<Run> history = before.runs();
+        Instant unscheduled = history.get(history.size() - 1).due().plusMillis(1);
+
+        // The first multiple of this period since 1970 has just passed.
+        Job after = start(Version.NEW).schedule(path, Duration.ofMillis(unscheduled.toEpochMilli()), due -> {});
+        Polling.until(() -> observer.exists(path + "/next", false) != null);
+        assertThat(JobPosition.parse(new String(observer.getData(path + "/next", false, null), UTF_8))
+                        .next())
+                .isAfter(Instant.now());
+        assertThat(after.runs()).extracting(Run::due).doesNotContain(unscheduled);
+    }
+
     @BothDirections
-    void job_isHandedOverWithoutRepeatingOrSkippingATime(Version version) throws Exception {
+    void job_isHandedOverWithoutRepeatingOrSkippingATime(Pair pair) throws Exception {
         List<Instant> byFirst = new CopyOnWriteArrayList<>();
         List<Instant> bySecond = new CopyOnWriteArrayList<>();
 
-        Job first = start(version).schedule(path, PERIOD, byFirst::add);
+        Job first = start(pair.first).schedule(path, PERIOD, byFirst::add);
         Polling.until(() -> !byFirst.isEmpty());
-        Job second = start(version.other()).schedule(path, PERIOD, bySecond::add);
+        Job second = start(pair.second).schedule(path, PERIOD, bySecond::add);
         Polling.until(() -> second.runs().size() >= 3);
         assertThat(bySecond).isEmpty();
 
@@ -371,8 +474,8 @@ class RollingDeploymentTest {
     }
 
     @BothDirections
-    void job_recordsARunThatTheOtherVersionAbandoned_andDoesNotRepeatIt(Version version) throws Exception {
-        Application crashing = start(version);
+    void job_recordsARunThatTheOtherVersionAbandoned_andDoesNotRepeatIt(Pair pair) throws Exception {
+        Application crashing = start(pair.first);
         long sessionId = crashing.sessionId();
         CompletableFuture<Instant> started = new CompletableFuture<>();
         Job first = crashing.schedule(path, PERIOD, due -> {
@@ -382,7 +485,7 @@ class RollingDeploymentTest {
         });
         Instant abandoned = started.get();
         List<Instant> bySecond = new CopyOnWriteArrayList<>();
-        Job second = start(version.other()).schedule(path, PERIOD, bySecond::add);
+        Job second = start(pair.second).schedule(path, PERIOD, bySecond::add);
         assertThat(second.runs()).containsExactly(new Run(abandoned, "RUNNING"));
 
         server.expire(sessionId);
@@ -395,12 +498,12 @@ class RollingDeploymentTest {
 
     /** The first instance is the planner, because it is alone until it has all parts. */
     @BothDirections
-    void shares_followThePlannerOfTheOtherVersion(Version version) throws Exception {
+    void shares_followThePlannerOfTheOtherVersion(Pair pair) throws Exception {
         Workload workload = new Workload();
-        Resource planner = workload.join(start(version), "planner");
+        Resource planner = workload.join(start(pair.first), "planner");
         workload.awaitShares(Map.of("planner", 6));
-        Resource a = workload.join(start(version.other()), "a");
-        workload.join(start(version.other()), "b");
+        Resource a = workload.join(start(pair.second), "a");
+        workload.join(start(pair.second), "b");
         workload.awaitShares(Map.of("planner", 2, "a", 2, "b", 2));
         a.close();
         workload.awaitShares(Map.of("planner", 3, "b", 3));
@@ -437,12 +540,12 @@ class RollingDeploymentTest {
     }
 
     @BothDirections
-    void serviceDiscovery_findsTheInstancesOfBothVersions(Version version) throws Exception {
-        Application first = start(version);
+    void serviceDiscovery_findsTheInstancesOfBothVersions(Pair pair) throws Exception {
+        Application first = start(pair.first);
         AtomicReference<List<String>> found = new AtomicReference<>();
         first.register(path, "billing", "a", 80, "");
         first.watchService(path, "billing", found::set);
-        Resource b = start(version.other()).register(path, "billing", "b", 81, "blue");
+        Resource b = start(pair.second).register(path, "billing", "b", 81, "blue");
         awaitValue(found, List.of("a host:80 ", "b host:81 blue"));
         b.close();
         awaitValue(found, List.of("a host:80 "));

@@ -11,51 +11,54 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /**
- * Loads the library of commit 2143cacb alongside the current one. The old sources are checked in, because a build cannot rely on git:
+ * Loads earlier versions of the library alongside the current one. Their sources are checked in, because a build cannot rely on git:
  *
  * <pre>
- * git archive --format=zip -9 -o candidate/src/test/resources/rolling/candidate-2143cacb.zip 2143cacb:candidate/src/main
+ * git archive --format=zip -9 -o candidate/src/test/resources/rolling/candidate-COMMIT.zip COMMIT:candidate/src/main
  * </pre>
  */
 public final class LibraryVersions implements AutoCloseable {
-    private static final Path OLD_SOURCES = Path.of("src/test/resources/rolling/candidate-2143cacb.zip");
     private static final Path DRIVER_SOURCE =
             Path.of("src/test/java/io/matriarch/candidate/rolling/ApplicationDriver.java");
 
-    /** A version of the library. */
+    /** A version of the library, named after its znode layout. */
     public enum Version {
-        OLD,
-        NEW;
-
-        public Version other() {
-            return this == OLD ? NEW : OLD;
-        }
+        V1,
+        V2,
+        NEW
     }
 
-    private final URLClassLoader oldLoader;
-    private final URLClassLoader newLoader;
+    private final Map<Version, URLClassLoader> loaders = new EnumMap<>(Version.class);
 
-    /** Compiles the old library into {@code directory}, and then the driver against it. */
+    /** Compiles the earlier libraries into {@code directory}, and the driver against the oldest. */
     public LibraryVersions(Path directory) throws IOException {
-        Path library = directory.resolve("library");
         Path driver = directory.resolve("driver");
         String classPath = System.getProperty("java.class.path");
-        try (FileSystem archive = FileSystems.newFileSystem(OLD_SOURCES);
+        loaders.put(Version.V1, load("2143cacb", directory.resolve("v1"), driver, classPath));
+        loaders.put(Version.V2, load("5d536485", directory.resolve("v2"), driver, classPath));
+        compile(List.of(DRIVER_SOURCE), directory.resolve("v1") + File.pathSeparator + classPath, driver);
+        loaders.put(Version.NEW, new ChildFirstLoader(driver.toUri().toURL()));
+    }
+
+    private static URLClassLoader load(String commit, Path library, Path driver, String classPath) throws IOException {
+        Path sources = Path.of("src/test/resources/rolling/candidate-" + commit + ".zip");
+        try (FileSystem archive = FileSystems.newFileSystem(sources);
                 Stream<Path> files = Files.walk(archive.getPath("/java"))) {
             compile(files.filter(file -> file.toString().endsWith(".java")).toList(), classPath, library);
         }
-        compile(List.of(DRIVER_SOURCE), library + File.pathSeparator + classPath, driver);
-        URL resources =
-                URI.create("jar:" + OLD_SOURCES.toUri() + "!/resources/").toURL();
-        oldLoader = new ChildFirstLoader(driver.toUri().toURL(), library.toUri().toURL(), resources);
-        newLoader = new ChildFirstLoader(driver.toUri().toURL());
+        return new ChildFirstLoader(
+                Files.createDirectories(driver).toUri().toURL(),
+                library.toUri().toURL(),
+                URI.create("jar:" + sources.toUri() + "!/resources/").toURL());
     }
 
     private static void compile(List<Path> sources, String classPath, Path output) throws IOException {
@@ -77,7 +80,7 @@ public final class LibraryVersions implements AutoCloseable {
 
     /** Starts an application that uses the given version and connects to {@code servers}. */
     public Application start(Version version, String servers) throws ReflectiveOperationException {
-        return (version == Version.OLD ? oldLoader : newLoader)
+        return loaders.get(version)
                 .loadClass(ApplicationDriver.class.getName())
                 .asSubclass(Application.class)
                 .getConstructor(String.class)
@@ -86,8 +89,9 @@ public final class LibraryVersions implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        oldLoader.close();
-        newLoader.close();
+        for (URLClassLoader loader : loaders.values()) {
+            loader.close();
+        }
     }
 
     /** Prefers its own classes and resources to those of the test. ZooKeeper's client and {@link Application} are shared. */
