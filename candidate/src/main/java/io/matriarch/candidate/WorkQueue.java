@@ -49,6 +49,7 @@ public final class WorkQueue {
     private final Deque<Available> available = new ArrayDeque<>();
 
     private long listedNanos;
+    private volatile boolean hasSeenHead;
 
     /** @param isOverflow the head has no room for another claimed item */
     private record Available(String name, boolean isOverflow) {}
@@ -348,11 +349,17 @@ public final class WorkQueue {
     private List<Available> list(BlockingRequests limited, @Nullable WatchScope scope)
             throws KeeperException, InterruptedException {
         while (true) {
+            boolean isExpected = hasSeenHead; // before the request, which another thread's creation could overtake
             List<String> head = limited.children(layout.items(), scope).orElse(null);
             if (head == null) {
+                if (isExpected) {
+                    session.warn(layout.items()
+                            + " was deleted, and any items in it are lost. The queue continues with new items.");
+                }
                 limited.make(layout.items(), new byte[0]);
                 continue;
             }
+            hasSeenHead = true;
             List<String> items = QueueLayout.inOrder(head);
             Set<String> taken = new HashSet<>(
                     items.isEmpty()

@@ -8,12 +8,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.apache.zookeeper.CreateMode;
@@ -288,6 +291,22 @@ class QueueRecoveryTest extends TwoSessions {
             assertThat(calls.children("/q/waiting").size()).isLessThanOrEqualTo(32);
             two.queue("/q").add("a", EMPTY);
             assertThat(done.take().get()).isTrue();
+        }
+    }
+
+    @Test
+    void consumerThatFindsItsQueueDeleted_warns() throws Exception {
+        BlockingQueue<String> warnings = new LinkedBlockingQueue<>();
+        try (ElectionSession session = ElectionSession.builder(server.address())
+                .onWarning(warnings::add)
+                .start()) {
+            assertThat(session.queue("/new").take(Duration.ZERO)).isEmpty();
+            WorkQueue queue = session.queue("/q");
+            assertThat(queue.take(Duration.ZERO)).isEmpty();
+            queue.add("lost", EMPTY);
+            deleteAll("/q/items");
+            assertThat(queue.take(Duration.ZERO)).isEmpty();
+            assertThat(warnings.poll(20, TimeUnit.SECONDS)).contains("/q/items", "deleted");
         }
     }
 }
