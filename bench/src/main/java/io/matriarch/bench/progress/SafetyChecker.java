@@ -99,6 +99,11 @@ final class SafetyChecker {
         }
     }
 
+    /** Checks a fencing token that has no lease. The tokens of a resource must arrive here in the order in which they were issued. */
+    synchronized void fenced(String resource, long token) {
+        checkToken(new Grant(resource, 0, 0, token, () -> false));
+    }
+
     /** Records something that may happen only once unless data is lost, such as the start of a scheduled time. */
     synchronized void once(String event) {
         if (!happened.add(event) && !isDataLossExcused) {

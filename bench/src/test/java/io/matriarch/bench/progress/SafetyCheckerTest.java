@@ -58,6 +58,14 @@ class SafetyCheckerTest {
     }
 
     @Test
+    void fallingTokenWithoutALease_violates() {
+        checker.fenced("deliveries", 0x20);
+        checker.fenced("deliveries", 0x21);
+        checker.fenced("deliveries", 0x10);
+        assertThat(checker.violations()).singleElement().asString().contains("0x21", "0x10");
+    }
+
+    @Test
     void repeatedEvent_violatesUnlessDataWasLost() {
         checker.once("run 1");
         checker.once("run 2");
