@@ -33,6 +33,11 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
+            <!-- Otherwise an incremental build shades the previous shaded jar, whose outdated classes win. -->
+            <id>default-jar</id>
+            <configuration><forceCreation>true</forceCreation></configuration>
+          </execution>
+          <execution>
             <id>sources</id>
             <phase>package</phase>
             <goals><goal>jar</goal></goals>
