@@ -176,6 +176,11 @@ final class JobRunner implements CandidacyBuilder.Task {
                 session.warn("The schedule of the job at " + path + " has changed. Its times from " + skipped
                         + " until now were not scheduled when they passed, and are not run. The next run is for "
                         + position.next() + ".");
+            } else if (found != null
+                    && from.equals(found.from())
+                    && !position.next().equals(found.next())) {
+                session.warn("The schedule of the job at " + path + " has changed. The next run is for "
+                        + position.next() + " instead of " + found.next() + ".");
             }
             JobPosition own = written;
             if (origin.isCleared() || (origin.isNew() && (own != null || membership.hasWaited()))) {

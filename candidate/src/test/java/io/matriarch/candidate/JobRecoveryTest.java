@@ -152,6 +152,16 @@ class JobRecoveryTest extends TwoSessions {
         assertThat(nextRun()).isEqualTo(hour(24 + 9));
     }
 
+    @Test
+    void scheduleThatMovesToAFutureTime_runsThen_andSaysSoInAdvance() throws Exception {
+        runOnce(dailyAt(3, one)).close();
+        now = hour(10);
+        dailyAt(11, session).start(recorded);
+        awaitWarning(PATH, "changed", hour(11).toString(), hour(24 + 3).toString());
+        now = hour(11);
+        assertThat(nextRun()).isEqualTo(hour(11));
+    }
+
     @ParameterizedTest(name = "moved to {0}:00")
     @ValueSource(ints = {3, 9})
     void timeThatWasMissedInADeployment_runsOnce(int scheduled) throws Exception {
