@@ -1,5 +1,6 @@
 package io.matriarch.spring;
 
+import io.matriarch.candidate.Leadership;
 import io.matriarch.candidate.Schedule;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -88,12 +89,13 @@ final class JobMethod {
         return failed;
     }
 
-    void invoke(Instant due) throws Exception {
+    /** A run that outlasts its leadership counts as failed even if it returns, because it may have been cut short. */
+    void invoke(Instant due, Leadership leadership) throws Exception {
         long startNanos = System.nanoTime();
         Runs outcome = failed;
         try {
             method.invoke(bean, method.getParameterCount() == 0 ? new Object[0] : new Object[] {due});
-            outcome = succeeded;
+            outcome = leadership.isCurrent() ? succeeded : failed;
         } catch (InvocationTargetException e) {
             ReflectionUtils.rethrowException(e.getTargetException());
         } finally {

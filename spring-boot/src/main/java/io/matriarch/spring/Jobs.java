@@ -88,7 +88,7 @@ final class Jobs {
         running.started();
         Call call = Call.begin(leadership);
         try {
-            method.invoke(due);
+            method.invoke(due, leadership);
         } catch (InterruptedException e) {
             LOG.warn("Job '" + method.name() + "' was interrupted in its run for " + due);
             throw e;

@@ -131,13 +131,19 @@ class ScheduledOnceTest extends ApplicationFixture {
 
     @Test
     void sessionExpiry_interruptsTheRun_andTheJobContinues() {
-        run(application(Hangs.class));
+        MeterRegistry meters = run(application(Hangs.class)).getBean(MeterRegistry.class);
         journal.await("started");
         Leadership first = Hangs.LEADERSHIP.get();
         ensemble.expire(first.sessionId());
         journal.await("interrupted");
         journal.release();
         eventually(() -> assertThat(Hangs.LEADERSHIP.get().fencingToken()).isGreaterThan(first.fencingToken()));
+        assertThat(meters.get("matriarch.job.runs")
+                        .tags("name", "hangs", "outcome", "failure")
+                        .functionTimer()
+                        .count())
+                .as("the run that returned after its interrupt")
+                .isEqualTo(1);
     }
 
     static class Retried {
