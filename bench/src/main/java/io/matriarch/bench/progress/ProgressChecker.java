@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 final class ProgressChecker {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
+    /** The number of long pauses of this JVM that start the time budget again. The limit makes every check end. */
+    private static final int MAX_PAUSES = 3;
+
     /** The instances of a recipe, as the checker sees them. */
     interface Subject {
         /** Forgets all evidence of work, and asks for new evidence. With {@code isRollCall}, standby instances must work too. */
@@ -120,9 +123,10 @@ final class ProgressChecker {
             throws InterruptedException {
         StallClock.Reading budgetStart = start;
         StallClock.Reading previous = start;
+        int pauses = 0;
         while (true) {
             StallClock.Reading before = clock.read();
-            if (before.stalledSince(previous).compareTo(timeout.dividedBy(4)) > 0) {
+            if (before.stalledSince(previous).compareTo(timeout.dividedBy(4)) > 0 && ++pauses <= MAX_PAUSES) {
                 budgetStart = before; // such a pause ends leases and connections, so it is a fault of its own
             }
             previous = before;

@@ -162,6 +162,16 @@ class ProgressCheckerTest {
         assertViolation(check(null), "no work");
     }
 
+    @Test
+    void endlessPauses_doNotHideAStuckRecipe() throws Exception {
+        works = () -> {
+            assertThat(nowMillis).as("the checker gives up").isLessThan(3_600_000);
+            pauseAtMillis = nowMillis;
+            return false;
+        };
+        assertViolation(check(null), "no work");
+    }
+
     private Outcome check(@Nullable String justifiedCause) throws InterruptedException {
         return checker.check(subject, clock.read(), justifiedCause);
     }
