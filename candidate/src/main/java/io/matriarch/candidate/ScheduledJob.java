@@ -70,6 +70,7 @@ public final class ScheduledJob implements AutoCloseable {
                 work,
                 builder.clock);
         candidacy = session.candidacy(path + "/instances")
+                .privatePath()
                 .content(instance)
                 .overrun(builder.overrun)
                 .listener(runner.membership())
