@@ -55,6 +55,8 @@ jobs:
             command: mvn verify -pl server -am -Dtest='Generated*Test' -Dsurefire.failIfNoSpecifiedTests=false -Dmatriarch.minutes=2
           - suite: soak
             command: bin/matriarch soak --for 10m
+          - suite: recipes
+            command: bin/matriarch soak recipes && bin/matriarch soak recipes --flavor apache
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4

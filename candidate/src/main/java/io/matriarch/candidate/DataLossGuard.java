@@ -11,8 +11,8 @@ import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects that the servers have lost their history, and keeps fencing tokens from falling. A token is a zxid. Servers reject a client that has
- * seen a later zxid than their own, but a new session has seen none. This class carries the highest zxid over to the next session, and
+ * Detects that the servers have lost their history, and keeps fencing tokens from falling. A token is a zxid. Servers reject a client that
+ * has seen a later zxid than their own, but a new session has seen none. This class carries the highest zxid over to the next session, and
  * compares it with the ensemble's on each connection until the ensemble is ahead.
  */
 final class DataLossGuard implements SessionKeeper.Follower, SessionKeeper.Preparation {

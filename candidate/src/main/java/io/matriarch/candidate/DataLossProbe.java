@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Ends a session early if the servers are back without their data. They reject a client that has seen a later zxid without a reply, which
- * looks like an outage. In the second half of the session timeout, when all leases have ended, a temporary session therefore tries to connect
- * too. Used on the session's thread.
+ * looks like an outage. In the second half of the session timeout, when all leases have ended, a temporary session therefore tries to
+ * connect too. Used on the session's thread.
  */
 final class DataLossProbe implements SessionKeeper.Follower {
     private final SessionKeeper keeper;

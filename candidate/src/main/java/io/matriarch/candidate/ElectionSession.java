@@ -104,7 +104,9 @@ public final class ElectionSession implements AutoCloseable {
         return multiLock(paths, LockLayout.MATRIARCH);
     }
 
-    /** As {@link #multiLock(List)}, with the layout of another library. That library must acquire the locks in the order of their paths too. */
+    /**
+     * As {@link #multiLock(List)}, with the layout of another library. That library must acquire the locks in the order of their paths too.
+     */
     public MultiLock multiLock(List<String> paths, LockLayout layout) {
         return new MultiLock(
                 this, paths.stream().distinct().map(path -> lock(path, layout)).toList());
@@ -217,8 +219,8 @@ public final class ElectionSession implements AutoCloseable {
     }
 
     /**
-     * Returns the reasons why elections or recipes on this session cannot work at the moment, for a health check. Each was also reported as a
-     * warning. The list is empty while everything works or only waits for its turn, during the first seconds of an outage, and after
+     * Returns the reasons why elections or recipes on this session cannot work at the moment, for a health check. Each was also reported as
+     * a warning. The list is empty while everything works or only waits for its turn, during the first seconds of an outage, and after
      * {@link #close()}. Does not block.
      */
     public List<Problem> problems() {
@@ -495,10 +497,10 @@ public final class ElectionSession implements AutoCloseable {
         }
 
         /**
-         * Sets whether recipes continue after the servers have lost their data, although fencing tokens then start again at low values. Enable
-         * it if nothing checks the tokens. By default, elections, jobs and shares stay out, calls that acquire a lock or take an item throw
-         * IllegalStateException, and {@link ElectionSession#problems()} reports {@link Problem.Cause#DATA_LOST}. That lasts until the servers'
-         * data is restored or this process is restarted.
+         * Sets whether recipes continue after the servers have lost their data, although fencing tokens then start again at low values.
+         * Enable it if nothing checks the tokens. By default, elections, jobs and shares stay out, calls that acquire a lock or take an
+         * item throw IllegalStateException, and {@link ElectionSession#problems()} reports {@link Problem.Cause#DATA_LOST}. That lasts
+         * until the servers' data is restored or this process is restarted.
          */
         public Builder rejoinAfterDataLoss(boolean value) {
             mayRejoin = value;

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Warns when the path of an election or a lock holds znodes of another layout, whose owners may lead at the same time. Every candidate
- * inspects the lists that it reads anyway. Only the leader can see a znode that joins behind it, so it also watches the children, with a pause
- * after each list. Used on the session's thread.
+ * inspects the lists that it reads anyway. Only the leader can see a znode that joins behind it, so it also watches the children, with a
+ * pause after each list. Used on the session's thread.
  */
 final class ForeignZnodes {
     /** A shorter leadership, like that of most locks, costs no request. */

@@ -302,7 +302,7 @@ final class JobRunner implements CandidacyBuilder.Task {
                         .log(Level.WARNING, "The run of the job at " + path + " for " + run.due() + " threw", failure);
             }
             if (isCutShort) {
-                // Work that is told to stop often returns normally, so a return does not show that it is complete.
+                // Work that is interrupted often returns normally, so a return does not show that it is complete.
                 session.warn("The run of the job at " + path + " for " + run.due()
                         + " counts as abandoned, because this instance lost the leadership before it ended.");
                 Thread.currentThread().interrupt(); // the next write must not block

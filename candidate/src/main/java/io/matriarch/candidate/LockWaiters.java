@@ -7,9 +7,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Queues the callers that wait for a lock on one session, so that only the first few have a znode. Every handover lists all znodes of a lock,
- * and thousands of such lists would delay the session's lease renewals. Counters and queues limit their callers in the same
- * way. Thread-safe.
+ * Queues the callers that wait for a lock on one session, so that only the first few have a znode. Every handover lists all znodes of a
+ * lock, and thousands of such lists would delay the session's lease renewals. Counters and queues limit their callers in the same way.
+ * Thread-safe.
  */
 final class LockWaiters {
     /** With more than one, the next caller is ready when the lock is released, and a few callers keep their order across processes. */

@@ -11,8 +11,8 @@ import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The Micrometer gauge {@code matriarch.session.problems}: the number of {@linkplain ElectionSession#problems() problems}, tagged with their
- * {@code cause} in lower case. The application must provide Micrometer.
+ * The Micrometer gauge {@code matriarch.session.problems}: the number of {@linkplain ElectionSession#problems() problems}, tagged with
+ * their {@code cause} in lower case. The application must provide Micrometer.
  *
  * <p>All sessions in a registry share the gauges, which report the sum of the open ones.
  */

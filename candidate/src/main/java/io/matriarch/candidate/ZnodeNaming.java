@@ -6,7 +6,9 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The names of one kind of queued znode, in this library or another (CLIENT-20.4). {@link Layout} and {@link LockLayout} choose from these. */
+/**
+ * The names of one kind of queued znode, in this library or another (CLIENT-20.4). {@link Layout} and {@link LockLayout} choose from these.
+ */
 enum ZnodeNaming {
     CANDIDATE(Family.MATRIARCH, "_c_", "-candidate-"),
     READ(Family.MATRIARCH, "_c_", "-read-"),

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Znodes of another layout are reported, whoever came first. */
+/** Znodes of another layout are reported, in either order of arrival. */
 @Timeout(90)
 class ForeignZnodesTest extends TwoSessions {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);

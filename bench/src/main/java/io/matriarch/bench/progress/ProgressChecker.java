@@ -66,7 +66,7 @@ final class ProgressChecker {
                 subject, "before the fault", clock.read(), timeout.multipliedBy(5), () -> look(subject, null, true));
     }
 
-    /** Checks that every instance reports an outage that is still going on. */
+    /** Checks that every instance reports an outage that has not ended. */
     Outcome checkOutageReport(Subject subject) throws InterruptedException {
         return await(
                 subject,
