@@ -259,6 +259,11 @@ final class SessionKeeper {
                 : current.client.join();
     }
 
+    /** Reports a lost connection that the client may not report itself. Call on the client's event thread, which keeps events in order. */
+    void connectionLost(ZooKeeper client) {
+        runFor(client, () -> Objects.requireNonNull(session).disconnected());
+    }
+
     /** Runs a reply or watch callback on the session's thread, unless its client has been replaced. */
     void runFor(ZooKeeper asked, Runnable task) {
         thread.run(() -> {
@@ -289,6 +294,9 @@ final class SessionKeeper {
         private int connection;
         /** The session timeout that the servers granted, or 0 before the first connection. */
         private int grantedMillis;
+
+        /** Whether the loss of the last connection has been handled. */
+        private boolean isDown;
 
         private @Nullable ScheduledFuture<?> giveUp;
 
@@ -321,6 +329,10 @@ final class SessionKeeper {
         }
 
         private void connected() {
+            if (grantedMillis > 0) {
+                disconnected(); // in case that event was dropped
+            }
+            isDown = false;
             cancelGiveUp();
             isReachable = true;
             outage.end();
@@ -332,6 +344,21 @@ final class SessionKeeper {
             }
             grantedMillis = granted > 0 ? granted : grantedMillis;
             prepare(++connection, RETRY_NANOS);
+            verifyLater(connection);
+        }
+
+        /** Compat: the client drops a Disconnected event that follows another event in that state, so its own state is checked too. */
+        private void verifyLater(int number) {
+            thread.later(TimeUnit.MILLISECONDS.toNanos(grantedMillis > 0 ? grantedMillis : requestedMillis) / 4, () -> {
+                if (session != this || number != connection) {
+                    return;
+                }
+                if (client().getState().isConnected()) {
+                    verifyLater(number);
+                } else {
+                    disconnected();
+                }
+            });
         }
 
         private boolean isPreparing(int number) {
@@ -367,6 +394,10 @@ final class SessionKeeper {
          * expiry to a client that has seen a later zxid, and clients before 3.9.3 would try forever.
          */
         private void disconnected() {
+            if (isDown) {
+                return;
+            }
+            isDown = true;
             connection++;
             isConnected = false;
             isReachable = false;
@@ -389,6 +420,7 @@ final class SessionKeeper {
                 warn("the JAAS login failed, and the client continues without SASL; see the client's log");
                 return;
             }
+            isDown = true;
             connection++;
             String obstacle = ClientSettings.loginObstacle(client().getClientConfig());
             tell(follower ->

@@ -36,7 +36,7 @@ record SessionServices(
         FormerZnodes formerZnodes = new FormerZnodes(keeper, thread, childLists);
         Cleanup cleanup = new Cleanup(keeper, thread, formerZnodes);
         return new SessionServices(
-                new Watches(),
+                new Watches(keeper::connectionLost),
                 new Rechecks(keeper, thread, recheckInterval),
                 childLists,
                 new LeaseRenewals(thread),

@@ -35,6 +35,13 @@ final class Watches {
     /** Cleared when a server older than 3.5 has rejected a removal, which also closes the connection. */
     private volatile boolean canRemove = true;
 
+    private final Consumer<ZooKeeper> onConnectionLoss;
+
+    /** @param onConnectionLoss receives a client whose connection was lost during a removal; runs on that client's event thread */
+    Watches(Consumer<ZooKeeper> onConnectionLoss) {
+        this.onConnectionLoss = onConnectionLoss;
+    }
+
     /** One watch of one client, with the scopes that it notifies. Guarded by the enclosing instance. */
     final class Watch implements Watcher {
         private final ZooKeeper client;
@@ -63,6 +70,10 @@ final class Watches {
                 }
                 default -> {
                     // Confirms a removal that this class requested.
+                    // Compat: if it reports a lost connection, the client drops its Disconnected event as a duplicate.
+                    if (event.getState() == Event.KeeperState.Disconnected) {
+                        onConnectionLoss.accept(client);
+                    }
                 }
             }
         }
