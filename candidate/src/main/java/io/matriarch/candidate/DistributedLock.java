@@ -65,7 +65,8 @@ public final class DistributedLock {
         WriteLocks writeLocks = session.services().writeLocks();
         Optional<HeldLock> held = isShared ? writeLocks.shareWithReader(path) : Optional.empty();
         if (held.isEmpty()) {
-            try (LockWaiters.Ticket ticket = session.services().lockWaiters().join(path)) {
+            LockWaiters waiters = session.services().lockWaiters();
+            try (LockWaiters.Ticket ticket = isShared ? waiters.joinShared(path) : waiters.join(path)) {
                 if (ticket.awaitTurn(limit)) {
                     held = enter(
                             session.candidacy(path).naming(naming).aim(CampaignGoal.LEAD_ONCE, blocks()),

@@ -15,6 +15,9 @@ final class LockWaiters {
     /** With more than one, the next caller is ready when the lock is released, and a few callers keep their order across processes. */
     static final int MAX_ADMITTED = 4;
 
+    /** Readers that wait for nobody would otherwise take turns, at several round trips each. */
+    private static final int MAX_ADMITTED_READERS = 256;
+
     private final Map<String, Line> lines = new HashMap<>();
 
     /** The callers of one path. A caller leaves when it has the lock or gives up. */
@@ -32,10 +35,19 @@ final class LockWaiters {
         return join(path, MAX_ADMITTED);
     }
 
+    /** Joins as a reader. */
+    Ticket joinShared(String path) {
+        return join(path, MAX_ADMITTED, true);
+    }
+
     /** @param path of a lock, or a text that is no path for another kind of caller */
-    synchronized Ticket join(String path, int capacity) {
+    Ticket join(String path, int capacity) {
+        return join(path, capacity, false);
+    }
+
+    private synchronized Ticket join(String path, int capacity, boolean isShared) {
         Line line = lines.computeIfAbsent(path, key -> new Line(capacity));
-        Ticket ticket = new Ticket(path, line);
+        Ticket ticket = new Ticket(path, line, isShared);
         line.waiting.add(ticket);
         if (isBlocked(line)) {
             ticket.blocked.complete(null);
@@ -48,8 +60,15 @@ final class LockWaiters {
         return line.admitted.stream().anyMatch(ticket -> ticket.isQueued);
     }
 
+    private static boolean hasRoom(Line line, Ticket next) {
+        return line.admitted.size() < line.capacity
+                || (next.isShared
+                        && line.admitted.size() < MAX_ADMITTED_READERS
+                        && line.admitted.stream().allMatch(ticket -> ticket.isShared && !ticket.isQueued));
+    }
+
     private static void admit(Line line) {
-        while (line.admitted.size() < line.capacity && !line.waiting.isEmpty()) {
+        while (!line.waiting.isEmpty() && hasRoom(line, line.waiting.iterator().next())) {
             Ticket next = line.waiting.iterator().next();
             line.waiting.remove(next);
             line.admitted.add(next);
@@ -61,13 +80,15 @@ final class LockWaiters {
     final class Ticket implements AutoCloseable {
         private final String path;
         private final Line line;
+        private final boolean isShared;
         private final CompletableFuture<Void> turn = new CompletableFuture<>();
         /** Completes when an earlier caller has found the lock held, which blocks this one too. */
         private final CompletableFuture<Void> blocked = new CompletableFuture<>();
 
         private boolean isQueued;
 
-        private Ticket(String path, Line line) {
+        private Ticket(String path, Line line, boolean isShared) {
+            this.isShared = isShared;
             this.path = path;
             this.line = line;
         }

@@ -89,6 +89,21 @@ class LockWaitersTest extends TwoSessions {
     }
 
     @Test
+    void readers_areAdmittedTogether_unlessAWriterIsAhead() throws Exception {
+        LockWaiters waiters = new LockWaiters();
+        List<LockWaiters.Ticket> readers =
+                IntStream.range(0, 200).mapToObj(i -> waiters.joinShared("/rw")).toList();
+        for (LockWaiters.Ticket reader : readers) {
+            assertThat(reader.awaitTurn(new TimeLimit(one, Duration.ZERO))).isTrue();
+        }
+
+        readers.get(0).queued();
+
+        assertThat(waiters.joinShared("/rw").awaitTurn(new TimeLimit(one, Duration.ZERO)))
+                .isFalse();
+    }
+
+    @Test
     void callerWithoutTime_waitsForItsTurnOnlyWhileTheLockMayBeFree() throws Exception {
         LockWaiters waiters = new LockWaiters();
         List<LockWaiters.Ticket> admitted = IntStream.range(0, LockWaiters.MAX_ADMITTED)
