@@ -51,9 +51,7 @@ record JobPlanner(Schedule schedule, ScheduledJob.MissedRuns missedRuns, int ret
         if (last != null && last.outcome() == JobRun.Outcome.LEFT && attempts(runs, last.due()) <= retries) {
             return last.due();
         }
-        if (position.isCarriedOver()) {
-            return position.next();
-        }
+
         Instant since = last == null ? position.from() : later(position.from(), last.due());
         return switch (missedRuns) {
             case ALL -> after(since);
@@ -79,13 +77,17 @@ record JobPlanner(Schedule schedule, ScheduledJob.MissedRuns missedRuns, int ret
 
     /** Returns the position at which all times up to {@code from} are settled. */
     JobPosition at(Instant from) {
-        return new JobPosition(from, after(from));
+        try {
+            return new JobPosition(from, after(from));
+        } catch (RuntimeException e) {
+            // The last time of a finite schedule must still run. The search for the next one reports the error.
+            return new JobPosition(from, Instant.MAX);
+        }
     }
 
     /** Returns the position after the start of a run, which may repeat an earlier time. */
     JobPosition started(JobPosition position, Instant due) {
-        boolean isStillOwed = position.isCarriedOver() && due.isBefore(position.next());
-        return isStillOwed ? position : at(later(position.from(), due));
+        return at(later(position.from(), due));
     }
 
     /** Whether a stored position is usable. A library that does not know it may have led since, or a clock may have been ahead. */
@@ -96,21 +98,30 @@ record JobPlanner(Schedule schedule, ScheduledJob.MissedRuns missedRuns, int ret
                         .allMatch(due -> !due.isAfter(position.from()) && due.isBefore(position.next()));
     }
 
-    /** Returns where a new leader continues from a stored position. Times that only its own schedule has in the past are skipped. */
-    JobPosition resume(JobPosition stored, Failover failover, Instant now) {
-        if (!stored.isCarriedOver() && after(stored.from()).equals(stored.next())) {
-            return stored;
-        }
-        Instant from = stored.isCarriedOver() ? stored.from() : later(stored.from(), now);
-        boolean isOwed = !stored.next().isAfter(from)
-                && (missedRuns != ScheduledJob.MissedRuns.NONE || failover.covers(stored.next()));
-        return isOwed ? new JobPosition(from, stored.next()) : at(from);
+    /** Returns where a new leader continues from a stored position. Skips the past times that the former schedule clearly did not have. */
+    JobPosition resume(JobPosition stored, Instant now) {
+        Instant unscheduledUntil = stored.unscheduledUntil(now);
+        Instant skippedUntil = unscheduledUntil.isAfter(now) ? now : unscheduledUntil;
+        JobPosition own = at(stored.from());
+        return own.next().isAfter(skippedUntil) ? own : at(skippedUntil);
     }
 
-    /** Returns where a new leader continues without a stored position. The schedule has changed if it does not contain the last run. */
-    JobPosition resume(JobRun last, Instant now) {
-        boolean hasChanged = after(last.due().minusMillis(1)).equals(after(last.due()));
-        return at(hasChanged ? later(last.due(), now) : last.due());
+    /**
+     * Returns where a new leader continues without a stored position. If its schedule does not contain the last run, the former schedule's
+     * next time is estimated from the shortest interval that is known.
+     */
+    JobPosition resume(List<JobRun> runs, Instant now) {
+        Instant last = runs.get(runs.size() - 1).due();
+        JobPosition own = at(last);
+        if (!at(last.minusMillis(1)).next().equals(own.next())) {
+            return own;
+        }
+        Duration interval = Duration.between(own.next(), at(own.next()).next());
+        for (int i = 1; i < runs.size(); i++) {
+            Duration gap = Duration.between(runs.get(i - 1).due(), runs.get(i).due());
+            interval = gap.compareTo(Duration.ZERO) > 0 && gap.compareTo(interval) < 0 ? gap : interval;
+        }
+        return resume(new JobPosition(last, last.plus(interval)), now);
     }
 
     /** Returns the position after a run that its leader has just abandoned. Its end is unknown, so it counts as slow until now. */

@@ -1,5 +1,6 @@
 package io.matriarch.candidate;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import org.jspecify.annotations.Nullable;
@@ -9,12 +10,17 @@ import org.jspecify.annotations.Nullable;
  * another {@code next} knows that it has changed.
  *
  * @param from times up to this one have been started or skipped
- * @param next the first time after {@code from}, or a time that was missed before the schedule changed at {@code from}
+ * @param next the first time after {@code from}, or {@link Instant#MAX} if it is unknown, because the schedule has ended or failed
  */
 record JobPosition(Instant from, Instant next) {
-    /** Whether {@code next} is a missed time of the former schedule. */
-    boolean isCarriedOver() {
-        return !next.isAfter(from);
+    /**
+     * The end of the range after {@code from} in which this schedule had no time. Another schedule's time shortly before {@code next} stands
+     * for that one: it has moved a little, or has jitter. The margin is an eighth of the interval, or half of it once {@code next} was missed.
+     */
+    Instant unscheduledUntil(Instant now) {
+        return next.equals(Instant.MAX)
+                ? from
+                : next.minus(Duration.between(from, next).dividedBy(next.isAfter(now) ? 8 : 2));
     }
 
     String text() {

@@ -137,7 +137,13 @@ final class JobRunner implements CandidacyBuilder.Task {
                     warnOfLoss();
                 }
                 wasMissing = stored.isMissing();
-                if (!runs.equals(stored.runs()) || !stored.reports().isEmpty()) {
+                // A schedule may gain an earlier time while it runs. The next leader must know that it was scheduled.
+                JobPosition current = planner.at(position.from());
+                boolean hasGainedTime = current.next().isBefore(position.unscheduledUntil(now));
+                position = hasGainedTime ? current : position;
+                if (hasGainedTime
+                        || !runs.equals(stored.runs())
+                        || !stored.reports().isEmpty()) {
                     if (write(stored, runs).isEmpty()) {
                         return;
                     }
@@ -163,10 +169,10 @@ final class JobRunner implements CandidacyBuilder.Task {
             Instant from = now;
             if (found != null && JobPlanner.isCurrent(found, runs, now)) {
                 from = found.from();
-                position = planner.resume(found, failover, now);
+                position = planner.resume(found, now);
             } else if (!runs.isEmpty()) {
                 from = last(runs).due();
-                position = planner.resume(last(runs), now);
+                position = planner.resume(runs, now);
             } else {
                 first = origin.isCleared() ? now : first;
                 position = planner.at(first);
@@ -174,11 +180,12 @@ final class JobRunner implements CandidacyBuilder.Task {
             Instant skipped = planner.at(from).next();
             if (!skipped.isAfter(position.from())) {
                 session.warn("The schedule of the job at " + path + " has changed. Its times from " + skipped
-                        + " until now were not scheduled when they passed, and are not run. The next run is for "
+                        + " to " + position.from()
+                        + " were not scheduled when they passed, and are not run. It continues with "
                         + position.next() + ".");
             } else if (found != null
                     && from.equals(found.from())
-                    && !position.next().equals(found.next())) {
+                    && position.next().isBefore(found.unscheduledUntil(now))) {
                 session.warn("The schedule of the job at " + path + " has changed. The next run is for "
                         + position.next() + " instead of " + found.next() + ".");
             }

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -47,7 +48,7 @@ class JobPlannerTest {
 
     /** Returns the position of a planner that takes over at this hour. */
     private static JobPosition resume(JobPlanner planner, JobPosition stored, long hour) {
-        return planner.resume(stored, failover(hour * HOUR, 0), at(hour * HOUR));
+        return planner.resume(stored, at(hour * HOUR));
     }
 
     private static long nextHour(JobPlanner planner, JobPosition stored, long hour) {
@@ -151,24 +152,61 @@ class JobPlannerTest {
         assertThat(nextHour(daily(3, LAST), ranYesterday, 24 + 10)).isEqualTo(24 + 3);
         assertThat(nextHour(daily(9, NONE), ranYesterday, 24 + 10)).isEqualTo(48 + 9);
 
-        JobPlanner moved = daily(9, LAST);
-        JobPosition owing = resume(moved, ranYesterday, 24 + 10);
-        assertThat(nextHour(moved, owing, 24 + 11)).as("after another takeover").isEqualTo(24 + 3);
-        assertThat(moved.started(owing, at(3 * HOUR))).as("after a retry").isEqualTo(owing);
-        assertThat(nextHour(moved, moved.started(owing, owing.next()), 24 + 11)).isEqualTo(48 + 9);
+        assertThat(nextHour(daily(9, ALL), ranYesterday, 24 + 10)).isEqualTo(24 + 9);
+        assertThat(nextHour(daily(9, ALL), ranYesterday, 24 + 5)).isEqualTo(24 + 9);
+        assertThat(nextHour(daily(2, ALL), ranYesterday, 24 + 10)).isEqualTo(24 + 2);
+    }
+
+    @Test
+    void timeThatMovesALittleEarlier_isNotLostByADeploymentInBetween() {
+        assertThat(nextHour(daily(9, LAST), daily(11, LAST).at(at(11 * HOUR)), 24 + 10))
+                .isEqualTo(24 + 9);
+    }
+
+    @Test
+    void changedPeriod_losesNoTimeThatWasMissed() {
+        JobPlanner slower = new JobPlanner(Schedule.every(Duration.ofSeconds(20)), ALL, 0);
+
+        assertThat(slower.resume(planner(ALL, 0).at(at(100)), at(195)).next()).isEqualTo(at(120));
+        assertThat(planner(ALL, 0).resume(slower.at(at(100)), at(195)).next()).isEqualTo(at(120));
+    }
+
+    @Test
+    void scheduleWithJitter_losesNoTime_wheneverTheLeaderChanges() {
+        Random random = new Random(1);
+        JobPlanner jitter =
+                new JobPlanner(after -> at((after.getEpochSecond() / 100 + 1) * 100 + random.nextInt(10)), ALL, 0);
+        for (int now = 110; now < 900; now++) {
+            assertThat(jitter.resume(jitter.at(at(105)), at(now)).next()).isBetween(at(200), at(209));
+        }
+    }
+
+    @Test
+    void lastTimeOfAFiniteSchedule_canBeStarted() {
+        JobPlanner once = new JobPlanner(after -> after.isBefore(at(10)) ? at(10) : null, ALL, 0);
+
+        JobPosition position = once.started(once.at(at(0)), at(10));
+
+        assertThat(JobPosition.parse(position.text())).isEqualTo(position);
+        assertThat(once.resume(position, at(20))).isEqualTo(position);
     }
 
     @Test
     void historyWithoutAPosition_showsAChangeByItsLastRun() {
         JobRun last = run(3 * HOUR, 0, JobRun.Outcome.DONE);
         Instant now = at(34 * HOUR);
-        assertThat(daily(9, LAST).resume(last, now).next()).isEqualTo(at((48 + 9) * HOUR));
-        assertThat(daily(3, LAST).resume(last, now).next()).isEqualTo(at((24 + 3) * HOUR));
+        List<JobRun> runs = List.of(last);
+        assertThat(daily(9, ALL).resume(runs, at(10 * HOUR)).next()).isEqualTo(at((24 + 9) * HOUR));
+        assertThat(daily(9, ALL).resume(runs, now).next()).isEqualTo(at((24 + 9) * HOUR));
+        assertThat(daily(3, ALL).resume(runs, now).next()).isEqualTo(at((24 + 3) * HOUR));
         assertThat(new JobPlanner(after -> after.plusSeconds(HOUR), LAST, 0)
-                        .resume(last, now)
+                        .resume(runs, now)
                         .next())
                 .as("a schedule without fixed times")
                 .isEqualTo(at(4 * HOUR));
+        Schedule tomorrow = after -> at((after.getEpochSecond() / (24 * HOUR) + 1) * 24 * HOUR + 3 * HOUR);
+        assertThat(new JobPlanner(tomorrow, ALL, 0).resume(runs, at(100 * HOUR)).next())
+                .isEqualTo(at((24 + 3) * HOUR));
         assertThat(JobPlanner.isCurrent(daily(3, LAST).at(at(0)), List.of(last), now))
                 .as("a position from before that run")
                 .isFalse();

@@ -7,7 +7,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -162,13 +164,28 @@ class JobRecoveryTest extends TwoSessions {
         assertThat(nextRun()).isEqualTo(hour(11));
     }
 
+    @Test
+    void timeThatWasAddedToARunningSchedule_isRunAfterARestart() throws Exception {
+        NavigableSet<Instant> calendar = new ConcurrentSkipListSet<>(List.of(hour(3), hour(1000)));
+        ScheduledJob first = runOnce(one.job(PATH, calendar::higher).clock(() -> now));
+        calendar.add(hour(5));
+        Polling.until(() -> new String(operator.getData(PATH + "/next", false, null), StandardCharsets.UTF_8)
+                .endsWith(hour(5).toString()));
+        first.close();
+
+        now = hour(6);
+        session.job(PATH, calendar::higher).clock(() -> now).start(recorded);
+
+        assertThat(nextRun()).isEqualTo(hour(5));
+    }
+
     @ParameterizedTest(name = "moved to {0}:00")
     @ValueSource(ints = {3, 9})
     void timeThatWasMissedInADeployment_runsOnce(int scheduled) throws Exception {
         runOnce(dailyAt(3, one)).close();
         now = hour(24 + 10);
         dailyAt(scheduled, session).start(recorded);
-        assertThat(nextRun()).isEqualTo(hour(24 + 3));
+        assertThat(nextRun()).isEqualTo(hour(24 + scheduled));
         now = hour(48 + scheduled);
         assertThat(nextRun()).isEqualTo(hour(48 + scheduled));
     }
