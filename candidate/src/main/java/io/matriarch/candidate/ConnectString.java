@@ -88,11 +88,11 @@ final class ConnectString {
                 String why = TlsSocket.whyNot(socket, named.getHostString(), settings);
                 return address
                         + (why == null
-                                ? " accepts TLS but opens no session (does its ensemble have a leader?)"
+                                ? " accepts TLS but opens no session (does its ensemble have a leader, or wait for old leases after a restore?)"
                                 : ": " + why);
             }
             return address
-                    + " accepts connections but opens no session (does its ensemble have a leader? is TLS on one side only?)";
+                    + " accepts connections but opens no session (does its ensemble have a leader, or wait for old leases after a restore? is TLS on one side only?)";
         } catch (ConnectException e) {
             return address + " refuses connections";
         } catch (SocketTimeoutException e) {

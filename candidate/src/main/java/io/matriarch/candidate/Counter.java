@@ -77,7 +77,8 @@ public final class Counter {
             versions.forget(path);
             session.warn("The counter at " + path
                     + " has lost additions, because it was deleted or the servers' data was restored or lost."
-                    + " It may return numbers that it has returned before.");
+                    + " It continues from " + znode.map(this::valueOf).orElse(0L)
+                    + ", and may return numbers that it has returned before.");
         }
         found.ifPresent(version -> versions.remember(path, version));
         return znode;

@@ -58,10 +58,11 @@ final class ForeignZnodes {
 
     /** The text is the same for all znodes of a kind, so that the session reports it once. */
     private String describe(String name) {
-        String library = ZnodeNaming.of(name)
-                .map(naming -> naming.family().description())
-                .orElse("another library, named " + VARIABLE.matcher(name).replaceAll("*"));
-        return warning(parent, library, own.family());
+        return ZnodeNaming.of(name)
+                .map(naming -> warning(parent, naming.family().description(), own.family()))
+                .orElse(parent + " holds znodes named " + VARIABLE.matcher(name).replaceAll("*")
+                        + ", which count as candidates because they end in a sequence number. If they belong to another library, the two may"
+                        + " not exclude each other. Otherwise use a path without other children");
     }
 
     static String warning(String path, String library, ZnodeNaming.Family own) {

@@ -119,8 +119,13 @@ final class QueueBacklog {
     /** The paths of the overflow buckets, oldest first. */
     List<String> overflowPaths(BlockingRequests calls, boolean includesOwned, @Nullable WatchScope scope)
             throws KeeperException, InterruptedException {
-        Set<String> names =
-                new TreeSet<>(calls.children(layout.overflow(), scope).orElse(List.of()));
+        Set<String> names = new TreeSet<>();
+        try {
+            names.addAll(calls.children(layout.overflow(), scope).orElse(List.of()));
+        } catch (KeeperException.NoAuthException e) {
+            session.warn("This client may not read " + layout.overflow()
+                    + ", so it does not count, remove or recover the items there. Grant it the permission READ there.");
+        }
         return names.stream()
                 .filter(name -> !name.endsWith(QueueLayout.OWNER))
                 .filter(name -> includesOwned || !names.contains(name + QueueLayout.OWNER))

@@ -408,7 +408,7 @@ public final class WorkQueue {
     }
 
     private IllegalStateException refused(KeeperException e) {
-        String where = e.code() == ResultCodes.LIST_TOO_LARGE ? e.getPath() : layout.items();
+        String where = e.getPath() == null ? layout.items() : e.getPath();
         return new IllegalStateException("the queue at " + where + ": " + ResultCodes.text(e.code()), e);
     }
 }

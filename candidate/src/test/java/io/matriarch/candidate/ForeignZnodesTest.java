@@ -61,7 +61,8 @@ class ForeignZnodesTest extends TwoSessions {
                     ZooDefs.Ids.OPEN_ACL_UNSAFE,
                     CreateMode.EPHEMERAL_SEQUENTIAL);
 
-            awaitWarning("/lock", "another library, named x-*-mutex-*,");
+            Polling.until(() ->
+                    warnings.stream().anyMatch(warning -> warning.startsWith("/lock holds znodes named x-*-mutex-*,")));
         } finally {
             foreign.close();
         }

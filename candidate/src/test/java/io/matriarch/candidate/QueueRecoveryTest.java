@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionService;
@@ -292,6 +293,17 @@ class QueueRecoveryTest extends TwoSessions {
             two.queue("/q").add("a", EMPTY);
             assertThat(done.take().get()).isTrue();
         }
+    }
+
+    @Test
+    void overflowThatAClientMayNotRead_isLeftOut() throws Exception {
+        add(2);
+        ACL adminOnly = new ACL(ZooDefs.Perms.ADMIN, ZooDefs.Ids.ANYONE_ID_UNSAFE);
+        operator.create("/q/overflow", EMPTY, Collections.singletonList(adminOnly), CreateMode.PERSISTENT);
+
+        assertThat(one.queue("/q").size()).isEqualTo(2);
+        assertThat(one.queue("/q").remove("none")).isZero();
+        assertThat(take(two).done()).isTrue();
     }
 
     @Test
