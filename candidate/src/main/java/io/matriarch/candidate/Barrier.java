@@ -1,9 +1,11 @@
 package io.matriarch.candidate;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -56,7 +58,8 @@ public final class Barrier implements AutoCloseable {
             throw new IllegalStateException(
                     "this party has already entered the barrier " + path + "; use one Barrier object per party");
         }
-        Candidacy joined = new Group(session, path).join(new byte[0]);
+        Candidacy joined =
+                new Group(session, path).join(UUID.randomUUID().toString().getBytes(StandardCharsets.US_ASCII));
         membership = joined;
         boolean isComplete = false;
         try {
@@ -152,11 +155,16 @@ public final class Barrier implements AutoCloseable {
 
         private void open(List<Member> members) {
             if (!reached.isDone()) {
-                Set<String> paths = members.stream().map(Member::path).collect(Collectors.toSet());
-                isOfRound = member -> paths.contains(member.path());
+                Set<String> round = members.stream().map(Barrier::partyOf).collect(Collectors.toSet());
+                isOfRound = member -> round.contains(partyOf(member));
                 reached.complete(null);
             }
         }
+    }
+
+    /** Identifies a party in one round, also after it has rejoined with a new znode. Earlier versions of the library write no content. */
+    private static String partyOf(Member member) {
+        return member.content().length == 0 ? member.path() : new String(member.content(), StandardCharsets.US_ASCII);
     }
 
     private void mark(Entering party, Runnable then) {

@@ -281,7 +281,10 @@ final class SessionKeeper {
         client.exists(
                 "/",
                 false,
-                (code, path, context, stat) -> runFor(client, () -> then.accept(ResultCodes.codeOf(code))),
+                (code, path, context, stat) -> runFor(
+                        client,
+                        () -> // Only a znode that exists has an ACL.
+                        then.accept(code == Code.NOAUTH.intValue() ? Code.OK : ResultCodes.codeOf(code))),
                 null);
     }
 

@@ -69,6 +69,29 @@ class DeletedZnodeTest extends TwoSessions {
     }
 
     @Test
+    void barrier_waitsForAPartyThatHasRejoined() throws Exception {
+        Barrier slow = one.barrier("/barrier", 2);
+        Barrier fast = two.barrier("/barrier", 2);
+        FutureTask<Boolean> entered = new FutureTask<>(() -> slow.enter(TIMEOUT));
+        new Thread(entered).start();
+        assertThat(fast.enter(TIMEOUT)).isTrue();
+        assertThat(entered.get()).isTrue();
+
+        for (String name :
+                Contenders.of(operator.getChildren("/barrier", false)).names()) {
+            operator.delete("/barrier/" + name, -1);
+        }
+        Polling.until(() ->
+                Contenders.of(operator.getChildren("/barrier", false)).names().size() == 2);
+
+        assertThat(fast.leave(Duration.ofMillis(500)))
+                .as("the slow party is still inside")
+                .isFalse();
+        assertThat(slow.leave(TIMEOUT)).isTrue();
+        assertThat(fast.leave(TIMEOUT)).isTrue();
+    }
+
+    @Test
     void semaphoreCaller_thatLosesItsTurn_queuesAgain() throws Exception {
         HeldLock held = one.semaphore("/s", 1).tryAcquire(TIMEOUT).orElseThrow();
         FutureTask<Optional<HeldLock>> next =

@@ -68,6 +68,21 @@ class ProblemsTest extends TwoSessions {
     }
 
     @Test
+    void unreadableRoot_doesNotStopAShare() throws Exception {
+        ZooKeeper operator = server.client();
+        try {
+            operator.create("/open", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            operator.setACL("/", ADMIN_ONLY, -1);
+        } finally {
+            operator.close();
+        }
+
+        Shares shares = one.share("/open/shares", List.of("0"), (part, leadership) -> new CountDownLatch(1).await());
+
+        Polling.until(() -> !shares.parts().isEmpty() && one.problems().isEmpty());
+    }
+
+    @Test
     void taskThatIgnoresItsInterrupt_isAProblemOfItsCandidacyOnly() throws Exception {
         try (ElectionSession session = ElectionSession.builder(server.address())
                 .sessionTimeout(Duration.ofSeconds(2))
