@@ -6,6 +6,7 @@ import io.matriarch.cli.contact.Network;
 import io.matriarch.cli.contact.ServersOption;
 import io.matriarch.cli.ensemble.discovery.CannotVerifyException;
 import io.matriarch.cli.ensemble.discovery.EnsembleMembers;
+import io.matriarch.cli.ensemble.discovery.LeaseWaitProbe;
 import io.matriarch.cli.ensemble.observer.QuorumConnector;
 import io.matriarch.cli.option.TimeSpan;
 import io.matriarch.cli.terminal.ShutdownHooks;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -228,7 +230,7 @@ public final class BackupCommand implements Callable<Integer> {
     }
 
     private void write(Path root, BackupReport report) throws IOException, InterruptedException {
-        BackupAgent.Source source = source();
+        BackupAgent.Source source = source(report);
         InetSocketAddress listenAddress = listenAddress();
         BackupSettings settings = new BackupSettings(
                 isFollowing,
@@ -257,12 +259,12 @@ public final class BackupCommand implements Callable<Integer> {
     }
 
     /** Returns the source of the servers. An unusable configuration is reported at once, because a retry would not help. */
-    private BackupAgent.Source source() {
+    private BackupAgent.Source source(BackupReport report) {
         Network network = servers.network(bindAddress);
         List<Address> named = servers.named();
         Path config = configFile;
         BackupAgent.Source source = () -> new BackupAgent.Target(
-                config != null ? EnsembleMembers.read(config) : EnsembleMembers.query(named, network),
+                config != null ? EnsembleMembers.read(config) : members(named, network, report),
                 QuorumConnector.of(config, network));
         try {
             if (config != null) {
@@ -271,6 +273,17 @@ public final class BackupCommand implements Callable<Integer> {
             return source;
         } catch (CannotVerifyException e) {
             throw new BackupException(ExitCode.USAGE, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Reads the members with a session, which blocks during the wait after a restore. */
+    private static EnsembleMembers members(List<Address> named, Network network, BackupReport report)
+            throws CannotVerifyException {
+        Future<?> notice = new LeaseWaitProbe(network, named).reportIfSlow(report::warning);
+        try {
+            return EnsembleMembers.query(named, network);
+        } finally {
+            notice.cancel(false);
         }
     }
 

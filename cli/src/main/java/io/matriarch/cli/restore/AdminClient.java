@@ -61,6 +61,18 @@ final class AdminClient {
         return reply(open(command, network.timeoutMillis()));
     }
 
+    /** Queries the wait for old leases that is in progress, or else the one that a restore would start. */
+    Reply forecastWait() throws IOException {
+        return reply(authorized(open("restore?wait=forecast", network.timeoutMillis())));
+    }
+
+    /** Requests the end of the wait for old leases. */
+    Reply endWait() throws IOException {
+        HttpURLConnection connection = authorized(open("restore?wait=end", network.timeoutMillis()));
+        connection.setRequestMethod("POST");
+        return reply(connection);
+    }
+
     /** Downloads a snapshot into {@code directory}, durably and under the name that a server would give it. */
     Path downloadSnapshot(Path directory, RestoreOutput output) throws IOException {
         HttpURLConnection connection = authorized(open("snapshot", DATABASE_TIMEOUT_MILLIS));

@@ -61,8 +61,9 @@ final class DataDirRestore {
                 + target.resolve(VERSIONED) + ". Its zxids continue above " + Zxid.of(epoch, 0) + " (epoch " + epoch
                 + ").");
         if (LeaseWait.isInProgress(tree)) {
-            output.line("After their first start, the servers accept no session for " + LeaseWait.millis(tree)
-                    + " ms, so that old leases run out. --no-wait skips this.");
+            output.line(
+                    "After their first start, the servers accept no session for " + LeaseWait.millis(tree)
+                            + " ms, so that old leases run out. --no-wait skips this, and 'matriarch restore --end-wait' ends it.");
         }
     }
 

@@ -23,12 +23,15 @@ final class EnsembleRestore {
     private final LiveEnsemble live;
     private final AdminClient admin;
     private final boolean waitsForLeases;
+    private final String endCommand;
     private final RestoreOutput output;
 
     /** The longest session timeout in the saved database. The wait for leases is rarely longer. */
     private int longestTimeoutMillis;
 
-    EnsembleRestore(LiveEnsemble live, AdminClient admin, boolean waitsForLeases, RestoreOutput output) {
+    EnsembleRestore(
+            LiveEnsemble live, AdminClient admin, boolean waitsForLeases, String endCommand, RestoreOutput output) {
+        this.endCommand = endCommand;
         this.waitsForLeases = waitsForLeases;
         this.live = live;
         this.admin = admin;
@@ -98,6 +101,10 @@ final class EnsembleRestore {
     private void upload(Path snapshot, long markerBefore) throws IOException, InterruptedException {
         try (LeaseWaitProgress wait = new LeaseWaitProgress(admin, output)) {
             if (waitsForLeases) {
+                // Printed before the upload, because the leader may be lost before it reports the wait.
+                output.line("To end a wait for old leases early, which lets two instances of a service lead at once,"
+                        + " with the same connection options:");
+                output.line("  " + endCommand);
                 wait.start();
             }
             AdminClient.Reply reply = send(snapshot);

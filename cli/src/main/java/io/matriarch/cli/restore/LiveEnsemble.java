@@ -2,6 +2,7 @@ package io.matriarch.cli.restore;
 
 import io.matriarch.cli.contact.Address;
 import io.matriarch.cli.contact.Network;
+import io.matriarch.cli.ensemble.discovery.LeaseWaitProbe;
 import io.matriarch.wire.Bytes;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.zookeeper.KeeperException;
@@ -108,11 +110,28 @@ final class LiveEnsemble implements AutoCloseable {
                 throw new RestoreException(
                         this + " rejected the session (" + code + "). Check --auth and --client-configuration.");
             } else if (System.nanoTime() - deadline >= 0) {
-                throw new RestoreException(
-                        "No session with " + this + " after " + network.timeoutMillis() / 1000
-                                + " s. Check --servers, the TLS settings, and that the servers have a quorum (matriarch ensemble status).");
+                throw noSession();
             }
             Thread.sleep(POLL_MILLIS);
+        }
+    }
+
+    private RestoreException noSession() {
+        String wait = new LeaseWaitProbe(network, servers).find();
+        return new RestoreException(
+                "No session with " + this + " after " + network.timeoutMillis() / 1000 + " s"
+                        + (wait != null
+                                ? ": " + wait + "."
+                                : ". Check --servers, the TLS settings, and that the servers have a quorum (matriarch ensemble status)."));
+    }
+
+    /** Opens the session, and warns meanwhile if a wait for old leases delays it. */
+    void connect(RestoreOutput output) throws IOException, InterruptedException {
+        Future<?> notice = new LeaseWaitProbe(network, servers).reportIfSlow(output::warn);
+        try {
+            synced();
+        } finally {
+            notice.cancel(false);
         }
     }
 

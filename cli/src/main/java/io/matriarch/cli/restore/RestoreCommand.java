@@ -34,7 +34,8 @@ import picocli.CommandLine.Spec;
         customSynopsis = {
             "matriarch restore --from DIR --at WHEN --path PATH --servers HOSTS",
             "       matriarch restore --from DIR --at WHEN --servers HOSTS",
-            "       matriarch restore --from DIR --at WHEN --data-dir NEW"
+            "       matriarch restore --from DIR --at WHEN --data-dir NEW",
+            "       matriarch restore --end-wait --servers HOSTS"
         },
         description = {
             "Restore a subtree or the whole database as it was at a time or zxid.%n",
@@ -71,9 +72,14 @@ public final class RestoreCommand implements Callable<Integer> {
         RestoreOutput output = new RestoreOutput(
                 spec.commandLine().getOut(), new Progress(err, AnsiStyle.isTerminal()), options.isVerbose);
         try {
-            restore(output);
+            if (options.endsWait) {
+                endWait(output);
+            } else {
+                restore(output);
+            }
             if (!options.isConfirmed) {
-                output.line("Dry run: nothing was changed. Add --yes to restore.");
+                output.line("Dry run: nothing was changed. Add --yes to "
+                        + (options.endsWait ? "end a wait." : "restore."));
             }
             return ExitCode.OK;
         } catch (IOException e) {
@@ -86,6 +92,13 @@ public final class RestoreCommand implements Callable<Integer> {
             err.println(
                     "matriarch restore: the tree does not fit into the heap. Set -Xmx in JVMFLAGS to that of a server, and run it again.");
             return ExitCode.SOFTWARE;
+        }
+    }
+
+    private void endWait(RestoreOutput output) throws IOException, InterruptedException {
+        try (LiveEnsemble live = options.ensemble()) {
+            AdminClient leader = new LeaderLocator(live).find(options.adminUrls).admin();
+            new LeaseWaitControl(live, leader, output).end(options.isConfirmed);
         }
     }
 
@@ -109,6 +122,7 @@ public final class RestoreCommand implements Callable<Integer> {
         try (LiveEnsemble live = options.ensemble()) {
             Archive archive = Archive.open(options.from, options.logDir);
             DataTree tree = load(archive, output);
+            live.connect(output);
             Kinship kinship = Kinship.of(archive, tree, live);
             if (kinship == Kinship.FOREIGN && !options.allowsForeign) {
                 throw new RestoreException(
@@ -203,12 +217,16 @@ public final class RestoreCommand implements Callable<Integer> {
                 "Replace the database at zxid " + leader.zxid() + " with one of " + tree.nodeCount()
                         + " znodes, through " + leader.admin()
                         + ". All sessions expire, and their ephemeral znodes are deleted. Versions and sequence counters go back.");
-        output.line(
-                options.skipsWait
-                        ? "With --no-wait, a new leader or lock holder can start while the lease of the old one is valid."
-                        : "If clients own ephemeral znodes, new sessions then wait for their longest timeout. --no-wait skips this.");
+        if (options.skipsWait) {
+            output.line(
+                    "With --no-wait, a new leader or lock holder can start while the lease of the old one is valid.");
+        } else {
+            new LeaseWaitControl(live, leader.admin(), output).printForecast();
+        }
         if (options.isConfirmed) {
-            new EnsembleRestore(live, leader.admin(), !options.skipsWait, output).run(tree, epoch, options.saveDir);
+            String endCommand = LeaseWaitControl.endCommand(live, options.adminUrls);
+            new EnsembleRestore(live, leader.admin(), !options.skipsWait, endCommand, output)
+                    .run(tree, epoch, options.saveDir);
         } else {
             new SubtreePlanner(tree, live, new SubtreePlanner.Policy(true, true, false), null)
                     .plan(Objects.requireNonNull(tree.find(ZnodePaths.ROOT)), ZnodePaths.ROOT, output)

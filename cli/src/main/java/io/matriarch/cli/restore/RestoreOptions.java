@@ -15,11 +15,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 /** The options of {@code matriarch restore}, and the rules for combining them. */
 final class RestoreOptions {
     private static final int MAX_TIMEOUT_SECONDS = 3_600;
+    private static final List<String> RESTORE_ONLY =
+            List.of("--from", "--log-dir", "--at", "--before", "--path", "--data-dir", "--epoch", "--no-wait");
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
@@ -27,7 +30,6 @@ final class RestoreOptions {
     @Option(
             names = "--from",
             paramLabel = "DIR",
-            required = true,
             description = "A backup, or the dataDir or zoo.cfg of a running or stopped server.")
     Path from = Path.of("");
 
@@ -115,6 +117,12 @@ final class RestoreOptions {
     boolean skipsWait;
 
     @Option(
+            names = "--end-wait",
+            description =
+                    "Restore nothing, but end the wait for old leases that is in progress. The risk is that of --no-wait.")
+    boolean endsWait;
+
+    @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
             description = "How long to wait for a connection or a leader (default: ${DEFAULT-VALUE}).")
@@ -131,7 +139,15 @@ final class RestoreOptions {
 
     /** Throws ParameterException if the options do not fit together. */
     void validate() {
-        require((at == null) != (before == null), "give either --at or --before");
+        ParseResult given = spec.commandLine().getParseResult();
+        if (endsWait) {
+            require(servers != null, "--end-wait needs --servers");
+            RESTORE_ONLY.forEach(option ->
+                    require(!given.hasMatchedOption(option), option + " does not apply to --end-wait; remove it"));
+        } else {
+            require(given.hasMatchedOption("--from"), "Missing required option: '--from=DIR'");
+            require((at == null) != (before == null), "give either --at or --before");
+        }
         require((servers == null) != (dataDir == null), "give either --servers or --data-dir");
         require(path == null || dataDir == null, "--path needs --servers; --data-dir restores the whole database");
         require(

@@ -50,9 +50,13 @@ final class Restores {
     }
 
     static Outcome restore(Object... args) {
+        return run(new RestoreCommand(), args);
+    }
+
+    static Outcome run(Object command, Object... args) {
         StringWriter text = new StringWriter();
         PrintWriter writer = new PrintWriter(text, true);
-        int exit = new CommandLine(new RestoreCommand())
+        int exit = new CommandLine(command)
                 .setOut(writer)
                 .setErr(writer)
                 .execute(words(args).toArray(String[]::new));

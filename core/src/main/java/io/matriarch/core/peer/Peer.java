@@ -220,6 +220,7 @@ public final class Peer {
                 history.tree(),
                 history.memory(),
                 roles.role().zabRole() instanceof Leader leader ? leader.sessions() : null,
+                () -> roles.role().zabRole() instanceof Leader leader ? leader.longestLeaseMillis() : 0,
                 roles.role().zabRole().observerLinks());
     }
 

@@ -7,6 +7,7 @@ import io.matriarch.core.session.SessionTracker;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.zab.role.ObserverLink;
 import java.util.List;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A live view of a peer with more detail than {@link PeerStatus}. It is valid only until the next step. */
@@ -15,6 +16,7 @@ public final class PeerInspection {
     private final DataTree tree;
     private final MemoryLimits memory;
     private final @Nullable SessionTracker tracker;
+    private final IntSupplier longestLeaseMillis;
 
     private final List<ObserverLink> observers;
 
@@ -23,11 +25,13 @@ public final class PeerInspection {
             DataTree tree,
             MemoryLimits memory,
             @Nullable SessionTracker tracker,
+            IntSupplier longestLeaseMillis,
             List<ObserverLink> observers) {
         this.clients = clients;
         this.tree = tree;
         this.memory = memory;
         this.tracker = tracker;
+        this.longestLeaseMillis = longestLeaseMillis;
         this.observers = observers;
     }
 
@@ -49,6 +53,11 @@ public final class PeerInspection {
     /** The live tree. The caller must not modify it. */
     public DataTree tree() {
         return tree;
+    }
+
+    /** The wait for old leases that a restore would start now; 0 unless this server is the leader. Visits every owner of a znode. */
+    public int longestLeaseMillis() {
+        return longestLeaseMillis.getAsInt();
     }
 
     /** The global sessions by expiration time; null unless this server is the leader, which alone tracks expiration. */

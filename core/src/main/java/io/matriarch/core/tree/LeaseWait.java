@@ -13,11 +13,14 @@ import io.matriarch.wire.txn.TxnHeader;
  *
  * <p>The wait is a session with a reserved id, which no client can resume. It is therefore durable and replicated, in ZooKeeper's formats,
  * and ends on all servers with the transaction that expires it. Its timer starts when a leader is established, after the last write to the
- * former database. A new leader starts the timer again.
+ * former database. A new leader starts the timer again. An operator ends the wait by closing the session.
  */
 public final class LeaseWait {
     /** The last id that a server with id 0 could generate. */
     public static final long SESSION_ID = 0x00ff_ffff_ffff_ffffL;
+
+    private static final String WARNING =
+            "the servers accept no new session until the leases from before a restore have run out";
 
     private LeaseWait() {}
 
@@ -36,6 +39,17 @@ public final class LeaseWait {
     /** Returns the full length of the wait that is in progress, or 0. */
     public static int millis(DataTree tree) {
         return tree.sessions().getOrDefault(SESSION_ID, 0);
+    }
+
+    /** Returns the warning for operators about the wait that is in progress. */
+    public static String warning(DataTree tree) {
+        return WARNING + ", " + millis(tree) + " ms after the last leader election: wait, or end the wait with"
+                + " 'matriarch restore --end-wait --servers HOSTS --yes'";
+    }
+
+    /** Whether {@code text} is a {@link #warning}. Commands use this on the warnings of servers of any version. */
+    public static boolean isWarning(String text) {
+        return text.startsWith(WARNING);
     }
 
     /** Returns the wait that must follow the end of all sessions in {@code tree}: the longest timeout of one that may hold a lease. */

@@ -101,6 +101,10 @@ final class DatabaseCommands {
     private CompletableFuture<HttpAnswer> permitted(
             String name, HttpRequest request, AdminCaller caller, AskedServer server, AskedServer.Now now) {
         boolean isSnapshot = name.equals("snapshot");
+        if (!isSnapshot && RestoreCommand.isAboutWait(request)) {
+            // An offline restore starts a wait even where admin.restore.enabled is false.
+            return CompletableFuture.completedFuture(RestoreCommand.answerAboutWait(request, now));
+        }
         AdminSettings.Limits limits = settings.limits();
         HttpAnswer refusal = null;
         if (!request.method().equals(isSnapshot ? "GET" : "POST")) {

@@ -4,6 +4,7 @@ import io.matriarch.core.peer.PeerInspection;
 import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.core.quorum.Member;
 import io.matriarch.core.tree.DataTree;
+import io.matriarch.core.tree.LeaseWait;
 import io.matriarch.server.config.MemberConfig;
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.http.BlockingWork;
@@ -72,6 +73,31 @@ final class RestoreCommand {
         return MemberConfig.of(member).host();
     }
 
+    /** Whether the request is {@code GET restore?wait=forecast} or {@code POST restore?wait=end}, which replace no data. */
+    static boolean isAboutWait(HttpRequest request) {
+        String wait = request.parameter("wait");
+        return (request.method().equals("GET") && "forecast".equals(wait))
+                || (request.method().equals("POST") && "end".equals(wait));
+    }
+
+    /** Reports the wait for old leases, and starts to end it if the request is a POST. Call on the event loop. */
+    static HttpAnswer answerAboutWait(HttpRequest request, AskedServer.Now now) {
+        HttpAnswer refusal = refusal(now);
+        if (refusal != null) {
+            return refusal;
+        }
+        PeerInspection peer = now.inspection();
+        boolean isInProgress = LeaseWait.isInProgress(peer.tree());
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("in_progress", isInProgress);
+        fields.put("lease_wait_ms", peer.longestLeaseMillis());
+        if (isInProgress && request.method().equals("POST")) {
+            LOG.warn("an operator ends the wait for old leases; two instances of a service may lead at once");
+            now.endSession(LeaseWait.SESSION_ID);
+        }
+        return AdminPort.json(200, Command.page(NAME, fields));
+    }
+
     /** Completes when the restore has failed, is uncertain, or is done and old leases have run out. Call on the event loop. */
     @SuppressWarnings("FutureReturnValueIgnored") // the caller waits for the inner future
     CompletableFuture<HttpAnswer> answer(
@@ -83,7 +109,7 @@ final class RestoreCommand {
         String wait = Objects.requireNonNullElse(request.parameter("wait"), "true");
         if (!wait.equals("true") && !wait.equals("false")) {
             return CompletableFuture.completedFuture(DatabaseCommands.error(
-                    400, NAME, "Invalid value '" + wait + "' for wait: expected true or false."));
+                    400, NAME, "Invalid value '" + wait + "' for wait: expected true, false or end."));
         }
         long heapLimitBytes = heapLimitBytes(now.inspection());
         if (!isBusy.compareAndSet(false, true)) {

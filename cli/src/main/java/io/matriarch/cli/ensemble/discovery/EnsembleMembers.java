@@ -91,7 +91,9 @@ public record EnsembleMembers(Map<Long, List<Address>> quorumAddresses, Map<Long
                 refusals.add(String.valueOf(e.getMessage()));
             }
         }
-        throw new CannotVerifyException("no server returned the member list:\n  " + String.join("\n  ", refusals));
+        String wait = new LeaseWaitProbe(network, clientAddresses).find();
+        throw new CannotVerifyException(
+                "no server returned the member list:\n  " + (wait != null ? wait : String.join("\n  ", refusals)));
     }
 
     /** Returns a server id that no member uses, for the temporary observer. */

@@ -50,6 +50,17 @@ final class ServerQuery {
         }
     }
 
+    /** Returns the warnings of a Matriarch server; none if it does not respond. */
+    List<String> warnings(Address address) {
+        List<String> warnings = new ArrayList<>();
+        try {
+            ServerReport unused = queryPeer(address, warnings);
+        } catch (IOException e) {
+            // The caller reports an unreachable server.
+        }
+        return warnings;
+    }
+
     /** A server's id and the membership that it knows. */
     record Identity(long sid, Configuration members) {}
 

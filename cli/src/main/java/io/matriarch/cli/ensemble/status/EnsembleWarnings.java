@@ -3,6 +3,7 @@ package io.matriarch.cli.ensemble.status;
 import io.matriarch.cli.ensemble.discovery.EnsembleReport;
 import io.matriarch.cli.ensemble.discovery.ServerReport;
 import io.matriarch.cli.ensemble.restart.SafeToStop;
+import io.matriarch.core.tree.LeaseWait;
 import io.matriarch.server.client.PeerAnswer;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +36,7 @@ final class EnsembleWarnings {
     static List<String> of(EnsembleReport ensemble, @Nullable FailoverForecast forecast) {
         EnsembleWarnings concerns = new EnsembleWarnings(ensemble, forecast);
         concerns.leadership();
+        concerns.leaseWait();
         concerns.members();
         ServerReport leader = ensemble.leader();
         for (ServerReport server : ensemble.servers()) {
@@ -82,6 +84,16 @@ final class EnsembleWarnings {
         }
     }
 
+    /** Every serving server reports the wait, but it is a state of the ensemble. */
+    private void leaseWait() {
+        ensemble.servers().stream()
+                .filter(server -> server.isStandalone() || ensemble.isMember(server))
+                .flatMap(server -> server.warnings().stream())
+                .filter(LeaseWait::isWarning)
+                .findFirst()
+                .ifPresent(found::add);
+    }
+
     private void members() {
         for (ServerReport server : ensemble.servers()) {
             if (!ensemble.isMember(server) && !server.isStandalone()) {
@@ -113,7 +125,9 @@ final class EnsembleWarnings {
                         + ": its disk or network is too slow");
             }
         }
-        server.warnings().forEach(warning -> found.add(server.name() + ": " + warning));
+        server.warnings().stream()
+                .filter(warning -> !LeaseWait.isWarning(warning))
+                .forEach(warning -> found.add(server.name() + ": " + warning));
         ServerReport.FsyncLatency force = server.force();
         if (force != null && (force.medianMicros() > SLOW_FORCE_MICROS || force.maxMicros() > VERY_SLOW_FORCE_MICROS)) {
             found.add(server.name() + " has an fsync latency of " + millis(force.medianMicros()) + " ms, with a"

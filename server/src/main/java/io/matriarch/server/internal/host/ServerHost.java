@@ -9,6 +9,7 @@ import io.matriarch.core.port.Now;
 import io.matriarch.core.port.Recovered;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.quorum.Member;
+import io.matriarch.core.tree.LeaseWait;
 import io.matriarch.server.admin.AskedServer;
 import io.matriarch.server.client.ClientPort;
 import io.matriarch.server.config.MemberConfig;
@@ -165,11 +166,22 @@ public final class ServerHost implements CoreLoop.Owner {
     /** Starts the periodic checks. Their warnings are reported in the order of registration. */
     private void startMonitors(EventLoop loop) {
         FsyncWatchdog.begin(loop, storage.fsyncLatencies(), config.dataLogDir(), coreLoop::trace);
+        warnings.register(this::leaseWaitWarnings);
         warnings.register(diskSpace::warnings);
         JaasMonitor.monitor(config, warnings, loop);
         warnings.register(this::treeMemoryWarnings);
         SequenceMonitor.start(loop, coreLoop::inspection, warnings, coreLoop::trace);
         IntegrityMonitor.register(metrics.registry(), warnings, loop, coreLoop::status);
+    }
+
+    /** Without a quorum, the wait is not what keeps clients out, and it cannot be ended. */
+    private List<String> leaseWaitWarnings() {
+        PeerStatus status = coreLoop.status();
+        PeerInspection core = coreLoop.inspection();
+        boolean isServing = status != null && status.isServing() && !status.isReadOnly();
+        return isServing && core != null && LeaseWait.isInProgress(core.tree())
+                ? List.of(LeaseWait.warning(core.tree()))
+                : List.of();
     }
 
     private List<String> treeMemoryWarnings() {
