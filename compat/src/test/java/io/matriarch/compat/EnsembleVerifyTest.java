@@ -56,7 +56,11 @@ class EnsembleVerifyTest {
                 .contains("at the leader  \"of /data\"", "here           \"of /tada\"");
         CommandRun asJson = CommandRun.of("ensemble", "verify", "--servers", servers, "--full", "--json");
         assertThat(asJson.exit()).isEqualTo(1);
-        assertThat(asJson.output()).allMatch(line -> line.startsWith("{\"kind\":\""));
+        // A slow run also reports its progress on standard error, which the output includes.
+        assertThat(asJson.output())
+                .filteredOn(line -> !line.startsWith("compared "))
+                .isNotEmpty()
+                .allMatch(line -> line.startsWith("{\"kind\":\""));
 
         ensemble.server(1).kill();
         ensemble.server(3).kill();
