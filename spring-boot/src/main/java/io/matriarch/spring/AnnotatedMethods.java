@@ -33,6 +33,7 @@ record AnnotatedMethods(Map<Method, LeaderOnly> guarded, Map<Method, ScheduledOn
     private static final AnnotatedMethods NONE = new AnnotatedMethods(Map.of(), Map.of());
 
     private static final String ASYNC = "org.springframework.scheduling.annotation.Async";
+    private static final String BEAN = "org.springframework.context.annotation.Bean";
     private static final String SCHEDULED = "org.springframework.scheduling.annotation.Scheduled";
     private static final String EVENT_LISTENER = "org.springframework.context.event.EventListener";
 
@@ -149,6 +150,10 @@ record AnnotatedMethods(Map<Method, LeaderOnly> guarded, Map<Method, ScheduledOn
     }
 
     private static @Nullable String guardProblem(Class<?> type, Method method) {
+        if (has(method, BEAN)) {
+            return "the annotation does not apply to the bean that a @Bean method returns. Move it to the bean's own method,"
+                    + " such as run(). For that, write the bean as a class instead of a lambda.";
+        }
         int unsupported = method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC);
         if (unsupported != 0) {
             return "a proxy cannot intercept a " + Modifier.toString(unsupported) + " method. Remove the modifier.";

@@ -1,6 +1,7 @@
 package io.matriarch.spring;
 
 import io.matriarch.candidate.Leadership;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** One running invocation of an annotated method. Created and ended on the invoking thread. */
@@ -34,6 +35,18 @@ final class Call {
     /** Whether the end of the leadership has interrupted this call. */
     boolean isInterrupted() {
         return isInterrupted;
+    }
+
+    boolean isExiting() {
+        return isExiting(thread);
+    }
+
+    /** Whether the thread is inside {@code System.exit}. It waits there for the shutdown hooks, and never returns. */
+    static boolean isExiting(@Nullable Thread thread) {
+        return thread != null
+                && Arrays.stream(thread.getStackTrace())
+                        .anyMatch(frame -> frame.getClassName().equals("java.lang.Shutdown")
+                                && frame.getMethodName().equals("exit"));
     }
 
     /** Interrupts the thread at most once, so that cleanup code is not interrupted again, and never after {@link #end}. */

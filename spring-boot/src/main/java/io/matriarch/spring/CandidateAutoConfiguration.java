@@ -42,6 +42,18 @@ public class CandidateAutoConfiguration {
         return new LeaderOnlyPostProcessor(beans, properties.hasServers(), properties.unguarded());
     }
 
+    @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static EntryAdvisor.PostProcessor leaderOnlyEntryPostProcessor() {
+        return new EntryAdvisor.PostProcessor();
+    }
+
+    @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static ParameterlessListeners leaderOnlyListenerFactory() {
+        return new ParameterlessListeners();
+    }
+
     /** A lazy bean would never run its jobs, and would miss the first calls of its named elections. */
     @Bean
     static LazyInitializationExcludeFilter candidateLazyInitializationExcludeFilter() {
@@ -79,9 +91,6 @@ public class CandidateAutoConfiguration {
             EventForwarder events,
             ConfigurableApplicationContext context) {
         ZnodePaths paths = ZnodePaths.of(properties.path(), context.getEnvironment());
-        if (running.owns(session)) { // the servers of the application's own session are unknown
-            DiscoveryCollision.reject(context, properties.servers(), paths.application());
-        }
         return new Elections(session, paths, properties.content(), running, events);
     }
 
@@ -107,10 +116,15 @@ public class CandidateAutoConfiguration {
         Elections elections = properties.hasServers() ? provider.getObject() : null;
         ElectionSession session = elections == null || properties.unguarded() ? null : elections.session();
         ZnodePaths paths = ZnodePaths.of(basic.path(), context.getEnvironment());
+        RegistrationScan scan = null;
+        // The servers of the application's own session are unknown.
+        if (elections != null && running.owns(elections.session())) {
+            Registrations<JobMethod> storedJobs = session == null ? new Registrations<>() : methods.jobs();
+            DiscoveryCollision.of(context, basic.servers())
+                    .ifPresent(collision -> collision.reject(paths, methods.electionNames(), storedJobs));
+            scan = new RegistrationScan(basic, context.getEnvironment(), elections);
+        }
         Jobs jobs = new Jobs(methods.jobs(), session, paths, running, events);
-        RegistrationScan scan = elections != null && running.owns(elections.session())
-                ? new RegistrationScan(basic, context.getEnvironment(), elections)
-                : null;
         return new CandidateLifecycle(context, properties, methods.electionNames(), elections, jobs, events, scan);
     }
 

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.zookeeper.client.ConnectStringParser;
 import org.jspecify.annotations.Nullable;
@@ -19,8 +20,9 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
 /**
- * Detects that Spring Cloud Zookeeper will register this instance at the path of its election. Lookups parse every child of that path as a
- * registration, so one candidate makes them throw in all other services. {@link RegistrationScan} covers what is not certain at startup.
+ * Rejects elections and jobs at or below the path where Spring Cloud Zookeeper will register this instance. Lookups parse every child of
+ * that path as a registration, so any other child makes them throw in all other services. {@link RegistrationScan} covers what is not
+ * certain at startup.
  */
 final class DiscoveryCollision {
     private static final String REGISTRATION =
@@ -29,17 +31,27 @@ final class DiscoveryCollision {
             "org.springframework.cloud.zookeeper.discovery.ZookeeperDiscoveryProperties";
     private static final String CURATOR = "org.apache.curator.framework.CuratorFramework";
 
-    private DiscoveryCollision() {}
+    private final ConnectStringParser servers;
+    private final String name;
 
-    /** @throws IllegalStateException if the election and the registration would have the same parent znode on the same servers */
-    static void reject(ApplicationContext context, String servers, String path) {
+    /** The parent of this application's registrations, including chroot and namespace. */
+    private final String registered;
+
+    private DiscoveryCollision(ConnectStringParser servers, String name, String registered) {
+        this.servers = servers;
+        this.name = name;
+        this.registered = registered;
+    }
+
+    /** Returns empty unless Spring Cloud will register this instance on the starter's servers. */
+    static Optional<DiscoveryCollision> of(ApplicationContext context, String servers) {
         if (!hasWebServer(context) || beanName(context, REGISTRATION) == null) {
-            return;
+            return Optional.empty();
         }
         BeanWrapper discovery = bean(context, PROPERTIES);
         BeanWrapper curator = bean(context, CURATOR);
         if (discovery == null || curator == null || !Boolean.TRUE.equals(discovery.getPropertyValue("register"))) {
-            return;
+            return Optional.empty();
         }
         // Curator replaces its connect string with the ensemble's own addresses soon after connecting.
         ConnectStringParser theirs = new ConnectStringParser(Binder.get(context.getEnvironment())
@@ -48,11 +60,35 @@ final class DiscoveryCollision {
         ConnectStringParser ours = new ConnectStringParser(servers);
         String name = ZnodePaths.applicationName(context.getEnvironment());
         String registered = absolute(theirs, text(curator, "namespace") + "/" + text(discovery, "root") + "/" + name);
-        if (registered.equals(absolute(ours, path)) && !Collections.disjoint(endpoints(ours), endpoints(theirs))) {
+        return Collections.disjoint(endpoints(ours), endpoints(theirs))
+                ? Optional.empty()
+                : Optional.of(new DiscoveryCollision(ours, name, registered));
+    }
+
+    /**
+     * Checks the application's election, and each named election and job when it is declared.
+     *
+     * @throws IllegalStateException if one of them would break lookups
+     */
+    void reject(ZnodePaths paths, Registrations<String> elections, Registrations<JobMethod> jobs) {
+        reject("the election", paths.application(), fix(name));
+        String rename = "Change the name to a path outside it, and stop all instances with the old name first.";
+        elections.subscribe(election -> {
+            if (!election.equals(Elections.DEFAULT)) {
+                reject("the @LeaderOnly election '" + election + "'", paths.election(election), rename);
+            }
+        });
+        jobs.subscribe(job -> reject("the @ScheduledOnce job '" + job.name() + "'", paths.job(job.name()), rename));
+    }
+
+    private void reject(String subject, String path, String fix) {
+        String absolute = absolute(servers, path);
+        if (absolute.equals(registered) || absolute.startsWith(registered + "/")) {
             throw new IllegalStateException(
-                    "Cannot hold the election at " + registered
-                            + ": Spring Cloud Zookeeper registers this application there, and lookups of '" + name
-                            + "' would fail in all other services. " + fix(name)
+                    "Cannot keep " + subject + " at " + absolute
+                            + ": Spring Cloud Zookeeper registers this application at " + registered
+                            + ", and lookups of '" + name
+                            + "' would fail in all other services. " + fix
                             + " If no service looks it up, you can set spring.cloud.zookeeper.discovery.register=false instead.");
         }
     }

@@ -49,6 +49,7 @@ final class Election {
     private boolean isLeading;
 
     private volatile boolean hasJoined;
+    private volatile boolean isClosed;
     private volatile boolean isConnected;
     private volatile @Nullable Thread listenerThread;
     private volatile boolean isSteppingDown;
@@ -98,6 +99,10 @@ final class Election {
         return isConnected;
     }
 
+    boolean isClosed() {
+        return isClosed;
+    }
+
     long runCalls() {
         return runCalls.sum();
     }
@@ -122,6 +127,7 @@ final class Election {
     }
 
     CompletableFuture<Void> closeAsync() {
+        isClosed = true;
         rejectCalls();
         return candidacy.closeAsync();
     }
@@ -153,7 +159,7 @@ final class Election {
 
     /** Waits until all calls have ended and the listeners have handled {@code SteppedDown}; returns false on timeout. */
     synchronized boolean awaitStopped(long deadlineNanos) throws InterruptedException {
-        while (isLeading || !calls.isEmpty()) {
+        while ((isLeading && !Call.isExiting(listenerThread)) || !calls.isEmpty()) {
             long remainingNanos = deadlineNanos - System.nanoTime();
             if (remainingNanos <= 0) {
                 return false;
@@ -185,7 +191,7 @@ final class Election {
         Future<?> watchdog = null;
         try {
             // SteppedDown can be late: it is queued behind an application listener that may be blocked.
-            watchdog = running.poll(() -> interruptIfEnded(call, own));
+            watchdog = running.poll(() -> watch(call, own));
             return body.proceed();
         } finally {
             if (watchdog != null) {
@@ -208,6 +214,13 @@ final class Election {
         }
     }
 
+    private void watch(Call call, Leadership own) {
+        interruptIfEnded(call, own);
+        if (call.isInterrupted() && call.isExiting()) {
+            release(call);
+        }
+    }
+
     private static void interruptIfEnded(Call call, Leadership own) {
         if (!own.isCurrent() || !call.leadership().isCurrent()) {
             call.interrupt();
@@ -216,9 +229,14 @@ final class Election {
 
     private synchronized void end(Call call) {
         call.end();
-        calls.remove(call);
-        running.ended();
-        notifyAll();
+        release(call);
+    }
+
+    private synchronized void release(Call call) {
+        if (calls.remove(call) != null) {
+            running.ended();
+            notifyAll();
+        }
     }
 
     private void handle(CandidacyEvent event) {

@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.SpringApplication;
 import org.springframework.scheduling.TaskScheduler;
@@ -31,7 +31,7 @@ final class Guard {
         this.running = SingletonSupplier.of(() -> beans.getBean(RunningCalls.class));
     }
 
-    BeanFactory beans() {
+    ListableBeanFactory beans() {
         return beans;
     }
 
@@ -91,7 +91,7 @@ final class Guard {
     }
 
     /** Whether a method of that class is on the current thread's stack. */
-    static boolean isInside(Class<?> caller) {
+    private static boolean isInside(Class<?> caller) {
         return StackWalker.getInstance()
                 .walk(frames -> frames.anyMatch(frame -> frame.getClassName().equals(caller.getName())));
     }

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -30,6 +31,8 @@ final class Jobs {
 
     /** For each started job, the action that stops it within a timeout. */
     private final Map<JobMethod, Consumer<Duration>> started = new HashMap<>();
+
+    private final Map<JobMethod, Call> currentRuns = new ConcurrentHashMap<>();
 
     private boolean isActive;
     private @Nullable Thread keepAlive;
@@ -87,6 +90,7 @@ final class Jobs {
     private void run(JobMethod method, Instant due, Leadership leadership) throws Exception {
         running.started();
         Call call = Call.begin(leadership);
+        currentRuns.put(method, call);
         try {
             method.invoke(due, leadership);
         } catch (InterruptedException e) {
@@ -96,6 +100,7 @@ final class Jobs {
             LOG.error("Job '" + method.name() + "' failed in its run for " + due, e);
             throw e;
         } finally {
+            currentRuns.remove(method, call);
             call.end();
             running.ended();
         }
@@ -138,6 +143,11 @@ final class Jobs {
             keepAlive.interrupt();
             keepAlive = null;
         }
+        currentRuns.forEach((method, call) -> {
+            if (call.isExiting()) {
+                started.remove(method); // the run never returns
+            }
+        });
         List<Thread> threads = started.values().stream()
                 .map(stop -> RunningCalls.daemon("matriarch-close", () -> stop.accept(timeout)))
                 .toList();

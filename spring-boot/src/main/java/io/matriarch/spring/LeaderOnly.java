@@ -16,11 +16,11 @@ import java.lang.annotation.Target;
  * or final. Otherwise the application does not start. As with {@code @Transactional}, a call through {@code this} bypasses the guard.
  *
  * <p>Two kinds of calls are made later instead of being skipped. A runner or a listener for a startup event runs when this instance first
- * leads. The last skipped call of a {@code fixedDelay} or {@code fixedRate} method is made when this instance becomes the leader.
+ * leads. The last skipped call of a {@code fixedDelay} or {@code fixedRate} timer is made when this instance becomes the leader.
  *
  * <p>On a class, the annotation applies to every instance method that is not private, except those of {@link Object} and lifecycle
  * callbacks. Listeners in such a class also receive the events that never reach a leader, such as {@code ContextClosedEvent}. The guard
- * never skips {@code SteppedDown} or {@link OverrunEvent}.
+ * never skips {@code SteppedDown} or {@link OverrunEvent}. Every other call of such a listener is guarded.
  */
 @Documented
 @Target({ElementType.METHOD, ElementType.TYPE})

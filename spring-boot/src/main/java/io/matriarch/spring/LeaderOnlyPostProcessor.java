@@ -11,6 +11,7 @@ import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.DisposableBean;
@@ -99,6 +100,7 @@ final class LeaderOnlyPostProcessor
     private Object guard(Object bean, Map<Method, LeaderOnly> methods) {
         Class<?> type = typeOf(bean);
         Map<Method, MethodInterceptor> guards = new HashMap<>();
+        Map<Method, GuardedMethod> entries = new HashMap<>();
         Set<String> names = new HashSet<>();
         methods.forEach((method, annotation) -> {
             String name = electionName(method, annotation);
@@ -114,9 +116,12 @@ final class LeaderOnlyPostProcessor
                 }
             }
             names.add(name);
-            guards.put(method, new GuardedMethod(method, name, triggers, guard)::invoke);
+            GuardedMethod guarded = new GuardedMethod(method, name, triggers, guard);
+            entries.put(method, guarded);
+            guards.put(method, guarded::invoke);
         });
         Object proxy = new LeaderOnlyAdvisor(type, guards).applyTo(bean, beans.getBeanClassLoader());
+        EntryAdvisor.addTo((Advised) proxy, type, entries);
         names.forEach(electionNames::add);
         return proxy;
     }

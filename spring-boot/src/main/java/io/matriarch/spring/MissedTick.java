@@ -1,19 +1,17 @@
 package io.matriarch.spring;
 
+import java.lang.reflect.Method;
 import java.time.Instant;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
-import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.scheduling.SchedulingAwareRunnable;
 import org.springframework.scheduling.TaskScheduler;
-import org.springframework.scheduling.support.ScheduledMethodRunnable;
-import org.springframework.util.ReflectionUtils;
 
 /**
- * Keeps the last skipped call of a {@code fixedDelay} or {@code fixedRate} method, and makes it when this instance leads. The timer's first
+ * Repeats the last skipped call of a {@code fixedDelay} or {@code fixedRate} timer when this instance leads. The timer's first
  * call comes before the instance has joined, so a method with a period longer than the time between deployments would never run.
  *
  * <p>The late call runs on the method's own scheduler, because beans rely on a scheduler with one thread to serialize their methods.
@@ -21,46 +19,37 @@ import org.springframework.util.ReflectionUtils;
 final class MissedTick implements SchedulingAwareRunnable {
     private static final Log LOG = LogFactory.getLog(MissedTick.class);
 
+    private final Method method;
     private final String electionName;
     private final String schedulerName;
     private final Guard guard;
 
-    /** All guarded by {@code this}. */
-    private @Nullable ProxyMethodInvocation missed;
+    /** The bean whose call was skipped. This and the next two fields are guarded by {@code this}. */
+    private @Nullable Object missed;
 
     private @Nullable Future<?> polling;
-    private boolean isCatchingUp;
+    private @Nullable Thread lateCaller;
 
     /** @param schedulerName the qualifier of the scheduler, or an empty string */
-    MissedTick(String electionName, String schedulerName, Guard guard) {
+    MissedTick(Method method, String electionName, String schedulerName, Guard guard) {
+        this.method = method;
         this.electionName = electionName;
         this.schedulerName = schedulerName;
         this.guard = guard;
     }
 
-    /** Runs the call if this instance leads. Otherwise keeps it, and returns {@link Election.Skipped#CALL}. */
-    @Nullable
-    Object invoke(ProxyMethodInvocation invocation) throws Throwable {
-        synchronized (this) {
-            if (isCatchingUp && Guard.isInside(ScheduledMethodRunnable.class)) {
-                return Election.Skipped
-                        .CALL; // the timer's calls must not overlap, and the late call does this one's work
-            }
-            missed = null;
+    /** Returns whether a call of the timer may proceed. It must not overlap the late call, which does the same work. */
+    synchronized boolean enter() {
+        if (lateCaller != null && !lateCaller.equals(Thread.currentThread())) {
+            return false;
         }
-        return runOrKeep(invocation);
+        missed = null;
+        return true;
     }
 
-    private @Nullable Object runOrKeep(ProxyMethodInvocation invocation) throws Throwable {
-        Object result = guard.invoke(electionName, invocation::proceed);
-        if (result == Election.Skipped.CALL) {
-            keep((ProxyMethodInvocation) invocation.invocableClone());
-        }
-        return result;
-    }
-
-    private synchronized void keep(ProxyMethodInvocation invocation) {
-        missed = invocation;
+    /** Records that a call of the timer was skipped. */
+    synchronized void keep(Object bean) {
+        missed = bean;
         if (polling == null && !guard.isClosed()) {
             polling = guard.poll(this::submitIfLeading);
         }
@@ -87,25 +76,27 @@ final class MissedTick implements SchedulingAwareRunnable {
         }
     }
 
-    /** Makes the late call. A failure goes to the scheduler's error handler, as for the timer's calls. */
+    /** Runs the timer's own task, so that all advice applies and a failure goes to the scheduler's error handler. */
     @Override
     public void run() {
-        ProxyMethodInvocation invocation;
+        Object bean;
         synchronized (this) {
-            invocation = missed;
-            if (invocation == null || isCatchingUp) {
+            bean = missed;
+            if (bean == null) {
+                return;
+            }
+            if (lateCaller != null) { // the previous late call was skipped, and has not returned yet
+                keep(bean);
                 return;
             }
             missed = null;
-            isCatchingUp = true;
+            lateCaller = Thread.currentThread();
         }
         try {
-            runOrKeep(invocation);
-        } catch (Throwable e) {
-            ReflectionUtils.rethrowRuntimeException(e);
+            TimerTasks.find(guard.beans(), bean, method).ifPresent(Runnable::run);
         } finally {
             synchronized (this) {
-                isCatchingUp = false;
+                lateCaller = null;
             }
         }
     }

@@ -1,76 +1,128 @@
 package io.matriarch.spring;
 
+import java.lang.reflect.Method;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
-import org.springframework.aop.ProxyMethodInvocation;
 
 /**
  * The guarded runners and startup listeners of one election. Spring calls them before the instance can lead, so they wait here and run in
- * order when it does. Startup continues meanwhile.
+ * order when it does. Startup continues meanwhile. An {@code @Async} call leaves the queue when its executor has accepted it.
  */
 final class StartupCalls {
     private static final Log LOG = LogFactory.getLog(StartupCalls.class);
 
+    /** The call that this thread is sending through its proxy, until the call has reached {@link GuardedMethod#enter}. */
+    private static final ThreadLocal<@Nullable StartupCall> REPLAYED = new ThreadLocal<>();
+
     private final String electionName;
     private final Guard guard;
 
-    /** The first call may be running. A thread exists exactly while this is not empty. Guarded by {@code this}. */
-    private final Deque<ProxyMethodInvocation> pending = new ArrayDeque<>();
+    /** The calls that have not started. Guarded by {@code this}. */
+    private final Deque<StartupCall> pending = new ArrayDeque<>();
 
-    private boolean isFirstStarted;
+    /** Makes the calls, and exists until it finds none. Guarded by {@code this}. */
+    private @Nullable Thread thread;
+
+    /** @param replay makes the call again, through all of the bean's advice */
+    record StartupCall(GuardedMethod owner, Method method, Election.Body replay) {
+        String describe() {
+            return "@LeaderOnly startup method " + AnnotatedMethods.describe(method);
+        }
+    }
 
     StartupCalls(String electionName, Guard guard) {
         this.electionName = electionName;
         this.guard = guard;
     }
 
-    /** Runs the call if this instance leads and no earlier call waits. Otherwise keeps it, and returns {@link Election.Skipped#CALL}. */
+    /** Returns the deferred call of that method that this thread is making, or null. */
+    static @Nullable StartupCall takeReplayed(GuardedMethod owner) {
+        StartupCall call = REPLAYED.get();
+        if (call == null || !call.owner().equals(owner)) {
+            return null;
+        }
+        REPLAYED.remove();
+        return call;
+    }
+
+    /** Returns true if the call has its turn, or if this instance leads and no earlier call waits. Otherwise keeps the call. */
+    boolean enter(StartupCall call) {
+        boolean leads = guard.admitsCalls(electionName); // may create beans, so not under the lock
+        synchronized (this) {
+            if (thread == null ? leads : thread.equals(Thread.currentThread())) {
+                return true;
+            }
+            LOG.info(call.describe() + " runs when this instance first leads");
+            pending.addLast(call);
+            startThread();
+            return false;
+        }
+    }
+
+    /** Runs the method under the guard. Keeps the call for the next leadership if it is skipped or interrupted. */
     @Nullable
-    Object invoke(ProxyMethodInvocation invocation) throws Throwable {
-        if (isEmpty() && guard.admitsCalls(electionName)) {
-            Object result = guard.invoke(electionName, invocation::proceed);
-            if (result != Election.Skipped.CALL) {
-                return result;
+    Object invoke(StartupCall call, Election.Body method) throws Throwable {
+        Object result = guard.invoke(electionName, () -> runToItsEnd(call, method));
+        if (result == Election.Skipped.CALL) {
+            synchronized (this) {
+                pending.addFirst(call);
+                startThread();
             }
         }
-        LOG.info(describe(invocation) + " runs when this instance first leads");
-        add((ProxyMethodInvocation) invocation.invocableClone());
-        return Election.Skipped.CALL;
+        return result;
     }
 
-    private synchronized boolean isEmpty() {
-        return pending.isEmpty();
+    private @Nullable Object runToItsEnd(StartupCall startup, Election.Body method) throws Throwable {
+        Call call = Objects.requireNonNull(Call.current());
+        Throwable failure = null;
+        try {
+            Object result = method.proceed();
+            if (!call.isInterrupted() || guard.isClosed()) { // a runner may close the application itself
+                return result;
+            }
+        } catch (Throwable e) { // an interrupt often arrives wrapped in another exception
+            if (!call.isInterrupted() && call.leadership().isCurrent()) {
+                throw e;
+            }
+            failure = e;
+        }
+        boolean isFinal =
+                guard.election(electionName).filter(Election::isClosed).isPresent();
+        String outcome = isFinal ? " by shutdown" : ". It runs again if this instance leads again";
+        LOG.warn(startup.describe() + " was interrupted" + outcome, failure);
+        return isFinal ? startup.owner().skippedResult() : Election.Skipped.CALL;
     }
 
-    private synchronized void add(ProxyMethodInvocation invocation) {
-        pending.add(invocation);
-        if (pending.size() == 1) {
-            // The library's threads are daemons, and an application that has only a runner must not exit before it has
-            // run.
-            Thread thread = new Thread(this::runAll, "matriarch-startup");
-            thread.setDaemon(false);
+    private void startThread() {
+        if (thread == null) {
+            thread = new Thread(this::runAll, "matriarch-startup");
+            thread.setDaemon(false); // an application that has only a runner must not exit before it has run
             thread.start();
         }
     }
 
     private void runAll() {
-        ProxyMethodInvocation next = awaitTurn();
-        while (next != null && (!attempt(next) || removeFirst())) {
-            next = awaitTurn();
+        for (StartupCall call = awaitTurn(); call != null; call = awaitTurn()) {
+            REPLAYED.set(call);
+            try {
+                call.replay().proceed();
+            } catch (Throwable e) { // an Error in user code too
+                LOG.error(call.describe() + " failed, and is not repeated on this instance", e);
+            } finally {
+                REPLAYED.remove();
+            }
         }
     }
 
-    /** Returns the first call when this instance leads, or null at shutdown. */
-    private synchronized @Nullable ProxyMethodInvocation awaitTurn() {
-        isFirstStarted = false;
-        while (!guard.isClosed()) {
+    /** Removes the first call when this instance leads. Returns null if no call waits, or at shutdown. */
+    private synchronized @Nullable StartupCall awaitTurn() {
+        while (!guard.isClosed() && !pending.isEmpty()) {
             if (guard.admitsCalls(electionName)) {
-                isFirstStarted = true;
-                return pending.peek();
+                return pending.remove();
             }
             try {
                 wait(RunningCalls.POLL_INTERVAL.toMillis());
@@ -78,41 +130,8 @@ final class StartupCalls {
                 LOG.debug("Ignoring an interrupt that a startup method has left behind", e);
             }
         }
+        thread = null;
         return null;
-    }
-
-    /** Returns whether more calls wait. */
-    private synchronized boolean removeFirst() {
-        pending.remove();
-        return !pending.isEmpty();
-    }
-
-    /** Returns false if the call was skipped, or interrupted by the end of the leadership. */
-    private boolean attempt(ProxyMethodInvocation invocation) {
-        try {
-            return Boolean.TRUE.equals(guard.invoke(electionName, () -> runToItsEnd(invocation)));
-        } catch (Throwable e) { // an Error in user code too
-            LOG.error(describe(invocation) + " failed, and is not repeated on this instance", e);
-            return true;
-        }
-    }
-
-    private boolean runToItsEnd(ProxyMethodInvocation invocation) throws Throwable {
-        Call call = Objects.requireNonNull(Call.current());
-        Throwable failure = null;
-        try {
-            invocation.invocableClone().proceed();
-        } catch (Throwable e) { // an interrupt often arrives wrapped in another exception
-            if (!call.isInterrupted() && call.leadership().isCurrent()) {
-                throw e;
-            }
-            failure = e;
-        }
-        boolean isCutShort = failure != null || call.isInterrupted();
-        if (isCutShort) {
-            LOG.warn(describe(invocation) + " was interrupted. It runs again if this instance leads again", failure);
-        }
-        return !isCutShort;
     }
 
     /** Reports the calls that never ran, unless another instance led, which is the normal life of a follower. */
@@ -120,14 +139,8 @@ final class StartupCalls {
         notifyAll();
         if (!pending.isEmpty()
                 && guard.election(electionName).filter(Election::hasWaited).isEmpty()) {
-            pending.stream()
-                    .skip(isFirstStarted ? 1 : 0)
-                    .forEach(invocation -> LOG.warn(describe(invocation)
-                            + " has not run: the application stopped before this instance could run it as the leader"));
+            pending.forEach(call -> LOG.warn(call.describe()
+                    + " has not run: the application stopped before this instance could run it as the leader"));
         }
-    }
-
-    private static String describe(ProxyMethodInvocation invocation) {
-        return "@LeaderOnly startup method " + AnnotatedMethods.describe(invocation.getMethod());
     }
 }

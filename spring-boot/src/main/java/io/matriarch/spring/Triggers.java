@@ -2,7 +2,9 @@ package io.matriarch.spring;
 
 import io.matriarch.candidate.CandidacyEvent;
 import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +23,8 @@ import org.springframework.context.Lifecycle;
 import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ApplicationContextEvent;
+import org.springframework.context.event.ApplicationEventMulticaster;
+import org.springframework.context.event.ApplicationListenerMethodAdapter;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.event.ContextStartedEvent;
@@ -28,8 +32,10 @@ import org.springframework.context.event.ContextStoppedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.Schedules;
+import org.springframework.scheduling.support.ScheduledMethodRunnable;
 import org.springframework.util.ClassUtils;
 
 /** The occasions on which Spring calls a {@link LeaderOnly} method. On some of them no instance leads, so a plain guard would lose work. */
@@ -54,6 +60,13 @@ final class Triggers {
             ContextStartedEvent.class,
             ApplicationStartedEvent.class,
             ApplicationReadyEvent.class);
+
+    private static final List<Class<?>> EVENT_DISPATCHERS =
+            List.of(ApplicationListenerMethodAdapter.class, ApplicationEventMulticaster.class);
+
+    /** Has its own listener factory, so {@link ParameterlessListeners} does not see its events. */
+    private static final String TRANSACTIONAL_LISTENER =
+            "org.springframework.transaction.event.TransactionalEventListener";
 
     private final Class<?> type;
     private final Method method;
@@ -109,17 +122,40 @@ final class Triggers {
         return isAny(AFTER_LEADERSHIP, event) || (isAnnotatedByClass && isAny(WITHOUT_LEADERSHIP, event));
     }
 
-    /** Whether a call must proceed although this instance does not lead. */
-    boolean isExempt(@Nullable Object[] arguments) {
+    /** Returns the event or payload of the current call, or null if it has none. Call this once, on the caller's thread. */
+    @Nullable
+    Object event(@Nullable Object[] arguments) {
         if (events.isEmpty()) {
-            return false;
+            return null;
         }
-        if (arguments.length == 0) {
-            return events.stream().anyMatch(this::isExempt)
-                    && events.stream().allMatch(event -> isExempt(event) || event == CandidacyEvent.Leading.class);
-        }
-        Object event = payloadOf(arguments[0]);
-        return event != null && isExempt(event.getClass());
+        return payloadOf(arguments.length == 0 ? ParameterlessListeners.takeEvent(method) : arguments[0]);
+    }
+
+    /** Whether Spring is delivering an event that must arrive although this instance does not lead. */
+    boolean isExemptDelivery(@Nullable Object event) {
+        return event != null && isExempt(event.getClass()) && isCalledBy(EVENT_DISPATCHERS);
+    }
+
+    boolean isTimerCall() {
+        return isCalledBy(List.of(ScheduledMethodRunnable.class));
+    }
+
+    /** Whether the innermost of those classes on the stack has called this method, as opposed to other code that then called it. */
+    private boolean isCalledBy(List<Class<?>> dispatchers) {
+        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .walk(stack -> {
+                    boolean isCallee = false;
+                    for (Iterator<StackWalker.StackFrame> frames = stack.iterator(); frames.hasNext(); ) {
+                        StackWalker.StackFrame frame = frames.next(); // omits the frames of reflection
+                        Class<?> owner = frame.getDeclaringClass();
+                        if (isAny(dispatchers, owner)) {
+                            return isCallee;
+                        }
+                        isCallee = frame.getMethodName().equals(method.getName())
+                                && (type.isAssignableFrom(owner) || Proxy.isProxyClass(owner));
+                    }
+                    return false;
+                });
     }
 
     /**
@@ -129,11 +165,10 @@ final class Triggers {
      * @param beans the application's bean factory, to ignore the events of child contexts
      */
     @Nullable
-    Object startupStep(@Nullable Object[] arguments, Object beans) {
-        if (isStartupCallback || (arguments.length == 0 && events.stream().anyMatch(Triggers::isStartupEvent))) {
+    Object startupStep(@Nullable Object event, Object beans) {
+        if (isStartupCallback) {
             return method;
         }
-        Object event = events.isEmpty() || arguments.length == 0 ? null : payloadOf(arguments[0]);
         if (event == LivenessState.CORRECT || event == ReadinessState.ACCEPTING_TRAFFIC) {
             return event;
         }
@@ -157,6 +192,12 @@ final class Triggers {
                 .findFirst();
     }
 
+    private boolean hidesItsEvent() {
+        return method.getParameterCount() == 0
+                && MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)
+                        .isPresent(TRANSACTIONAL_LISTENER);
+    }
+
     /** Describes each occasion on which the annotation cannot have the intended effect, with the fix. */
     List<String> warnings(String electionName) {
         List<String> warnings = new ArrayList<>();
@@ -165,7 +206,7 @@ final class Triggers {
             if (!isExempt(event) && isAny(WITHOUT_LEADERSHIP, event)) {
                 warnings.add("never runs for " + event.getSimpleName()
                         + ", because no instance leads when it receives that event. Remove @LeaderOnly." + fix);
-            } else if (isExempt(event) && method.getParameterCount() == 0 && !isExempt(new Object[0])) {
+            } else if ((isExempt(event) || isStartupEvent(event)) && hidesItsEvent()) {
                 warnings.add("never runs for " + event.getSimpleName()
                         + ", because the guard cannot see which event has arrived. Declare the event as a parameter.");
             } else if (event == CandidacyEvent.Leading.class && !electionName.equals(Elections.DEFAULT)) {

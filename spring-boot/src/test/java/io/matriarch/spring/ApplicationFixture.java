@@ -15,10 +15,13 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.zookeeper.ZooKeeper;
 import org.awaitility.Awaitility;
@@ -34,7 +37,10 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.EventListener;
+import org.springframework.scheduling.annotation.AsyncConfigurer;
+import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.config.ScheduledTaskHolder;
 
 /** Starts ordinary Spring Boot applications against one server. Each test has its own election path. */
 @Timeout(90)
@@ -288,5 +294,35 @@ abstract class ApplicationFixture {
 
     static CompletableFuture<Void> inThread(Runnable task) {
         return CompletableFuture.runAsync(task, command -> new Thread(command).start());
+    }
+
+    /** Calls every scheduled method as its timer does. */
+    static void tick(ConfigurableApplicationContext context) {
+        context.getBean(ScheduledTaskHolder.class)
+                .getScheduledTasks()
+                .forEach(task -> task.getTask().getRunnable().run());
+    }
+
+    /** Runs {@code @Async} methods on two threads named "worker". */
+    @EnableAsync(proxyTargetClass = true)
+    static class Workers implements AsyncConfigurer, AutoCloseable {
+        private final ThreadPoolExecutor workers =
+                (ThreadPoolExecutor) Executors.newFixedThreadPool(2, task -> new Thread(task, "worker"));
+
+        @Override
+        public ThreadPoolExecutor getAsyncExecutor() {
+            return workers;
+        }
+
+        @Override
+        public void close() {
+            workers.shutdown();
+        }
+
+        static void awaitCompleted(ConfigurableApplicationContext context, int calls) {
+            ThreadPoolExecutor executor = (ThreadPoolExecutor) Objects.requireNonNull(
+                    context.getBean(AsyncConfigurer.class).getAsyncExecutor());
+            eventually(() -> assertThat(executor.getCompletedTaskCount()).isEqualTo(calls));
+        }
     }
 }

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.ApplicationRunner;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.scheduling.annotation.Async;
@@ -62,6 +63,14 @@ class InvalidMethodsTest extends ApplicationFixture {
     static class ValueInAnnotatedClass {
         public String work() {
             return "";
+        }
+    }
+
+    static class LambdaRunner {
+        @Bean
+        @LeaderOnly
+        ApplicationRunner work() {
+            return arguments -> {};
         }
     }
 
@@ -171,6 +180,7 @@ class InvalidMethodsTest extends ApplicationFixture {
                 arguments(FinalClass.class, "class is final"),
                 arguments(ReturnsValue.class, "returns int"),
                 arguments(ValueInAnnotatedClass.class, "returns java.lang.String"),
+                arguments(LambdaRunner.class, "class instead of a lambda"),
                 arguments(Callback.class, "lifecycle callbacks"),
                 arguments(InvalidElection.class, "'a/b'"),
                 arguments(MissingPlaceholder.class, "${missing}"),

@@ -21,6 +21,8 @@ import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.Scheduled;
 
 /** Tests the listeners and callbacks that Spring calls while the instance does not lead. */
 class ListenerGuardTest extends ApplicationFixture {
@@ -45,7 +47,7 @@ class ListenerGuardTest extends ApplicationFixture {
     static class ByAttribute extends Recording {
         @EventListener({CandidacyEvent.Leading.class, CandidacyEvent.SteppedDown.class})
         void changed() {
-            journal.add(journal.entries().contains("changed") ? "stopped" : "changed");
+            journal.add(Call.current() == null ? "stopped" : "leading");
         }
     }
 
@@ -134,12 +136,6 @@ class ListenerGuardTest extends ApplicationFixture {
         void work(ContextClosedEvent event) {}
     }
 
-    @LeaderOnly
-    static class CannotTellEventsApart {
-        @EventListener({String.class, CandidacyEvent.SteppedDown.class})
-        void work() {}
-    }
-
     @LeaderOnly("reports")
     static class LeadingOfAnotherElection {
         @EventListener
@@ -179,7 +175,6 @@ class ListenerGuardTest extends ApplicationFixture {
     static Stream<Arguments> ineffectiveMethods() {
         return Stream.of(
                 Arguments.of(OnClose.class, "OnClose.work()", "ContextClosedEvent"),
-                Arguments.of(CannotTellEventsApart.class, "CannotTellEventsApart.work()", "SteppedDown"),
                 Arguments.of(LeadingOfAnotherElection.class, "LeadingOfAnotherElection.work()", "'reports'"),
                 Arguments.of(GuardedStop.class, "GuardedStop.stop()", "Lifecycle"),
                 Arguments.of(GuardedDestroy.class, "GuardedDestroy.destroy()", "every instance"),
@@ -221,5 +216,80 @@ class ListenerGuardTest extends ApplicationFixture {
     @Test
     void annotatedLifecycleClass_failsStartup_becauseNothingWouldStopItsWork() {
         assertThat(startupFailure(application(WholeLifecycle.class))).contains("Lifecycle bean", "SteppedDown");
+    }
+
+    @Test
+    void parameterlessListener_hasTheLeadershipOnLeading() throws Exception {
+        runLeader(application(ByAttribute.class));
+        eventually(() -> assertThat(journal.entries()).containsExactly("leading"));
+    }
+
+    @LeaderOnly
+    static class Flushes extends Recording {
+        @Scheduled(cron = "@yearly")
+        @EventListener(ContextClosedEvent.class)
+        public void flush() {
+            journal.add("flush");
+        }
+
+        @EventListener({String.class, ContextClosedEvent.class})
+        public void several() {
+            journal.add("several");
+        }
+
+        @EventListener
+        public void on(ContextClosedEvent event) {
+            journal.add("on");
+        }
+    }
+
+    static class Relay {
+        @Autowired
+        Flushes flushes;
+
+        @EventListener
+        void on(ContextClosedEvent event) {
+            flushes.flush();
+            flushes.on(event);
+        }
+    }
+
+    @Test
+    void stopListenerOnAFollower_runsOnlyWhenSpringDeliversTheStopEvent() {
+        rival(path);
+        journal.await("rival leads");
+        ConfigurableApplicationContext context = run(application(Flushes.class, Relay.class));
+        tick(context);
+        context.publishEvent("an order");
+        context.getBean(Flushes.class).flush();
+        context.getBean(Flushes.class).on(new ContextClosedEvent(context));
+        assertThat(journal.entries()).containsExactly("rival leads");
+        context.close();
+        assertThat(journal.entries()).containsExactlyInAnyOrder("rival leads", "flush", "several", "on");
+        assertThat(warnings()).isEmpty();
+    }
+
+    @Async
+    @LeaderOnly
+    static class StopsAsynchronously extends Recording {
+        @EventListener(CandidacyEvent.SteppedDown.class)
+        public void stop() {
+            journal.add(Call.current() == null ? "stopped" : "called");
+        }
+
+        @EventListener
+        public void on(CandidacyEvent.SteppedDown event) {
+            journal.add("on " + Thread.currentThread().getName());
+        }
+    }
+
+    @Test
+    void asyncStopListener_isGuardedForDirectCalls_andReceivesItsEvent() throws Exception {
+        ConfigurableApplicationContext context = runLeader(application(Workers.class, StopsAsynchronously.class));
+        context.getBean(StopsAsynchronously.class).stop();
+        Workers.awaitCompleted(context, 1);
+        context.getBean(Candidacy.class).resign();
+        Workers.awaitCompleted(context, 3);
+        assertThat(journal.entries()).containsExactlyInAnyOrder("called", "stopped", "on worker");
     }
 }

@@ -56,6 +56,7 @@ class SpringCloudTest extends ApplicationFixture {
     @ValueSource(
             strings = {
                 "matriarch.candidate.join-early=true",
+                "matriarch.candidate.path=/services/NAME/leader",
                 "spring.cloud.zookeeper.discovery.root=found/ matriarch.candidate.path=/found/NAME",
                 "matriarch.candidate.servers=SERVERS/services matriarch.candidate.path=/NAME"
             })
@@ -75,6 +76,7 @@ class SpringCloudTest extends ApplicationFixture {
     @ValueSource(
             strings = {
                 "matriarch.candidate.path=/elections/NAME",
+                "matriarch.candidate.path=/services/NAME-leader",
                 "spring.cloud.zookeeper.discovery.root=/found",
                 "matriarch.candidate.servers=SERVERS/NAME",
                 "spring.cloud.zookeeper.connect-string=SERVERS/NAME"
@@ -126,5 +128,23 @@ class SpringCloudTest extends ApplicationFixture {
         run(service("matriarch.candidate.servers="));
         runLeader(service("spring.main.web-application-type=none"));
         eventually(() -> assertThat(warnings()).anyMatch(warning -> warning.contains("at /services/" + name + "/")));
+    }
+
+    static class NamedElection {
+        @LeaderOnly("/services/${spring.application.name}")
+        public void work() {}
+    }
+
+    static class Job {
+        @ScheduledOnce(name = "/services/${spring.application.name}/job", cron = "@yearly")
+        public void work() {}
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {NamedElection.class, Job.class})
+    void collisionOfANamedElectionOrAJob_failsStartup(Class<?> bean) {
+        assertThat(startupFailure(
+                        service("matriarch.candidate.path=/elections/NAME").sources(bean)))
+                .contains("/services/" + name, "Spring Cloud Zookeeper", "Change the name");
     }
 }

@@ -4,12 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.candidate.Candidacy;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CountDownLatch;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.Test;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.ApplicationArguments;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.CommandLineRunner;
+import org.springframework.boot.SpringApplication;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -19,6 +26,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.Ordered;
+import org.springframework.scheduling.annotation.Async;
 
 /** Tests guarded runners and startup listeners, which Spring calls before the instance can lead. */
 class StartupCallsTest extends ApplicationFixture {
@@ -172,5 +180,91 @@ class StartupCallsTest extends ApplicationFixture {
     void unguardedRunner_runsDuringStartup() {
         run(withoutServers(Runner.class).properties("matriarch.candidate.unguarded=true"));
         assertThat(journal.entries()).containsExactly("run []");
+    }
+
+    static class Loops {
+        @Autowired
+        Journal journal;
+
+        @Async
+        @LeaderOnly
+        @EventListener(ApplicationReadyEvent.class)
+        void orders() throws InterruptedException {
+            loop();
+        }
+
+        @Async
+        @LeaderOnly
+        @EventListener
+        void invoices(ApplicationReadyEvent event) throws InterruptedException {
+            loop();
+        }
+
+        private void loop() throws InterruptedException {
+            journal.add(CurrentLeadership.get().isCurrent() + " on "
+                    + Thread.currentThread().getName());
+            new CountDownLatch(1).await();
+        }
+    }
+
+    @Test
+    void asyncStartupMethods_runTogetherOnTheWorkers_andAgainAfterAnInterrupt() {
+        ConfigurableApplicationContext context = run(application(Workers.class, Loops.class));
+        eventually(() -> assertThat(journal.entries()).hasSize(2).containsOnly("true on worker"));
+        context.getBean(Candidacy.class).resign();
+        eventually(() -> assertThat(journal.entries()).hasSize(4).containsOnly("true on worker"));
+    }
+
+    /** Wraps runners in a second proxy. */
+    static class Wrapper implements BeanPostProcessor {
+        @Override
+        public Object postProcessAfterInitialization(Object bean, String name) {
+            if (!(bean instanceof Runner)) {
+                return bean;
+            }
+            Runner target = (Runner) Objects.requireNonNull(AopProxyUtils.getSingletonTarget(bean));
+            ProxyFactory factory = new ProxyFactory();
+            factory.setTarget(bean);
+            factory.addInterface(CommandLineRunner.class);
+            factory.addAdvice((MethodInterceptor) invocation -> {
+                target.journal.add("advice on " + Thread.currentThread().getName());
+                return invocation.proceed();
+            });
+            return factory.getProxy();
+        }
+    }
+
+    @Test
+    void deferredCall_passesThroughAnOuterProxy() {
+        run(application(Wrapper.class, Runner.class));
+        journal.await("run []");
+        assertThat(journal.entries()).endsWith("advice on matriarch-startup", "run []");
+    }
+
+    static class ClosingRunner implements CommandLineRunner {
+        @Autowired
+        ConfigurableApplicationContext context;
+
+        @Autowired
+        Journal journal;
+
+        @Override
+        @LeaderOnly
+        public void run(String... arguments) {
+            SpringApplication.exit(context);
+            Objects.requireNonNull(Call.current()).interrupt(); // shutdown does this, at a time that varies
+            journal.add("exited");
+        }
+    }
+
+    @Test
+    void runnerThatClosesTheApplication_isNotReportedAsInterrupted() {
+        Candidacy rival = rival(path);
+        journal.await("rival leads");
+        run(application(ClosingRunner.class));
+        rival.close();
+        journal.await("exited");
+        eventually(() -> assertThat(nonDaemonThreads()).doesNotContain("matriarch-startup"));
+        assertThat(warnings()).isEmpty();
     }
 }
