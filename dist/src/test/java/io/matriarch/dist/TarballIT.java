@@ -72,7 +72,7 @@ class TarballIT {
                     .map(JarEntry::getName)
                     .filter(name -> name.matches("io/matriarch/.*\\$Lambda\\d+\\.class"))
                     // These are for those who have Micrometer or JUnit, which the jar has not.
-                    .filter(name -> !name.contains("/CandidacyMetrics$") && !name.contains("/junit/"))
+                    .filter(name -> !name.matches(".*/(Candidacy|Session)Metrics\\$.*") && !name.contains("/junit/"))
                     .map(name -> name.replace(".class", "").replace('/', '.'))
                     .toList();
             assertThat(lambdas).hasSizeGreaterThan(1000);
