@@ -97,16 +97,12 @@ final class LogCursor implements Closeable {
     }
 
     private boolean follows(Zxid zxid) {
-        boolean isNext = zxid.equals(last.next());
-        if (!isFound) {
+        if (!zxid.startsEpochAfter(last)) {
             // (e,0) represents everything before (e,1).
-            return isNext && last.counter() == 0;
-        }
-        if (isNext || zxid.epoch() <= last.epoch() || zxid.counter() != 1) {
-            return isNext;
+            return zxid.directlyFollows(last) && (isFound || last.counter() == 0);
         }
         Zxid previous = predecessors.apply(zxid);
-        return previous == null || !previous.isAfter(last);
+        return isFound && (previous == null || !previous.isAfter(last));
     }
 
     private @Nullable LogRecord nextRecord() throws IOException {

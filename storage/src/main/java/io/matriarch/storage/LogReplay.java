@@ -148,7 +148,7 @@ final class LogReplay {
             return end.file.zxid();
         }
         Zxid read = end.remnantZxid;
-        if (read.counter() == 1 && read.epoch() > last.epoch() && read.epoch() == currentEpoch) {
+        if (read.startsEpochAfter(last) && read.epoch() == currentEpoch) {
             return read;
         }
         return read.equals(last.next()) || last.epoch() == currentEpoch ? last.next() : null;
@@ -253,9 +253,9 @@ final class LogReplay {
     private void requireContiguous(Zxid zxid, NumberedFile file, long offset) {
         Ending previousEnd = corruptEnd;
         Zxid previous = marks.predecessorOf(zxid);
-        boolean startsEpoch = zxid.epoch() > last.epoch() && zxid.counter() == 1;
-        if (zxid.equals(last.next())
-                || (startsEpoch && (previous == null ? previousEnd == null : !previous.isAfter(last)))) {
+        boolean mayLackEndOfEpoch =
+                zxid.startsEpochAfter(last) && (previous == null ? previousEnd != null : previous.isAfter(last));
+        if (zxid.directlyFollows(last) && !mayLackEndOfEpoch) {
             corruptEnd = null;
             return;
         }

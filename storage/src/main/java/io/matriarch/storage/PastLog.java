@@ -121,7 +121,7 @@ public final class PastLog {
     }
 
     private static boolean follows(Zxid last, Zxid zxid) {
-        return !zxid.isAfter(last.next()) || (zxid.epoch() > last.epoch() && zxid.counter() == 1);
+        return !zxid.isAfter(last) || zxid.directlyFollows(last);
     }
 
     /** Detects a missing end of an epoch, which the zxids in the logs do not reveal. */

@@ -45,6 +45,25 @@ public record Zxid(long value) implements Comparable<Zxid> {
         return new Zxid(value + 1);
     }
 
+    /**
+     * Whether this zxid can be the next transaction of a history that ends at {@code last} (ZAB-5). It is either the next value or the
+     * first zxid of a later epoch. {@code last} can also be the label of a snapshot, such as {@code (e,0)} or a restored zxid.
+     *
+     * <p>Compat: the next value may carry into the epoch, because a standalone ZooKeeper server counts through {@code (e,0xFFFFFFFF)}
+     * and {@code (e+1,0)}.
+     */
+    public boolean directlyFollows(Zxid last) {
+        return (isAfter(last) && value - 1 == last.value) || startsEpochAfter(last);
+    }
+
+    /**
+     * Whether this is the first zxid of a later epoch than that of {@code last}. In that case the zxids cannot show whether the end of
+     * the earlier epoch is missing.
+     */
+    public boolean startsEpochAfter(Zxid last) {
+        return counter() == 1 && epoch() > last.epoch();
+    }
+
     public boolean isAfter(Zxid other) {
         return value > other.value;
     }

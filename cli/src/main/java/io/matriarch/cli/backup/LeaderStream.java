@@ -187,7 +187,7 @@ final class LeaderStream implements ObserverConnection.SyncListener {
         if (!zxid.isAfter(last)) {
             return true; // Compat: a ZooKeeper leader may repeat what it committed during synchronization.
         }
-        boolean isNext = zxid.epoch() == last.epoch() ? zxid.equals(last.next()) : zxid.counter() == 1;
+        boolean isNext = zxid.directlyFollows(last);
         if (isNext) {
             writer.append(entry, timeOf(entry));
         }

@@ -72,9 +72,7 @@ final class Replay {
 
     /** Returns whether {@code zxid} directly follows the last record, without a gap (DISK-R2). */
     boolean continuesWith(Zxid zxid) {
-        return last.equals(Zxid.NONE)
-                || zxid.equals(last.next())
-                || (zxid.epoch() > last.epoch() && zxid.counter() == 1);
+        return last.equals(Zxid.NONE) || zxid.directlyFollows(last);
     }
 
     /** Discards the tree because the following records do not continue from it. */
@@ -190,9 +188,7 @@ final class Replay {
         for (int i = snapshots.size() - 1; i >= 0 && tree == null; i--) {
             StoredFile snapshot = snapshots.get(i);
             Zxid label = snapshot.zxidOrZero();
-            boolean isBelow = zxid.isAfter(label) && (last.equals(Zxid.NONE) || !last.isAfter(label));
-            boolean startsEpoch = zxid.counter() == 1 && zxid.epoch() > label.epoch();
-            if (isBelow && (label.next().equals(zxid) || startsEpoch)) {
+            if (zxid.directlyFollows(label) && !last.isAfter(label)) {
                 load(snapshot);
             }
         }

@@ -95,8 +95,7 @@ final class SynchronizationBuffer {
         if (!zxid.isAfter(last)) {
             return;
         }
-        boolean isNext = zxid.equals(last.next()) || (zxid.epoch() > last.epoch() && zxid.counter() == 1);
-        if (!isNext) {
+        if (!zxid.directlyFollows(last)) {
             throw new MalformedException("proposal " + zxid + " does not follow " + last);
         }
         last = zxid;

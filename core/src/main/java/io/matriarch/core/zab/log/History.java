@@ -182,7 +182,7 @@ public final class History {
 
     /** Whether {@code zxid} may be appended: it has the next counter, or is the first of a later epoch (ZAB-R10). */
     public boolean isNext(Zxid zxid) {
-        return zxid.equals(lastLogged.next()) || (zxid.epoch() > lastLogged.epoch() && zxid.counter() == 1);
+        return zxid.directlyFollows(lastLogged);
     }
 
     /** Appends a proposal. The gate reports when it is durable. If the disk is behind, the proposal stays in memory only. */
