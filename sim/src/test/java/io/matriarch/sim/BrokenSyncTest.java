@@ -11,6 +11,10 @@ import org.junit.jupiter.api.Test;
 
 /** The defects of ZAB-17 that lie in what is proposed and in synchronization, one by one. */
 class BrokenSyncTest {
+    /** Disables runtime checks that would stop the server before the simulator's own invariant is tested. */
+    private static final Defect UNCHECKED =
+            Defect.skips("zab.log.History.whyUnusable").and(Defect.skips("peer.RoleChanges.requireAbleToServe"));
+
     /** ZAB-D8, ZOOKEEPER-4925. */
     @Test
     void aHoleInWhatALearnerIsSentIsCaught() {
@@ -29,7 +33,10 @@ class BrokenSyncTest {
         DefectAssertions.withinSeeds(40)
                 .under(Fault.STRAY_TAIL)
                 .by(Invariant.EQUAL_TREES, Invariant.DIGESTS_AGREE, Invariant.PREFIX_CONSISTENCY)
-                .isCaught(Defect.changes("zab.log.History.truncate", LearnerDefects.TreeKept.class), Bias.OBSERVED);
+                .isCaught(
+                        Defect.changes("zab.log.History.truncate", LearnerDefects.TreeKept.class)
+                                .and(UNCHECKED),
+                        Bias.OBSERVED);
     }
 
     /** ZAB-D11, ZOOKEEPER-2872. */
@@ -107,7 +114,8 @@ class BrokenSyncTest {
                 .under(Fault.STRAY_TAIL, Fault.CUT_TRUNCATION)
                 .by(Invariant.VOTE_DURABLE, Invariant.EQUAL_TREES, Invariant.DIGESTS_AGREE)
                 .isCaught(
-                        Defect.changes("zab.learner.SynchronizationBuffer.begin", LearnerDefects.CutAtOnce.class),
+                        Defect.changes("zab.learner.SynchronizationBuffer.begin", LearnerDefects.CutAtOnce.class)
+                                .and(UNCHECKED),
                         Bias.OBSERVED);
     }
 

@@ -2,6 +2,7 @@ package io.matriarch.core.peer;
 
 import io.matriarch.core.election.Election;
 import io.matriarch.core.port.TraceEvent;
+import io.matriarch.core.zab.log.History;
 import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.PeerState;
@@ -64,8 +65,13 @@ final class RoleChanges {
     boolean settle(boolean isStopping) {
         for (int changes = 0; changes <= MOST_IN_A_STEP; changes++) {
             Role.Next next = role.endStep();
-            if (next instanceof Role.Next.Stay || isStopping) {
-                return next instanceof Role.Next.Stay;
+            if (next instanceof Role.Next.Stay) {
+                if (role.zabRole().isServing()) {
+                    requireAbleToServe(zab);
+                }
+                return true;
+            } else if (isStopping) {
+                return false;
             } else if (next instanceof Role.Next.Look look) {
                 ServerId lostLeader = role instanceof Following ? role.leader() : null;
                 become(looking(look.reason(), masters.electionDelayMillis(), lostLeader), look.reason());
@@ -95,6 +101,9 @@ final class RoleChanges {
         }
         requireAbleToJoin(next);
         role.leave(reason);
+        if ((role instanceof Leading || role instanceof Following) && zab.gate().hasPromises()) {
+            throw new IllegalStateException("server " + zab.self() + " left " + from + " with an ACK still pending");
+        }
         zab.out().trace(new TraceEvent.RoleChanged(from, to, reason));
         if (!(next instanceof DesignatedLeader)) {
             preparation.abandon(reason);
@@ -107,16 +116,29 @@ final class RoleChanges {
         if (!(next instanceof Leading || next instanceof Following)) {
             return;
         }
-        String problem = null;
-        if (zab.history().isReloading()) {
-            problem = "its database is being reloaded";
-        } else if (next instanceof Leading && zab.history().damage() != null) {
-            problem = "its history is damaged";
-        } else if (next instanceof Following && zab.self().equals(next.leader())) {
+        // A learner may join with a damaged history, because it then receives a snapshot.
+        boolean isReplaceable = next instanceof Following && !zab.history().isReloading();
+        String problem = isReplaceable ? null : zab.history().whyUnusable();
+        if (next instanceof Following && zab.self().equals(next.leader())) {
             problem = "it is the leader itself";
         }
         if (problem != null) {
             throw new IllegalStateException("server " + zab.self() + " cannot enter " + next.state() + ": " + problem);
+        }
+    }
+
+    /** The invariant of a serving leader or learner: clients see only committed transactions, and none is from a future epoch. */
+    static void requireAbleToServe(ZabContext zab) {
+        History history = zab.history();
+        String problem = history.whyUnusable();
+        if (history.lastInTree().isAfter(history.lastCommitted())) {
+            problem = "the tree contains the uncommitted transaction " + history.lastInTree();
+        } else if (history.lastLogged().epoch() > zab.epochs().current()) {
+            problem = "the log ends at " + history.lastLogged() + ", but currentEpoch is "
+                    + zab.epochs().current();
+        }
+        if (problem != null) {
+            throw new IllegalStateException("server " + zab.self() + " cannot serve: " + problem);
         }
     }
 

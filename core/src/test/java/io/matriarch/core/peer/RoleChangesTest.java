@@ -1,12 +1,22 @@
 package io.matriarch.core.peer;
 
+import static io.matriarch.core.peer.Entries.entries;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.matriarch.core.port.Now;
+import io.matriarch.core.tree.DataTree;
+import io.matriarch.core.zab.ZabFixture;
+import io.matriarch.core.zab.role.ZabContext;
+import io.matriarch.wire.Zxid;
 import java.util.Arrays;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RoleChangesTest {
+    private static final Now NOW = new Now(0, 0);
+
     @ParameterizedTest
     @CsvSource({
         "Looking,          Following Leading",
@@ -20,6 +30,28 @@ class RoleChangesTest {
                     .as("%s to %s", from, to.getSimpleName())
                     .isEqualTo((" " + legal + " ").contains(" " + to.getSimpleName() + " "));
         }
+    }
+
+    @Test
+    void aTreeWithUncommittedTransactions_isNotServed() {
+        ZabContext zab = ZabFixture.zab(effect -> {}, NOW);
+        zab.history().reload(zab.out());
+        assertThatIllegalStateException().isThrownBy(() -> RoleChanges.requireAbleToServe(zab));
+        zab.history().reloaded(NOW, new MemoryDisk().log(entries(5, 1, 2)).recovered());
+        assertThatIllegalStateException()
+                .isThrownBy(() -> RoleChanges.requireAbleToServe(zab))
+                .withMessageContaining("uncommitted transaction 0x500000002");
+        zab.history().commitAll(NOW);
+        RoleChanges.requireAbleToServe(zab);
+    }
+
+    @Test
+    void aHistoryOfAnEpochThatWasNotEntered_isNotServed() {
+        ZabContext zab = ZabFixture.zab(effect -> {}, NOW);
+        zab.history().takeSnapshot(NOW, new DataTree(), Zxid.of(6, 0));
+        assertThatIllegalStateException()
+                .isThrownBy(() -> RoleChanges.requireAbleToServe(zab))
+                .withMessageContainingAll("0x600000000", "currentEpoch is 5");
     }
 
     private static Class<? extends Role> role(String name) {

@@ -79,7 +79,7 @@ class ObserverMasterHoleTest {
 
     @Test
     void whoeverDoesNotSeeTheHoleTakesWhatFollowsIt() {
-        Defect blind = Defect.answers("zab.log.History.isNext", true);
+        Defect blind = Defect.answers("wire.Zxid.directlyFollows", true);
         assertThatThrownBy(() -> blind.during(() -> {
                     begin();
                     reachesTheHole();

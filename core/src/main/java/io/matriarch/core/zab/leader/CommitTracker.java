@@ -76,7 +76,17 @@ final class CommitTracker {
 
     /** Appends the proposal to the log and sends it to the up-to-date followers. */
     void propose(Proposal proposal) {
-        if (proposal.txn().header().type() == OpCode.RECONFIG) {
+        boolean isReconfiguration = proposal.txn().header().type() == OpCode.RECONFIG;
+        String problem = null;
+        if (isReconfiguration && reconfiguration != null) {
+            problem = "the reconfiguration " + reconfiguration.zxid() + " is pending";
+        } else if (!proposal.zxid().isAfter(history.tree().lastApplied())) {
+            problem = "the tree is at " + history.tree().lastApplied();
+        }
+        if (problem != null) {
+            throw new IllegalStateException("cannot propose " + proposal.zxid() + ": " + problem);
+        }
+        if (isReconfiguration) {
             reconfiguration = proposal;
         }
         history.append(proposal);
@@ -137,6 +147,10 @@ final class CommitTracker {
                 break;
             }
             newest = proposal.zxid();
+            if (newest.epoch() != quorumHas.epoch()) {
+                // An ACK covers only the proposals of its epoch. Earlier ones commit when the epoch starts.
+                throw new IllegalStateException("cannot commit " + newest + " with the ACKs of " + quorumHas);
+            }
             links.committed(Proposal.commit(newest), link -> !link.isObserver && !link.has(Capabilities.CUMULATIVE));
             links.committed(Proposal.inform(proposal.entry()), link -> link.isObserver);
             listener.committing(proposal);

@@ -199,6 +199,9 @@ final class LearnerBroadcast {
         if (!history.isNext(zxid)) {
             throw new MalformedException("proposal " + zxid + " does not follow " + last); // ZAB-R21
         }
+        if (zxid.epoch() > epoch) {
+            throw new MalformedException("proposal " + zxid + " from the leader of epoch " + epoch);
+        }
         logAndAck(Proposal.in(packet));
     }
 

@@ -3,6 +3,7 @@ package io.matriarch.core.zab.learner;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.tree.DataTree;
+import io.matriarch.core.zab.log.Epochs;
 import io.matriarch.core.zab.log.History;
 import io.matriarch.core.zab.log.Proposal;
 import io.matriarch.core.zab.role.StepClock;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SynchronizationBuffer {
     private final History history;
+    private final Epochs epochs;
     private final EffectSink out;
     private final StepClock clock;
     private final boolean isLeaderMatriarch;
@@ -38,6 +40,7 @@ final class SynchronizationBuffer {
     /** {@code isLeaderOurs} is true for a Matriarch leader, whose snapshots match their zxid exactly (ZAB-R8). */
     SynchronizationBuffer(ZabContext zab, boolean isLeaderOurs) {
         this.history = zab.history();
+        this.epochs = zab.epochs();
         this.out = zab.out();
         this.clock = zab.clock();
         this.isLeaderMatriarch = isLeaderOurs;
@@ -48,6 +51,10 @@ final class SynchronizationBuffer {
     void begin(QuorumPacket packet) {
         if (isBegun) {
             throw new MalformedException(PacketType.name(packet.type()) + " in the middle of a synchronization");
+        }
+        if (!history.isTrusted() && packet.type() != PacketType.SNAP) {
+            throw new MalformedException(
+                    PacketType.name(packet.type()) + " instead of SNAP, although this server has no usable history");
         }
         isBegun = true;
         switch (packet.type()) {
@@ -61,6 +68,7 @@ final class SynchronizationBuffer {
                 last = truncateTo;
             }
             case PacketType.SNAP -> {
+                requireOfKnownEpoch("snapshot ", new Zxid(packet.zxid()));
                 snapshotZxid = new Zxid(packet.zxid());
                 last = snapshotZxid;
                 snapshotId = history.nextSnapshotId();
@@ -98,8 +106,16 @@ final class SynchronizationBuffer {
         if (!zxid.directlyFollows(last)) {
             throw new MalformedException("proposal " + zxid + " does not follow " + last);
         }
+        requireOfKnownEpoch("proposal ", zxid);
         last = zxid;
         proposals.addLast(proposal);
+    }
+
+    /** The leader's history cannot reach beyond its own epoch, which this server has just accepted. */
+    private void requireOfKnownEpoch(String what, Zxid zxid) {
+        if (zxid.epoch() < 0 || zxid.epoch() > epochs.accepted()) {
+            throw new MalformedException(what + zxid + " from the leader of epoch " + epochs.accepted());
+        }
     }
 
     void commit(Zxid zxid) {

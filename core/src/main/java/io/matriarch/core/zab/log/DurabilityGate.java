@@ -160,6 +160,11 @@ public final class DurabilityGate {
         logListener = null;
     }
 
+    /** Whether a promise or the log listener is waiting for the disk. */
+    public boolean hasPromises() {
+        return !held.isEmpty() || logListener != null;
+    }
+
     /** The payload size of the log entries that are not yet known to be durable. */
     public long waitingBytes() {
         return waitingBytes;

@@ -82,6 +82,15 @@ public final class Epochs {
             throw new IllegalStateException(
                     "currentEpoch would go from " + current + " to " + epoch + " with acceptedEpoch " + accepted);
         }
+        String problem = history.whyUnusable();
+        if (epoch == accepted && reservedFor != null) {
+            problem = "it is only reserved, for server " + reservedFor;
+        } else if (history.lastLogged().epoch() > epoch) {
+            problem = "the log ends at " + history.lastLogged();
+        }
+        if (problem != null) {
+            throw new IllegalStateException("cannot enter epoch " + epoch + ": " + problem);
+        }
         current = epoch;
         if (!history.isDiskBehind() && epoch > storedCurrent) {
             storedCurrent = epoch;

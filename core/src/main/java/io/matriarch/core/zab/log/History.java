@@ -188,7 +188,7 @@ public final class History {
     /** Appends a proposal. The gate reports when it is durable. If the disk is behind, the proposal stays in memory only. */
     public void append(Proposal proposal) {
         requireLogged("append after", lastLogged);
-        if (!proposal.zxid().isAfter(lastLogged)) {
+        if (!proposal.zxid().directlyFollows(lastLogged)) {
             throw new IllegalStateException("cannot append " + proposal.zxid() + " after " + lastLogged);
         }
         configurations.logged(proposal.txn());
@@ -286,14 +286,22 @@ public final class History {
         return lastInTree.isAfter(to);
     }
 
-    /** The common precondition of changes to the history: no reload is in progress, and the log reaches {@code zxid}. */
+    /** The common precondition of changes to the history: it is usable, and the log reaches {@code zxid}. */
     private void requireLogged(String action, Zxid zxid) {
+        String problem = zxid.isAfter(lastLogged) ? "the log ends at " + lastLogged : whyUnusable();
+        if (problem != null) {
+            throw new IllegalStateException("cannot " + action + " " + zxid + ": " + problem);
+        }
+    }
+
+    /** Why this history cannot be extended or served; null if it can. */
+    public @Nullable String whyUnusable() {
         if (isReloading) {
-            throw new IllegalStateException("cannot " + action + " " + zxid + " while the database is being reloaded");
+            return "the database is being reloaded";
+        } else if (damage != null) {
+            return "the history is damaged";
         }
-        if (zxid.isAfter(lastLogged)) {
-            throw new IllegalStateException("cannot " + action + " " + zxid + ": the log ends at " + lastLogged);
-        }
+        return lastInTree.isAfter(lastLogged) ? "the tree contains the truncated transaction " + lastInTree : null;
     }
 
     /** The in-memory part of {@link #truncate}. */
@@ -314,6 +322,9 @@ public final class History {
 
     /** Completes a {@link #reload}. */
     public void reloaded(Now now, Recovered recovered) {
+        if (!isReloading) {
+            throw new IllegalStateException("the database was reloaded without a request");
+        }
         isReloading = false;
         if (!pending.isEmpty()) {
             throw new IllegalStateException("rebuilt from disk with " + pending.size() + " proposals pending");
@@ -337,6 +348,9 @@ public final class History {
 
     /** The in-memory part of {@link #replace}. */
     public void takeSnapshot(Now now, DataTree newTree, Zxid zxid) {
+        if (isReloading) {
+            throw new IllegalStateException("cannot load the snapshot " + zxid + ": the database is being reloaded");
+        }
         pending.clear();
         takeTree(now, newTree);
         recentCommits = newWindow(zxid);

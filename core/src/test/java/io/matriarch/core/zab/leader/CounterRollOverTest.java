@@ -7,6 +7,7 @@ import io.matriarch.core.port.Now;
 import io.matriarch.core.request.TxnPreparation;
 import io.matriarch.core.request.WriteRequest;
 import io.matriarch.core.session.SessionTracker;
+import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.zab.ZabFixture;
 import io.matriarch.core.zab.log.Proposal;
 import io.matriarch.core.zab.role.RoleExit;
@@ -28,6 +29,7 @@ class CounterRollOverTest {
     /** What a standalone leader proposes with, whose next transaction comes after {@code start}. */
     private Proposer proposerAfter(Zxid start) {
         ZabContext zab = ZabFixture.zab(effects::add, NOW);
+        zab.history().takeSnapshot(NOW, new DataTree(), start);
         LearnerLinks links = new LearnerLinks(
                 zab.membership(), zab.limits(), zab.clock(), zab.packets(), zab.out(), new Leader(zab, false));
         return new Proposer(

@@ -1,0 +1,14 @@
+package io.matriarch.sim;
+
+import io.matriarch.sim.check.Invariant;
+import org.junit.jupiter.api.Test;
+
+/** Runtime checks of the core that only a defect in a whole server can reach. */
+class RuntimeChecksTest {
+    @Test
+    void aRoleThatEndsWithAPendingAckStopsTheServer() {
+        DefectAssertions.withinSeeds(20)
+                .by(Invariant.NO_CRASH)
+                .isCaught(Defect.skips("zab.log.DurabilityGate.forgetPromises"));
+    }
+}
