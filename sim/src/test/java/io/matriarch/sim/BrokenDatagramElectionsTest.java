@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** The defects that elections with datagrams had in ZooKeeper, one by one (ELECTION-9.3). */
 class BrokenDatagramElectionsTest {
     private static void isCaught(Defect defect, ElectionAlgorithm algorithm) {
-        defect.during(() -> DefectAssertions.withinSeeds(20)
+        defect.during(() -> DefectAssertions.inAnyRun()
                 .by(Invariant.DECISION_QUORUM)
                 .isCaught(WorldParts.CORRECT.withDatagrams(algorithm)));
     }
@@ -20,7 +20,7 @@ class BrokenDatagramElectionsTest {
     void a_aVoteWithoutItsEpochIsCaught() {
         Defect.answers("election.DatagramElection.stepsDownForNewerHistory", false)
                 .and(Defect.changes("election.Vote.withEpochInZxid", EpochForgotten.class))
-                .during(() -> DefectAssertions.withinSeeds(20)
+                .during(() -> DefectAssertions.inAnyRun()
                         .by(Invariant.PROGRESS)
                         .isCaught(WorldParts.CORRECT.withDatagrams(ElectionAlgorithm.DATAGRAMS)));
     }

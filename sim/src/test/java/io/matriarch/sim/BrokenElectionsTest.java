@@ -4,9 +4,8 @@ import io.matriarch.core.election.ElectionDefects;
 import io.matriarch.core.peer.PeerDefects;
 import io.matriarch.core.zab.learner.LearnerDefects;
 import io.matriarch.sim.check.Invariant;
-import io.matriarch.sim.world.Fault;
+import io.matriarch.sim.world.Focus;
 import io.matriarch.sim.world.WorldParts;
-import io.matriarch.sim.world.WorldParts.Bias;
 import org.junit.jupiter.api.Test;
 
 /** The defects of ELECTION-7.1 and ELECTION-7.2 that a server of ours could have, one by one. */
@@ -14,7 +13,7 @@ class BrokenElectionsTest {
     /** ZOOKEEPER-131, ZOOKEEPER-480, ZOOKEEPER-569. */
     @Test
     void aLeaderJoinedWithoutItsOwnWordIsCaught() {
-        DefectAssertions.withinSeeds(60)
+        DefectAssertions.in(Focus.ELECTIONS)
                 .by(Invariant.DECISION_QUORUM)
                 .isCaught(Defect.changes("election.SettledVotes.leaderNamedIn", ElectionDefects.AnyonesWord.class));
     }
@@ -22,15 +21,15 @@ class BrokenElectionsTest {
     /** ZOOKEEPER-491, ZOOKEEPER-498. */
     @Test
     void anElectionThatAsksNoWeightsIsCaught() {
-        DefectAssertions.withinSeeds(60)
+        DefectAssertions.inAnyRun()
                 .by(Invariant.ELECTABLE)
-                .isCaught(Defect.answers("election.CandidateFilter.isCandidate", true), Bias.WEIGHTED);
+                .isCaught(Defect.answers("election.CandidateFilter.isCandidate", true));
     }
 
     /** ZOOKEEPER-975. */
     @Test
     void aDecisionBecauseAllAnsweredIsCaught() {
-        DefectAssertions.withinSeeds(60)
+        DefectAssertions.in(Focus.ELECTIONS)
                 .by(Invariant.DECISION_QUORUM)
                 .isCaught(Defect.changes("election.RoundVotes.isElected", ElectionDefects.EverybodyAnswered.class));
     }
@@ -38,8 +37,7 @@ class BrokenElectionsTest {
     /** ZOOKEEPER-1419. */
     @Test
     void anOrderOfVotesWithoutTheEpochIsCaught() {
-        DefectAssertions.withinSeeds(150)
-                .startingAt(14)
+        DefectAssertions.in(Focus.STRAY_TAILS)
                 .by(Invariant.VOTES_RISE)
                 .isCaught(Defect.changes("election.CandidateFilter.beats", ElectionDefects.EpochIgnored.class));
     }
@@ -47,7 +45,7 @@ class BrokenElectionsTest {
     /** ZOOKEEPER-3537. */
     @Test
     void aLeadersWordThatIsPassedOverOnceIsCaught() {
-        DefectAssertions.withinSeeds(20)
+        DefectAssertions.inAnyRun()
                 .by(Invariant.LEADER_JOINED)
                 .isCaught(Defect.changes(
                         "election.FastElectionAttempt.handleSettledVote", ElectionDefects.PassedOverOnce.class));
@@ -56,7 +54,7 @@ class BrokenElectionsTest {
     /** ZOOKEEPER-3479. */
     @Test
     void anElectionTimedByItsLastRoundIsCaught() {
-        DefectAssertions.withinSeeds(40)
+        DefectAssertions.in(Focus.ELECTIONS)
                 .by(Invariant.ELECTION_TIMED)
                 .isCaught(Defect.changes(
                         "election.FastLeaderElection.beginRound", ElectionDefects.TimedByLastRound.class));
@@ -65,7 +63,7 @@ class BrokenElectionsTest {
     /** ZOOKEEPER-1810. */
     @Test
     void aWordThatDoesNotNameItsFormIsCaught() {
-        DefectAssertions.withinSeeds(10)
+        DefectAssertions.inAnyRun()
                 .by(Invariant.FORM_OF_WORDS)
                 .isCaught(
                         Defect.changes("election.FastLeaderElection.notification", ElectionDefects.WithoutForm.class));
@@ -74,7 +72,7 @@ class BrokenElectionsTest {
     /** ZOOKEEPER-481, ZOOKEEPER-512. */
     @Test
     void aLastWordLostWithItsConnectionIsCaught() {
-        DefectAssertions.withinSeeds(30)
+        DefectAssertions.in(Focus.ELECTIONS)
                 .by(Invariant.LAST_WORD_TOLD)
                 .isCaught(WorldParts.CORRECT.withElectionPort(WorldParts.ElectionPort.FORGETS_LAST_WORD));
     }
@@ -82,7 +80,7 @@ class BrokenElectionsTest {
     /** ZOOKEEPER-1732, ZOOKEEPER-1805, ZOOKEEPER-1818. */
     @Test
     void anEpochThatIsNotToldIsCaught() {
-        DefectAssertions.withinSeeds(5)
+        DefectAssertions.inAnyRun()
                 .by(Invariant.NEW_EPOCH_TOLD)
                 .isCaught(Defect.changes("election.Decision.servingIn", ElectionDefects.TellsOldEpoch.class));
     }
@@ -90,7 +88,7 @@ class BrokenElectionsTest {
     /** 2845 (ZAB-D14). */
     @Test
     void aVoteForWhatIsAppliedIsCaught() {
-        DefectAssertions.withinSeeds(20)
+        DefectAssertions.in(Focus.STRAY_TAILS)
                 .by(Invariant.VOTE_DURABLE)
                 .isCaught(Defect.changes("peer.Looking.ownVote", PeerDefects.VotesForWhatIsApplied.class));
     }
@@ -98,8 +96,7 @@ class BrokenElectionsTest {
     /** ZOOKEEPER-3109. */
     @Test
     void aHopelessLeaderThatWaitsIsCaught() {
-        DefectAssertions.withinSeeds(150)
-                .startingAt(92)
+        DefectAssertions.in(Focus.MIXED_ELECTIONS)
                 .by(Invariant.HOPELESS_LEADER)
                 .isCaught(Defect.skips("zab.leader.Leader.resignIfHopeless"));
     }
@@ -107,8 +104,7 @@ class BrokenElectionsTest {
     /** ELECTION-F9; ZOOKEEPER-3109: it may lead by our vote, and waits for us. */
     @Test
     void aPromisedVoteThatIsTakenBackInSilenceIsCaught() {
-        DefectAssertions.withinSeeds(60)
-                .startingAt(46)
+        DefectAssertions.in(Focus.ELECTIONS)
                 .by(Invariant.FORSAKEN_TOLD)
                 .isCaught(Defect.skips("election.FastElectionAttempt.notifyAbandonedCandidates"));
     }
@@ -116,8 +112,7 @@ class BrokenElectionsTest {
     /** ZOOKEEPER-1514. */
     @Test
     void aLeaderByWordsOfAnotherRoundIsCaught() {
-        DefectAssertions.withinSeeds(150)
-                .startingAt(32)
+        DefectAssertions.in(Focus.MIXED_ELECTIONS)
                 .by(Invariant.DECISION_QUORUM)
                 .isCaught(Defect.answers("election.RoundVotes.isOfThisRound", true));
     }
@@ -125,20 +120,15 @@ class BrokenElectionsTest {
     /** ZOOKEEPER-3398. */
     @Test
     void anApproachThatLastsForLongIsCaught() {
-        DefectAssertions.withinSeeds(70)
-                .startingAt(22)
-                .under(Fault.ONE_WAY_PARTITION, Fault.PARTITION, Fault.ISOLATED_LEADER)
+        DefectAssertions.in(Focus.UNREACHABLE_LEADERS)
                 .by(Invariant.APPROACH_GIVEN_UP)
-                .isCaught(
-                        Defect.changes("peer.LeaderConnector.budgetMillis", PeerDefects.Stubborn.class), Bias.OBSERVED);
+                .isCaught(Defect.changes("peer.LeaderConnector.budgetMillis", PeerDefects.Stubborn.class));
     }
 
     /** It is elected for its id again and again, while others could lead. */
     @Test
     void anUnreachableServerThatIsElectedAgainIsCaught() {
-        DefectAssertions.withinSeeds(60)
-                .startingAt(40)
-                .under(Fault.QUORUM_PORT)
+        DefectAssertions.in(Focus.UNREACHABLE_LEADERS)
                 .by(Invariant.UNREACHABLE_PASSED_OVER)
                 .isCaught(Defect.skips("election.Reachability.passOver"));
     }
@@ -146,8 +136,7 @@ class BrokenElectionsTest {
     /** Who gives way to others would follow a leader that lacks what it has, and that may be committed. */
     @Test
     void aVoteForAnOlderHistoryBecauseNobodyCanFollowUsIsCaught() {
-        DefectAssertions.withinSeeds(60)
-                .under(Fault.QUORUM_PORT, Fault.STRAY_TAIL)
+        DefectAssertions.in(Focus.UNREACHABLE_LEADERS)
                 .by(Invariant.VOTES_RISE, Invariant.VOTE_DURABLE)
                 .isCaught(Defect.changes("election.CandidateFilter.abstention", ElectionDefects.ForAnyHistory.class));
     }
@@ -155,8 +144,7 @@ class BrokenElectionsTest {
     /** 4712, 4541 (ZAB-D7): what is appended after LOOKING began. */
     @Test
     void aVoteAheadOfTheLogIsCaught() {
-        DefectAssertions.withinSeeds(60)
-                .startingAt(6)
+        DefectAssertions.in(Focus.STRAY_TAILS)
                 .by(Invariant.VOTE_DURABLE)
                 .isCaught(Defect.changes("zab.log.DurabilityGate.whenStored", LearnerDefects.VotesAtOnce.class));
     }
@@ -164,7 +152,7 @@ class BrokenElectionsTest {
     /** ZOOKEEPER-2678. */
     @Test
     void aDatabaseReadAnewAfterALeaderIsLostIsCaught() {
-        DefectAssertions.withinSeeds(10)
+        DefectAssertions.inAnyRun()
                 .by(Invariant.DATABASE_KEPT)
                 .isCaught(Defect.changes("zab.learner.Learner.leave", LearnerDefects.DatabaseReadAnew.class));
     }
@@ -172,10 +160,8 @@ class BrokenElectionsTest {
     /** ZAB-7.2, step 3. */
     @Test
     void aLeaderThatTakesANewerHistoryIsCaught() {
-        DefectAssertions.withinSeeds(400)
-                .startingAt(317)
-                .under(Fault.STRAY_TAIL, Fault.SLOW_DISK, Fault.LAGGARD)
+        DefectAssertions.in(Focus.STRAY_TAILS)
                 .by(Invariant.NEWEST_LEADS)
-                .isCaught(Defect.answers("zab.leader.VoterSupport.isAheadOfUs", false), Bias.OBSERVED);
+                .isCaught(Defect.answers("zab.leader.VoterSupport.isAheadOfUs", false));
     }
 }

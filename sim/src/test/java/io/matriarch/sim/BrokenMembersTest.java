@@ -3,9 +3,8 @@ package io.matriarch.sim;
 import io.matriarch.core.election.ElectionDefects;
 import io.matriarch.core.peer.PeerDefects;
 import io.matriarch.sim.check.Invariant;
-import io.matriarch.sim.world.Fault;
+import io.matriarch.sim.world.Focus;
 import io.matriarch.sim.world.WorldParts;
-import io.matriarch.sim.world.WorldParts.Bias;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -13,111 +12,93 @@ import org.junit.jupiter.api.Test;
  * member.
  */
 class BrokenMembersTest {
-    private static DefectAssertions withStrangers(int seeds) {
-        return DefectAssertions.withinSeeds(seeds).under(Fault.STRANGERS, Fault.KILL, Fault.PARTITION);
-    }
-
     /** ZOOKEEPER-764, ZOOKEEPER-2988: a vote for a server that does not vote, to our knowledge. */
     @Test
     void aVoteForAServerThatDoesNotVoteIsCaught() {
-        DefectAssertions.withinSeeds(20)
+        DefectAssertions.in(Focus.MEMBERSHIP)
                 .by(Invariant.VOTERS_COUNT)
-                .isCaught(Defect.answers("election.FastElectionAttempt.mayLead", true), Bias.RECONFIGURED);
+                .isCaught(Defect.answers("election.FastElectionAttempt.mayLead", true));
     }
 
     /** ZOOKEEPER-764: with the rule of weights off too, which holds the one above up, such a server is elected. */
     @Test
     void anElectedServerThatDoesNotVoteIsCaught() {
-        DefectAssertions.withinSeeds(20)
+        DefectAssertions.in(Focus.MEMBERSHIP)
                 .by(Invariant.VOTERS_COUNT, Invariant.ELECTABLE)
-                .isCaught(
-                        Defect.answers("election.FastElectionAttempt.mayLead", true)
-                                .and(Defect.answers("election.CandidateFilter.isCandidate", true)),
-                        Bias.RECONFIGURED);
+                .isCaught(Defect.answers("election.FastElectionAttempt.mayLead", true)
+                        .and(Defect.answers("election.CandidateFilter.isCandidate", true)));
     }
 
     /** ZOOKEEPER-1789, ZOOKEEPER-2988: a vote from a server that does not vote. */
     @Test
     void aVoteFromAServerThatDoesNotVoteIsCaught() {
-        withStrangers(20)
+        DefectAssertions.in(Focus.STRANGERS)
                 .by(Invariant.VOTERS_COUNT)
-                .isCaught(Defect.answers("election.FastElectionAttempt.isNonVoter", false), Bias.OBSERVED);
+                .isCaught(Defect.answers("election.FastElectionAttempt.isNonVoter", false));
     }
 
     /** ZOOKEEPER-1807. */
     @Test
     void votesToldToObserversAreCaught() {
-        DefectAssertions.withinSeeds(5)
+        DefectAssertions.in(Focus.UNREACHABLE_LEADERS)
                 .by(Invariant.TOLD_WHEN_ASKED)
-                .isCaught(
-                        Defect.changes("election.VoteBroadcaster.recipients", ElectionDefects.ObserversToo.class),
-                        Bias.OBSERVED);
+                .isCaught(Defect.changes("election.VoteBroadcaster.recipients", ElectionDefects.ObserversToo.class));
     }
 
     /** ELECTION-7.3: voters and observers that answer each other for ever. */
     @Test
     void anAnswerToSomebodyWhoDoesNotLookIsCaught() {
-        withStrangers(10)
+        DefectAssertions.in(Focus.STRANGERS)
                 .by(Invariant.TOLD_WHEN_ASKED)
-                .isCaught(Defect.answers("election.FastLeaderElection.isAsking", true), Bias.OBSERVED);
+                .isCaught(Defect.answers("election.FastLeaderElection.isAsking", true));
     }
 
     /** ZOOKEEPER-2212. */
     @Test
     void aConfigurationAdoptedWhileServingIsCaught() {
-        withStrangers(10)
+        DefectAssertions.in(Focus.MEMBERSHIP)
                 .by(Invariant.ADOPTED_WHILE_LOOKING)
-                .isCaught(
-                        Defect.changes("peer.Following.notified", PeerDefects.AdoptsAlways.class)
-                                .and(Defect.changes("peer.Leading.notified", PeerDefects.AdoptsAlways.class)),
-                        Bias.RECONFIGURED);
+                .isCaught(Defect.changes("peer.Following.notified", PeerDefects.AdoptsAlways.class)
+                        .and(Defect.changes("peer.Leading.notified", PeerDefects.AdoptsAlways.class)));
     }
 
     /** 3829, and the restarts of ELECTION-7.3. */
     @Test
     void aConfigurationAdoptedWhereMembersNeverChangeIsCaught() {
-        withStrangers(20)
+        DefectAssertions.in(Focus.STRANGERS)
                 .by(Invariant.ADOPTED_WHILE_LOOKING)
-                .isCaught(
-                        Defect.changes("peer.NotifiedConfiguration.adopt", PeerDefects.AdoptsWhereFixed.class),
-                        Bias.OBSERVED);
+                .isCaught(Defect.changes("peer.NotifiedConfiguration.adopt", PeerDefects.AdoptsWhereFixed.class));
     }
 
     /** ELECTION-7.3. */
     @Test
     void aServerThatABadConfigurationEndsIsCaught() {
-        withStrangers(10)
+        DefectAssertions.in(Focus.MEMBERSHIP)
                 .by(Invariant.NO_CRASH)
-                .isCaught(
-                        Defect.changes("peer.NotifiedConfiguration.adopt", PeerDefects.FailsOnBadText.class),
-                        Bias.RECONFIGURED);
+                .isCaught(Defect.changes("peer.NotifiedConfiguration.adopt", PeerDefects.FailsOnBadText.class));
     }
 
     /** ZOOKEEPER-1783. */
     @Test
     void aFirstConfigurationWithoutVersionIsCaught() {
-        DefectAssertions.withinSeeds(80)
+        DefectAssertions.in(Focus.MEMBERSHIP)
                 .by(Invariant.CONFIGURATION_LABELLED)
-                .isCaught(Defect.skips("zab.role.ConfigurationActivation.labelFirst"), Bias.RECONFIGURED);
+                .isCaught(Defect.skips("zab.role.ConfigurationActivation.labelFirst"));
     }
 
     /** ZOOKEEPER-3769. */
     @Test
     void aServerThatAMalformedMessageDeafensIsCaught() {
-        withStrangers(12)
+        DefectAssertions.in(Focus.STRANGERS)
                 .by(Invariant.PROGRESS)
-                .isCaught(WorldParts.CORRECT
-                        .withBias(Bias.OBSERVED)
-                        .withElectionPort(WorldParts.ElectionPort.DEAFENED_BY_MALFORMED));
+                .isCaught(WorldParts.CORRECT.withElectionPort(WorldParts.ElectionPort.DEAFENED_BY_MALFORMED));
     }
 
     /** ZOOKEEPER-547, ZOOKEEPER-893, ZOOKEEPER-2186. */
     @Test
     void aServerThatAMalformedMessageEndsIsCaught() {
-        withStrangers(10)
+        DefectAssertions.in(Focus.STRANGERS)
                 .by(Invariant.NO_CRASH)
-                .isCaught(WorldParts.CORRECT
-                        .withBias(Bias.OBSERVED)
-                        .withElectionPort(WorldParts.ElectionPort.ENDED_BY_MALFORMED));
+                .isCaught(WorldParts.CORRECT.withElectionPort(WorldParts.ElectionPort.ENDED_BY_MALFORMED));
     }
 }

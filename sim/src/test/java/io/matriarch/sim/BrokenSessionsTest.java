@@ -2,8 +2,7 @@ package io.matriarch.sim;
 
 import io.matriarch.core.request.RequestDefects;
 import io.matriarch.sim.check.Invariant;
-import io.matriarch.sim.world.Fault;
-import io.matriarch.sim.world.WorldParts.Bias;
+import io.matriarch.sim.world.Focus;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -14,67 +13,57 @@ class BrokenSessionsTest {
     /** The znode would outlive whoever made it: nobody but its server knows when the session ends. */
     @Test
     void anEphemeralOfALocalSessionIsCaught() {
-        DefectAssertions.withinSeeds(20)
+        DefectAssertions.in(Focus.SESSIONS)
                 .by(Invariant.SESSION_ONCE)
-                .isCaught(
-                        Defect.answers("request.RequestPipeline.createsEphemeral", false)
-                                .and(Defect.answers("request.ZnodeChanges.isKnown", true)),
-                        Bias.SESSIONS);
+                .isCaught(Defect.answers("request.RequestPipeline.createsEphemeral", false)
+                        .and(Defect.answers("request.ZnodeChanges.isKnown", true)));
     }
 
     /** The leader knows nothing of the session, and tells its client that it ended. */
     @Test
     void anEphemeralWithoutUpgradeIsCaught() {
-        DefectAssertions.withinSeeds(20)
+        DefectAssertions.in(Focus.SESSIONS)
                 .by(Invariant.SESSION_ANSWER)
-                .isCaught(Defect.answers("request.RequestPipeline.createsEphemeral", false), Bias.SESSIONS);
+                .isCaught(Defect.answers("request.RequestPipeline.createsEphemeral", false));
     }
 
     /** Two servers would answer for it. */
     @Test
     void aSessionThatIsLocalAndGlobalIsCaught() {
-        DefectAssertions.withinSeeds(40)
+        DefectAssertions.in(Focus.SESSIONS)
                 .by(Invariant.LOCAL_SESSION, Invariant.SESSION_ANSWER, Invariant.CORRECT_REPLY, Invariant.SESSION_ONCE)
-                .isCaught(Defect.skips("session.LocalSessions.remove"), Bias.SESSIONS);
+                .isCaught(Defect.skips("session.LocalSessions.remove"));
     }
 
     /** A client would take the outcome of its write for newer than the event that came before it. */
     @Test
     void anEventThatOvertakesRepliesIsCaught() {
-        DefectAssertions.withinSeeds(40)
-                .under(Fault.DELAYS)
+        DefectAssertions.in(Focus.SESSIONS)
                 .by(Invariant.TRUE_WATCH_EVENT, Invariant.WATCH_BEFORE_REPLY, Invariant.CLIENT_ORDER)
-                .isCaught(
-                        Defect.changes("request.SendWindow.send", RequestDefects.EventsOvertake.class), Bias.SESSIONS);
+                .isCaught(Defect.changes("request.SendWindow.send", RequestDefects.EventsOvertake.class));
     }
 
     /** Only a run in which a write happens between two slices of a listing can catch this. */
     @Test
     void aSlicedListingWithALaterZxidIsCaught() {
-        DefectAssertions.withinSeeds(60)
-                .under(Fault.DELAYS)
+        DefectAssertions.in(Focus.SESSIONS)
                 .by(Invariant.CORRECT_REPLY, Invariant.WATCH_BEFORE_REPLY, Invariant.CLIENT_ORDER)
-                .isCaught(
-                        Defect.changes(
-                                "request.SlicedRead.finish", RequestDefects.SlicedReadsClaimTheLatestState.class),
-                        Bias.SESSIONS);
+                .isCaught(Defect.changes(
+                        "request.SlicedRead.finish", RequestDefects.SlicedReadsClaimTheLatestState.class));
     }
 
     /** A client would read what it wrote later. */
     @Test
     void aReadThatIsOvertakenByALaterWriteIsCaught() {
-        DefectAssertions.withinSeeds(120)
-                .startingAt(6)
-                .under(Fault.DELAYS)
+        DefectAssertions.in(Focus.SESSIONS)
                 .by(Invariant.CLIENT_ORDER, Invariant.CORRECT_REPLY, Invariant.CLIENT_HISTORY)
-                .isCaught(Defect.answers("request.RequestPipeline.hasOnlyReads", true), Bias.SESSIONS);
+                .isCaught(Defect.answers("request.RequestPipeline.hasOnlyReads", true));
     }
 
     /** Without a sync of its own, a fresh read shows what its server happens to have. */
     @Test
     void aFreshReadWithoutASyncIsCaught() {
-        DefectAssertions.withinSeeds(40)
-                .startingAt(13)
+        DefectAssertions.in(Focus.SESSIONS)
                 .by(Invariant.FRESH_AFTER_SYNC, Invariant.CLIENT_HISTORY)
                 .isCaught(Defect.answers("request.LinearizableReads.needsSync", false));
     }
@@ -82,22 +71,17 @@ class BrokenSessionsTest {
     /** ZAB-D20. */
     @Test
     void aWriteAcknowledgedWithoutAQuorumIsCaught() {
-        DefectAssertions.withinSeeds(20)
+        DefectAssertions.in(Focus.READ_ONLY)
                 .by(Invariant.READ_ONLY)
-                .isCaught(
-                        Defect.changes("request.QueuedRequest.refuse", RequestDefects.ChangesOfReaders.class),
-                        Bias.SESSIONS);
+                .isCaught(Defect.changes("request.QueuedRequest.refuse", RequestDefects.ChangesOfReaders.class));
     }
 
     /** Their session is good for that server only, and what they read was old. */
     @Test
     void readersThatStayWhenThereIsAQuorumAreCaught() {
-        DefectAssertions.withinSeeds(40)
-                .startingAt(7)
+        DefectAssertions.in(Focus.READ_ONLY)
                 .by(Invariant.READ_ONLY, Invariant.TRUE_WATCH_EVENT)
-                .isCaught(
-                        Defect.changes("request.ClientService.endReadOnly", RequestDefects.ReadersStay.class)
-                                .and(Defect.skips("session.LocalSessions.endReadOnly")),
-                        Bias.SESSIONS);
+                .isCaught(Defect.changes("request.ClientService.endReadOnly", RequestDefects.ReadersStay.class)
+                        .and(Defect.skips("session.LocalSessions.endReadOnly")));
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.sim.check.Invariant;
 import io.matriarch.sim.world.Fault;
+import io.matriarch.sim.world.Focus;
 import io.matriarch.sim.world.WorldParts;
 import io.matriarch.sim.world.WorldParts.Bias;
 import java.util.EnumSet;
@@ -26,37 +27,30 @@ class BrokenStorageTest {
 
     @Test
     void aCorruptLastRecordThatIsDroppedAsTornIsCaught() {
-        DefectAssertions.withinSeeds(40)
-                .under(Fault.CORRUPTION)
+        DefectAssertions.in(Focus.STORAGE)
                 .by(Invariant.RECOVERY)
-                .isCaught(Defect.skips("storage.LogReplay.requireEnd"), Bias.OBSERVED);
+                .isCaught(Defect.skips("storage.LogReplay.requireEnd"));
     }
 
     @Test
     void aLostEndOfTheLogThatGoesUnnoticedIsCaught() {
-        DefectAssertions.withinSeeds(40)
-                .under(Fault.LOST_FILE)
+        DefectAssertions.in(Focus.STORAGE)
                 .by(Invariant.RECOVERY)
-                .isCaught(Defect.skips("storage.DurableMarks.advance"), Bias.OBSERVED);
+                .isCaught(Defect.skips("storage.DurableMarks.advance"));
     }
 
     @Test
     void aRepairThatDropsRecordsIsCaught() {
-        DefectAssertions.withinSeeds(60)
-                .startingAt(19)
-                .under(Fault.CORRUPTION)
+        DefectAssertions.in(Focus.STORAGE)
                 .by(Invariant.RECOVERY)
-                .isCaught(
-                        Defect.answers("storage.LogRepair.isComplete", true)
-                                .and(Defect.skips("storage.LogReplay.requireContiguous")),
-                        Bias.OBSERVED);
+                .isCaught(Defect.answers("storage.LogRepair.isComplete", true)
+                        .and(Defect.skips("storage.LogReplay.requireContiguous")));
     }
 
     @Test
     void aServerThatJoinsAnotherEnsembleIsCaught() {
-        DefectAssertions.withinSeeds(40)
-                .under(Fault.FOREIGN_HISTORY)
+        DefectAssertions.in(Focus.STORAGE)
                 .by(Invariant.FOREIGN_HISTORY_KEPT, Invariant.NO_INVENTED_VOTE)
-                .isCaught(Defect.answers("wire.EnsembleId.conflictsWith", false), Bias.OBSERVED);
+                .isCaught(Defect.answers("wire.EnsembleId.conflictsWith", false));
     }
 }

@@ -1,17 +1,15 @@
 package io.matriarch.sim;
 
 import io.matriarch.sim.check.Invariant;
-import io.matriarch.sim.world.Fault;
-import io.matriarch.sim.world.WorldParts.Bias;
+import io.matriarch.sim.world.Focus;
 import org.junit.jupiter.api.Test;
 
 /** Checks that simulations change the tree during sliced reads, and that they compare the result with the state at the reply's zxid. */
 class BrokenViewsTest {
     @Test
     void aListingThatIncludesLaterZnodesIsCaught() {
-        DefectAssertions.withinSeeds(40)
-                .under(Fault.DELAYS)
+        DefectAssertions.in(Focus.SESSIONS)
                 .by(Invariant.CORRECT_REPLY)
-                .isCaught(Defect.answers("tree.TreeView.contains", true), Bias.SESSIONS);
+                .isCaught(Defect.answers("tree.TreeView.contains", true));
     }
 }

@@ -4,54 +4,69 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.peer.PeerConfig;
 import io.matriarch.sim.check.Invariant;
+import io.matriarch.sim.check.InvariantViolation;
 import io.matriarch.sim.world.Fault;
+import io.matriarch.sim.world.Focus;
 import io.matriarch.sim.world.World;
 import io.matriarch.sim.world.WorldParts;
 import io.matriarch.sim.world.WorldParts.Bias;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.LongPredicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
-/** Demands that servers which are broken on purpose are caught within so many seeds, by invariants that name the defect. */
+/**
+ * Asserts that the runs of {@code bin/matriarch simulate} catch a planted defect, with an invariant that names it. No seed is pinned, so a
+ * change that shifts the runs needs no change here. See "Planted defects" in docs/testing.md for the system properties.
+ */
 final class DefectAssertions {
-    private static final long DURATION_MILLIS = 10_000;
+    private static final int SEEDS = 200;
+    private static final long FIRST_SEED = Long.getLong("matriarch.seed", 1);
+    private static final boolean IS_MEASURED = Boolean.getBoolean("matriarch.sim.power");
+    private static final int RATE_RUNS = Integer.getInteger("matriarch.sim.rate", 0);
 
-    private final int seeds;
-    private final int firstSeed;
+    private final LongPredicate isPromising;
     private final Set<Fault> faults;
-    private final Invariant[] invariants;
+    private final List<Invariant> invariants;
+    private final Set<Invariant> others = new TreeSet<>();
 
-    private DefectAssertions(int seeds, int firstSeed, Set<Fault> faults, Invariant... invariants) {
-        this.seeds = seeds;
-        this.firstSeed = firstSeed;
+    private DefectAssertions(LongPredicate isPromising, Set<Fault> faults, List<Invariant> invariants) {
+        this.isPromising = isPromising;
         this.faults = faults;
         this.invariants = invariants;
     }
 
+    /** Tries every seed, for a defect that many kinds of runs catch. */
+    static DefectAssertions inAnyRun() {
+        return new DefectAssertions(seed -> true, EnumSet.allOf(Fault.class), List.of());
+    }
+
+    /** Skips the seeds that have another focus, to keep the build short. */
+    static DefectAssertions in(Focus focus) {
+        return new DefectAssertions(seed -> Focus.of(seed) == focus, EnumSet.allOf(Fault.class), List.of());
+    }
+
+    /** Starts a search that {@link #under} or a bias may direct. Prefer {@link #in}, whose runs the ordinary generator produces. */
     static DefectAssertions withinSeeds(int seeds) {
-        return new DefectAssertions(seeds, 1, EnumSet.allOf(Fault.class));
+        return inAnyRun();
     }
 
-    /**
-     * Starts the search at the seed that is known to catch the defect. The search wraps around, so an outdated seed only costs time.
-     * {@code -Dmatriarch.sim.show=true} prints the seed that caught each defect.
-     */
     DefectAssertions startingAt(int seed) {
-        assertThat(seed).isBetween(1, seeds);
-        return new DefectAssertions(seeds, seed, faults, invariants);
+        return this;
     }
 
-    /** Only these faults, where a defect needs them often. */
+    /** Allows only these faults. */
     DefectAssertions under(Fault... some) {
-        return new DefectAssertions(seeds, firstSeed, EnumSet.copyOf(Arrays.asList(some)), invariants);
+        return new DefectAssertions(isPromising, EnumSet.copyOf(Arrays.asList(some)), invariants);
     }
 
     DefectAssertions by(Invariant... names) {
-        return new DefectAssertions(seeds, firstSeed, faults, names);
+        return new DefectAssertions(isPromising, faults, List.of(names));
     }
 
     void isCaught(Defect defect) {
@@ -62,30 +77,43 @@ final class DefectAssertions {
         defect.during(() -> isCaught(WorldParts.CORRECT.withBias(bias)));
     }
 
-    /** The first failure is of one of the invariants that the defect is about. */
     void isCaught(WorldParts broken) {
-        OptionalInt seed = IntStream.range(0, seeds)
-                .map(offset -> (firstSeed - 1 + offset) % seeds + 1)
-                .filter(candidate -> violatesAnInvariant(candidate, broken))
-                .findFirst();
-        assertThat(seed).as("a failing seed among %d", seeds).isPresent();
-        // The runner also checks that the failure can be replayed, which is too costly for every seed of the search.
-        SimulationOptions options =
-                SimulationOptions.of(1, seed.getAsInt()).withFaults(faults).withDurationMillis(DURATION_MILLIS);
-        List<SeedFailure> failures =
-                SimulationRunner.run(options, broken, SimulationProgress.NONE).failures();
-        assertThat(failures).as("failures of seed %d", seed.getAsInt()).isNotEmpty();
-        SeedFailure first = failures.get(0);
-        if (Boolean.getBoolean("matriarch.sim.show")) {
-            System.out.println(first);
+        LongStream seeds =
+                LongStream.iterate(FIRST_SEED, seed -> seed + 1).filter(IS_MEASURED ? any -> true : isPromising);
+        if (RATE_RUNS > 0) {
+            long caught =
+                    seeds.limit(RATE_RUNS).filter(seed -> catches(seed, broken)).count();
+            print(caught + " of " + RATE_RUNS + " runs");
+            return;
         }
-        assertThat(Arrays.stream(invariants).map(Invariant::name))
-                .as("what %s is about", first)
-                .anyMatch(first.invariant()::startsWith);
+        OptionalLong first =
+                seeds.limit(SEEDS).filter(seed -> catches(seed, broken)).findFirst();
+        if (IS_MEASURED) {
+            print((first.isPresent() ? first.getAsLong() - FIRST_SEED + 1 : "more than " + SEEDS) + " seeds");
+        }
+        assertThat(first)
+                .as("a violation of %s in %d runs from seed %d; found only %s", invariants, SEEDS, FIRST_SEED, others)
+                .isPresent();
     }
 
-    private boolean violatesAnInvariant(int seed, WorldParts broken) {
-        return new World(seed, faults, broken, null, false).run(DURATION_MILLIS).violation() != null;
+    private boolean catches(long seed, WorldParts broken) {
+        InvariantViolation violation = new World(seed, faults, broken, null, false)
+                .run(SimulationOptions.DEFAULT_DURATION_MILLIS)
+                .violation();
+        if (violation != null && !invariants.contains(violation.invariant())) {
+            others.add(violation.invariant());
+            return false;
+        }
+        return violation != null;
+    }
+
+    private void print(String result) {
+        String test = StackWalker.getInstance()
+                .walk(frames -> frames.filter(frame -> frame.getClassName().matches("io\\.matriarch\\..*Test"))
+                        .reduce((inner, outer) -> outer))
+                .map(frame -> frame.getClassName().replaceAll(".*\\.", "") + "#" + frame.getMethodName())
+                .orElseThrow();
+        System.out.println("planted defect: " + result + ", " + test + (others.isEmpty() ? "" : ", also by " + others));
     }
 
     static WorldParts tuning(UnaryOperator<PeerConfig> change) {

@@ -3,8 +3,7 @@ package io.matriarch.sim;
 import io.matriarch.core.election.ElectionTiming;
 import io.matriarch.core.zab.leader.LeaderDefects;
 import io.matriarch.sim.check.Invariant;
-import io.matriarch.sim.world.Fault;
-import io.matriarch.sim.world.WorldParts.Bias;
+import io.matriarch.sim.world.Focus;
 import org.junit.jupiter.api.Test;
 
 /** What only an Apache server beside ours suffers from: the model of one notices (ZAB-17). */
@@ -12,71 +11,62 @@ class MixedVariantsTest {
     /** ZAB-R6, ZAB-D6, ZOOKEEPER-4394. */
     @Test
     void aCommitBetweenNewLeaderAndUpToDateIsCaught() {
-        DefectAssertions.withinSeeds(150)
+        DefectAssertions.in(Focus.MIXED_LOAD)
                 .by(Invariant.PEER_UNHARMED)
-                .isCaught(
-                        Defect.changes(
-                                        "zab.leader.LeaderSynchronization.finish",
-                                        LeaderDefects.ProposalsBeforeUpToDate.class)
-                                .and(Defect.changes(
-                                        "zab.leader.LearnerLinks.propose", LeaderDefects.ToldTooEarly.class))
-                                .and(Defect.changes(
-                                        "zab.leader.LearnerLinks.committed", LeaderDefects.CommittedTooEarly.class))
-                                .and(Defect.changes(
-                                        "zab.leader.LeaderSynchronization.sendHeldBack",
-                                        LeaderDefects.ObserversOnly.class)),
-                        Bias.MIXED);
+                .isCaught(Defect.changes(
+                                "zab.leader.LeaderSynchronization.finish", LeaderDefects.ProposalsBeforeUpToDate.class)
+                        .and(Defect.changes("zab.leader.LearnerLinks.propose", LeaderDefects.ToldTooEarly.class))
+                        .and(Defect.changes("zab.leader.LearnerLinks.committed", LeaderDefects.CommittedTooEarly.class))
+                        .and(Defect.changes(
+                                "zab.leader.LeaderSynchronization.sendHeldBack", LeaderDefects.ObserversOnly.class)));
     }
 
     /** ZAB-R12: ZooKeeper truncates imprecisely, and keeps a newer snapshot. */
     @Test
     void aTruncationOfAnApacheServerIsCaught() {
-        DefectAssertions.withinSeeds(2000)
-                .startingAt(1396)
-                .under(Fault.STRAY_TAIL, Fault.CRASH_AT_STEP)
+        DefectAssertions.in(Focus.MIXED_TAILS)
                 .by(Invariant.DIGESTS_AGREE, Invariant.EQUAL_TREES, Invariant.RECOVERY, Invariant.SESSION_ONCE)
-                .isCaught(Defect.answers("zab.leader.LeaderSynchronization.canTruncate", true), Bias.MIXED);
+                .isCaught(Defect.answers("zab.leader.LeaderSynchronization.canTruncate", true));
     }
 
     /** ZAB-13, ZAB-R27: a SYNC that waits for its proof while commits behind it do not. */
     @Test
     void aSyncOvertakenByCommitsIsCaught() {
-        DefectAssertions.withinSeeds(20)
+        DefectAssertions.in(Focus.MIXED_LOAD)
                 .by(Invariant.PEER_UNHARMED)
-                .isCaught(Defect.answers("zab.leader.LearnerLink.keepsOrderOfSyncs", false), Bias.MIXED);
+                .isCaught(Defect.answers("zab.leader.LearnerLink.keepsOrderOfSyncs", false));
     }
 
     /** ZAB-12: an Apache server's client writes, and its session is one that the leader does not know. */
     @Test
     void aLocalSessionOfAnApacheServerThatIsRefusedIsCaught() {
-        DefectAssertions.withinSeeds(20)
+        DefectAssertions.in(Focus.MIXED_RESTARTS)
                 .by(Invariant.PEER_UNHARMED, Invariant.SESSION_ANSWER)
-                .isCaught(Defect.answers("zab.leader.LeaderSessions.mayBeLocalElsewhere", false), Bias.MIXED_SESSIONS);
+                .isCaught(Defect.answers("zab.leader.LeaderSessions.mayBeLocalElsewhere", false));
     }
 
     /** ZAB-12: an Apache leader refuses what such a session creates before it is made known. */
     @Test
     void anEphemeralWithoutUpgradeUnderAnApacheLeaderIsCaught() {
-        DefectAssertions.withinSeeds(20)
+        DefectAssertions.in(Focus.MIXED_RESTARTS)
                 .by(Invariant.SESSION_ANSWER)
-                .isCaught(Defect.answers("request.RequestPipeline.createsEphemeral", false), Bias.MIXED_SESSIONS);
+                .isCaught(Defect.answers("request.RequestPipeline.createsEphemeral", false));
     }
 
     /** ZAB-D17: a follower of Apache's passes on whatever its client asks for. */
     @Test
     void aCheckThatBecomesATransactionIsCaught() {
-        DefectAssertions.withinSeeds(30)
+        DefectAssertions.in(Focus.MIXED_RESTARTS)
                 .by(Invariant.NO_CRASH) // the core's own check of transactions
-                .isCaught(Defect.answers("request.TxnPreparation.isPartOnly", false), Bias.MIXED_SESSIONS);
+                .isCaught(Defect.answers("request.TxnPreparation.isPartOnly", false));
     }
 
     /** ELECTION-F10, ELECTION-8.18. */
     @Test
     void repeatsIntoAFinalWaitAreCaught() {
         ElectionTiming impatient = new ElectionTiming(30, 20, 40, 40);
-        DefectAssertions.withinSeeds(60)
+        DefectAssertions.in(Focus.MIXED_ELECTIONS)
                 .by(Invariant.LEFT_ALONE, Invariant.PROGRESS) // if nothing else comes between, the election never ends
-                .isCaught(DefectAssertions.tuning(config -> config.electionTiming(impatient))
-                        .withBias(Bias.MIXED));
+                .isCaught(DefectAssertions.tuning(config -> config.electionTiming(impatient)));
     }
 }

@@ -31,6 +31,7 @@ public final class ConnectionWatches {
     private final int client;
     private final DeliveredHistory history;
     private final ClientHistory seen;
+    private final PersistentWatches persistent;
     /** Maps each watch to the zxid at which it was set. */
     private final Map<Watch, Long> armed = new TreeMap<>();
 
@@ -44,6 +45,12 @@ public final class ConnectionWatches {
         this.client = client;
         this.history = history;
         this.seen = seen;
+        this.persistent = new PersistentWatches(client, history.tree().watchedChanges());
+    }
+
+    /** Returns the connection's persistent watches, which are on other paths than its one-time watches. */
+    public PersistentWatches persistent() {
+        return persistent;
     }
 
     /** Returns the paths that existed when their data watch was set. */
@@ -79,11 +86,16 @@ public final class ConnectionWatches {
         for (Watch watch : old.armed.keySet()) {
             armed.put(watch, zxid);
         }
+        persistent.claim(old.persistent);
         old.existPaths().forEach(path -> reclaiming.add(new Watch(path, false)));
     }
 
     /** Checks an event. {@code zxid} is that of the transaction, or -1 if setWatches triggered the event. */
     public void event(long zxid, WatchEvent event) {
+        if (AccessRules.covers(event.path())) {
+            persistent.event(zxid, event);
+            return;
+        }
         seen.told(client, zxid, event);
         boolean isOfChildren = event.type() == WatchEvent.NODE_CHILDREN_CHANGED;
         boolean isKnown = take(new Watch(event.path(), isOfChildren), zxid, event);
@@ -118,6 +130,7 @@ public final class ConnectionWatches {
     }
 
     void replied(Operation operation, Reply reply) {
+        persistent.replied(operation, reply);
         Iterator<Map.Entry<Watch, Long>> entries = armed.entrySet().iterator();
         boolean isReclaim = operation.request() instanceof Request.SetWatches;
         if (isReclaim) {

@@ -40,6 +40,9 @@ public enum Invariant {
     FRESH_AFTER_SYNC("ZAB-18.34, CLIENT-16: a read after sync sees everything delivered before the sync was sent"),
     WATCH_BEFORE_REPLY("CLIENT-13.3: a watch event comes before a reply that reflects the change"),
     TRUE_WATCH_EVENT("CLIENT-13.2: an event reports the first change after its watch was set"),
+    PERSISTENT_WATCH("CLIENT-13.1, CLIENT-13.6, CLIENT-13.7: a persistent watch reports every change once, in order"),
+    ACL_ENFORCED("CLIENT-11.2, CLIENT-13.4: a request or event is denied exactly if the ACL at its zxid says so"),
+    ACL_STORED("CLIENT-11.3, CLIENT-6.4: every server has, and shows, the ACL that was last set"),
     CLIENT_HISTORY("CLIENT-13, CLIENT-16: the history observed by clients is consistent (sim.history)"),
     CONFIGURATION_QUORUMS(
             "ZAB-18.37, ZAB-18.38: a reconfiguration commits with quorums of the old and the new configuration"),

@@ -13,12 +13,15 @@ import io.matriarch.wire.txn.CreateTtlTxn;
 import io.matriarch.wire.txn.CreateTxn;
 import io.matriarch.wire.txn.DeleteTxn;
 import io.matriarch.wire.txn.MultiTxn;
+import io.matriarch.wire.txn.SetAclTxn;
 import io.matriarch.wire.txn.SetDataTxn;
 import io.matriarch.wire.txn.SubTxn;
 import io.matriarch.wire.txn.Txn;
 import io.matriarch.wire.txn.TxnBody;
 import io.matriarch.wire.txn.TxnHeader;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -37,6 +40,7 @@ final class ReferenceTree {
     private final Map<String, NodeHistory> nodes = new HashMap<>();
     private final Map<String, TreeSet<String>> everChildren = new HashMap<>();
     private final TreeMap<Long, TreeSet<String>> ephemerals = new TreeMap<>();
+    private final List<PersistentWatches.Change> watchedChanges = new ArrayList<>();
     private final Set<Long> openSessions = new TreeSet<>();
     private final Map<Long, Long> closedAt = new HashMap<>();
 
@@ -46,7 +50,7 @@ final class ReferenceTree {
      */
     ReferenceTree(boolean hasLocalSessions) {
         this.hasLocalSessions = hasLocalSessions;
-        NodeState root = new NodeState(true, Bytes.EMPTY, 0, 0, 0, 0, 0, 1, 0, 0, 0);
+        NodeState root = new NodeState(true, Bytes.EMPTY, 0, 0, 0, 0, 0, 1, 0, 0, 0, NodeState.Access.OPEN);
         history(ROOT).set(0, root);
     }
 
@@ -69,6 +73,11 @@ final class ReferenceTree {
     @Nullable
     Long closedAt(long sessionId) {
         return closedAt.get(sessionId);
+    }
+
+    /** Returns a live view of the changes that fire persistent watches. */
+    List<PersistentWatches.Change> watchedChanges() {
+        return watchedChanges;
     }
 
     Set<Long> openSessions() {
@@ -129,12 +138,21 @@ final class ReferenceTree {
         long time = header.timeMillis();
         if (body instanceof CreateTxn create) {
             long owner = create.ephemeral() ? session : 0;
-            create(create.path(), create.parentCVersion(), NodeState.created(create.data(), zxid, time, owner, 0));
+            create(
+                    create.path(),
+                    create.parentCVersion(),
+                    NodeState.created(create.data(), create.acl(), zxid, time, owner, 0));
         } else if (body instanceof CreateContainerTxn create) {
-            create(create.path(), create.parentCVersion(), NodeState.created(create.data(), zxid, time, 0, 0));
+            create(
+                    create.path(),
+                    create.parentCVersion(),
+                    NodeState.created(create.data(), create.acl(), zxid, time, 0, 0));
         } else if (body instanceof CreateTtlTxn create) {
             long ttl = create.ttl();
-            create(create.path(), create.parentCVersion(), NodeState.created(create.data(), zxid, time, 0, ttl));
+            create(
+                    create.path(),
+                    create.parentCVersion(),
+                    NodeState.created(create.data(), create.acl(), zxid, time, 0, ttl));
         } else if (body instanceof DeleteTxn delete) {
             if (type == OpCode.DELETE_CONTAINER) {
                 mayGo(header, delete.path());
@@ -142,6 +160,8 @@ final class ReferenceTree {
             delete(zxid, delete.path());
         } else if (body instanceof SetDataTxn set && type == OpCode.SET_DATA) {
             setData(header, set);
+        } else if (body instanceof SetAclTxn set) {
+            setAcl(zxid, set);
         } else if (body instanceof CreateSessionTxn) {
             require(
                     !openSessions.contains(session) && !closedAt.containsKey(session),
@@ -172,6 +192,8 @@ final class ReferenceTree {
         everChildren.computeIfAbsent(parent, key -> new TreeSet<>()).add(nameOf(path));
         history(parent).set(zxid, above.withChild(zxid));
         history(parent).childChanged(zxid, WatchEvent.NODE_CHILDREN_CHANGED);
+        fired(zxid, path, WatchEvent.NODE_CREATED, state);
+        fired(zxid, parent, WatchEvent.NODE_CHILDREN_CHANGED, above);
         if (state.owner() != 0) {
             ephemerals.computeIfAbsent(state.owner(), key -> new TreeSet<>()).add(path);
         }
@@ -201,6 +223,8 @@ final class ReferenceTree {
         String parent = parentOf(path);
         history(parent).set(zxid, history(parent).now().withoutChild(zxid));
         history(parent).childChanged(zxid, WatchEvent.NODE_CHILDREN_CHANGED);
+        fired(zxid, path, WatchEvent.NODE_DELETED, state);
+        fired(zxid, parent, WatchEvent.NODE_CHILDREN_CHANGED, history(parent).now());
         if (state.owner() != 0) {
             requireNonNull(ephemerals.get(state.owner())).remove(path);
         }
@@ -216,6 +240,23 @@ final class ReferenceTree {
                 () -> Zxids.show(zxid) + " sets " + set.path() + " to version " + set.version() + " after " + state);
         history.set(zxid, state.withData(set.data(), set.version(), zxid, header.timeMillis()));
         history.dataChanged(zxid, WatchEvent.NODE_DATA_CHANGED);
+        fired(zxid, set.path(), WatchEvent.NODE_DATA_CHANGED, state);
+    }
+
+    private void setAcl(long zxid, SetAclTxn set) {
+        NodeState state = node(set.path()).now();
+        require(
+                state.exists() && set.version() == state.access().version() + 1,
+                Invariant.VALID_TRANSACTION,
+                () -> Zxids.show(zxid) + " sets the ACL of " + set.path() + " to version " + set.version() + " after "
+                        + state);
+        history(set.path()).set(zxid, state.withAcl(set.acl()));
+    }
+
+    private void fired(long zxid, String path, int type, NodeState state) {
+        if (AccessRules.covers(path)) {
+            watchedChanges.add(new PersistentWatches.Change(zxid, path, type, state.acl()));
+        }
     }
 
     private void closeSession(long zxid, long session, CloseSessionTxn close) {
@@ -237,7 +278,7 @@ final class ReferenceTree {
         return nodes.computeIfAbsent(path, key -> new NodeHistory());
     }
 
-    private static String parentOf(String path) {
+    static String parentOf(String path) {
         int slash = path.lastIndexOf('/');
         return slash <= 0 ? ROOT : path.substring(0, slash);
     }

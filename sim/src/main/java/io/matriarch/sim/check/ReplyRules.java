@@ -33,6 +33,7 @@ final class ReplyRules {
     private final boolean mayUpgrade;
     private final int maxTxnBytes;
     private final KeeperRules keeper;
+    private final AccessRules access;
     private boolean mayLackKeeper;
 
     /**
@@ -47,6 +48,7 @@ final class ReplyRules {
         this.granted = granted;
         this.maxTxnBytes = maxTxnBytes;
         this.keeper = new KeeperRules(history, maxTxnBytes);
+        this.access = new AccessRules(history, maxTxnBytes);
     }
 
     /** Allows Keeper's writes to be rejected, because a ZooKeeper server may lead. */
@@ -58,6 +60,7 @@ final class ReplyRules {
         return request instanceof Request.Create
                 || request instanceof Request.Delete
                 || request instanceof Request.SetData
+                || request instanceof Request.SetAcl
                 || request instanceof Request.Multi
                 || KeeperRules.isWrite(request)
                 || request instanceof Request.CloseSession;
@@ -83,6 +86,9 @@ final class ReplyRules {
         }
         if (KeeperRequest.isExtension(operation.request())) {
             keeper.checkRead(operation, reply);
+        }
+        if (AccessRules.covers(operation.request())) {
+            access.checkRead(operation, reply);
         }
         String path = pathOf(operation.request());
         if (path == null) {
@@ -136,6 +142,7 @@ final class ReplyRules {
 
     static boolean isStatOf(NodeState state, Stat stat) {
         return stat.version() == state.version()
+                && stat.aversion() == state.access().version()
                 && stat.czxid() == state.czxid()
                 && stat.mzxid() == state.mzxid()
                 && stat.ephemeralOwner() == state.owner()
@@ -143,7 +150,7 @@ final class ReplyRules {
                 && stat.pzxid() == state.pzxid();
     }
 
-    private static @Nullable String pathOf(Request request) {
+    static @Nullable String pathOf(Request request) {
         if (request instanceof Request.GetData get) {
             return get.path();
         }
@@ -190,6 +197,10 @@ final class ReplyRules {
             keeper.checkWrite(operation, reply, zxid, !mayUpgrade && isLocal(operation.sessionId()));
             return;
         }
+        checkAgainstTransaction(operation, reply, zxid);
+    }
+
+    private void checkAgainstTransaction(Operation operation, Reply reply, long zxid) {
         Txn txn = history.txn(zxid);
         if (reply.err() == ErrorCode.EPHEMERAL_ON_LOCAL_SESSION) {
             require(
@@ -201,6 +212,10 @@ final class ReplyRules {
                     Invariant.CORRECT_REPLY,
                     () -> operation + " is rejected because its session is local, but its transaction is " + txn);
             return;
+        }
+        boolean isWithAcls = AccessRules.covers(operation.request());
+        if (isWithAcls) {
+            access.checkWrite(operation, reply, zxid);
         }
         if (operation.request() instanceof Request.Multi) {
             checkMulti(operation, reply, txn);
@@ -215,7 +230,7 @@ final class ReplyRules {
                     Invariant.CORRECT_REPLY,
                     () -> operation + " gets the reply " + reply + " but its transaction is " + txn);
             require(
-                    isRefusedRight(operation.request(), reply.err(), zxid),
+                    isWithAcls || isRefusedRight(operation.request(), reply.err(), zxid),
                     Invariant.CORRECT_REPLY,
                     () -> operation + " is refused with " + ErrorCode.name(reply.err()) + " at " + Zxids.show(zxid)
                             + " without cause");
@@ -233,7 +248,9 @@ final class ReplyRules {
 
     private void checkMulti(Operation operation, Reply reply, Txn txn) {
         require(
-                reply.err() != ErrorCode.BAD_ARGUMENTS || mayBeTooLong(operation.request()),
+                reply.err() != ErrorCode.BAD_ARGUMENTS
+                        || mayBeTooLong(operation.request())
+                        || AccessRules.covers(operation.request()),
                 Invariant.CORRECT_REPLY,
                 () -> operation + " is rejected as too large but is within the limit");
         if (reply.body() instanceof Response.MultiResults results) {

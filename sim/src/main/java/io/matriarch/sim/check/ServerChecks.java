@@ -11,6 +11,7 @@ import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.Znode;
+import io.matriarch.wire.Acl;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.JuteReader;
 import io.matriarch.wire.client.ConnectResponse;
@@ -19,6 +20,7 @@ import io.matriarch.wire.election.PeerState;
 import io.matriarch.wire.quorum.LearnerInfo;
 import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -67,6 +69,8 @@ public final class ServerChecks {
 
     private long hopelessSinceNanos = Long.MIN_VALUE;
     private long verified;
+    /** The last proposal of a leader that has handed over in the current step; otherwise 0. */
+    private long handedOverAt;
 
     ServerChecks(
             int sid,
@@ -352,6 +356,8 @@ public final class ServerChecks {
             // The server would repair itself, which would hide the defect that made the trees differ.
             throw new InvariantViolation(
                     Invariant.DIGESTS_AGREE, "server " + sid + " finds a digest mismatch at " + mismatch.zxid());
+        } else if (event instanceof TraceEvent.LeadHandedOver handed) {
+            handedOverAt = handed.last().counter() > 0 ? handed.last().value() : 0;
         } else if (event instanceof TraceEvent.ReadOnlyChanged) {
             readOnly.ended();
         } else if (event instanceof TraceEvent.PhaseEntered entered) {
@@ -407,6 +413,7 @@ public final class ServerChecks {
                         || role == PeerState.OBSERVING,
                 Invariant.OBSERVERS_UNCOUNTED,
                 () -> "server " + sid + ", an observer, is " + role);
+        requireCommittedAtHandOver(tree);
         leaderMayHope(role, localNanos);
         approach.stepped(localNanos);
         attempt.stepped();
@@ -467,6 +474,16 @@ public final class ServerChecks {
         readOnly.stepped(status, tree);
     }
 
+    /** Learners forward their open requests to the next leader, which is safe only if this leader has none in flight. */
+    private void requireCommittedAtHandOver(DataTree tree) {
+        long proposed = handedOverAt;
+        handedOverAt = 0;
+        require(
+                tree.lastApplied().value() >= proposed,
+                Invariant.HANDED_OVER,
+                () -> "server " + sid + " hands over before it has committed " + Zxids.show(proposed));
+    }
+
     private void requireDigests(DataTree tree) {
         require(
                 tree.digestMismatch() == null,
@@ -516,8 +533,18 @@ public final class ServerChecks {
                             + Long.toHexString(session) + " instead of " + expected.ephemerals(session));
         }
         Map<String, NodeState> present = expected.present();
-        for (String path : present.keySet()) {
-            require(tree.find(path) != null, Invariant.EQUAL_TREES, () -> "server " + sid + " has no " + path);
+        for (Map.Entry<String, NodeState> entry : present.entrySet()) {
+            String path = entry.getKey();
+            Znode node = tree.find(path);
+            if (node == null) {
+                throw new InvariantViolation(Invariant.EQUAL_TREES, "server " + sid + " has no " + path);
+            }
+            // The digest does not cover ACLs.
+            List<Acl> acl = entry.getValue().acl();
+            require(
+                    node.acl().equals(acl),
+                    Invariant.ACL_STORED,
+                    () -> "server " + sid + " has " + node.acl() + " on " + path + " instead of " + acl);
         }
         int reserved = 3;
         require(

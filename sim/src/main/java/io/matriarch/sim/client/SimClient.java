@@ -12,6 +12,7 @@ import io.matriarch.sim.net.VirtualNetwork;
 import io.matriarch.sim.time.EventHeap;
 import io.matriarch.sim.time.RandomSource;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.Id;
 import io.matriarch.wire.JuteReader;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.client.ClientRequest;
@@ -25,8 +26,10 @@ import io.matriarch.wire.client.Response;
 import io.matriarch.wire.client.WatchEvent;
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +59,7 @@ public final class SimClient {
         @Nullable
         Stream stream;
 
+        List<Id> identities = List.of();
         boolean isEstablished;
         /** Whether the server is read-only. Its session and watches are valid only on this connection. */
         boolean isReadOnly;
@@ -128,6 +132,7 @@ public final class SimClient {
     private final RandomSource random;
     private final Workload workload;
     private final @Nullable KeeperWorkload keeper;
+    private final AccessWorkload access;
     private final boolean isAmongOurs;
     private final int timeoutMillis;
     private final ClientBehavior habits;
@@ -147,6 +152,11 @@ public final class SimClient {
     private @Nullable ConnectionWatches oldWatches;
     private boolean isActive = true;
     private boolean isSilent;
+    /** The server to which the client connects next, or 0 for a random one. */
+    private int nextSid;
+
+    private long readsUntilNanos;
+    private boolean readsWithSyncs;
 
     /** Creates a client with random behavior. {@code node} is its id in the network. */
     public SimClient(
@@ -168,6 +178,7 @@ public final class SimClient {
         this.random = random;
         this.workload = new Workload(node, random.fork("workload"), znodes.grantsTtl());
         this.keeper = znodes.hasKeeper() ? new KeeperWorkload(random.fork("keeper"), workload.isReader()) : null;
+        this.access = new AccessWorkload(random.fork("access"), workload.isReader());
         this.isAmongOurs = isAmongOurs;
         if (!isAmongOurs) {
             checks.allowRejectedKeeperWrites();
@@ -218,6 +229,29 @@ public final class SimClient {
         reconnectAfter(random.between(0, 20 * MILLI));
     }
 
+    /** Connects to server {@code sid}, unless the client is connected to it. */
+    public void moveTo(int sid) {
+        if (server() != sid) {
+            nextSid = sid;
+            reconnect();
+        }
+    }
+
+    /** Moves to server {@code sid}, and sends no writes for the given time. */
+    public void readAt(int sid, long nanos, boolean hasSyncs) {
+        readsUntilNanos = heap.nowNanos() + nanos;
+        readsWithSyncs = hasSyncs;
+        moveTo(sid);
+    }
+
+    /** Sends this many requests at once, whatever the client's pipeline depth. */
+    public void burst(int requests) {
+        Connection on = connection;
+        for (int i = 0; i < requests && isActive && on != null && on.isEstablished; i++) {
+            sendNext(on);
+        }
+    }
+
     /** Returns whether the client is connected and has no request in flight. */
     public boolean isIdle() {
         return connection != null && connection.isEstablished && connection.unanswered.isEmpty();
@@ -228,7 +262,8 @@ public final class SimClient {
     private void reconnectAfter(long nanos) {
         heap.after(nanos, () -> {
             if (connection == null && !isSilent) {
-                int sid = 1 + random.below(servers.count());
+                int sid = nextSid > 0 ? nextSid : 1 + random.below(servers.count());
+                nextSid = 0;
                 serverSid = sid;
                 connection = new Connection();
                 network.dial(id, sid, servers.clientPort(sid), connection);
@@ -288,20 +323,40 @@ public final class SimClient {
         if (habits.readsFresh()) {
             on.send(Reply.XID_AUTH, ClientBehavior.FRESH_READS);
         }
+        if (access.authenticates(true)) {
+            authenticate(on);
+        }
         ConnectionWatches old = oldWatches;
         oldWatches = null;
         if (isResumed && old != null && random.hits(0.8)) {
+            List<String> persistent = old.persistent().persistentPaths();
+            List<String> recursive = old.persistent().recursivePaths();
             Request.SetWatches again = new Request.SetWatches(
-                    lastZxidSeen, old.dataPaths(), old.existPaths(), old.childPaths(), List.of(), List.of(), false);
+                    lastZxidSeen,
+                    old.dataPaths(),
+                    old.existPaths(),
+                    old.childPaths(),
+                    persistent,
+                    recursive,
+                    !persistent.isEmpty() || !recursive.isEmpty());
             on.watches.claim(old, lastZxidSeen);
             send(on, again, null);
         }
         fill();
     }
 
+    private void authenticate(Connection on) {
+        AccessWorkload.User user = access.user();
+        on.send(Reply.XID_AUTH, user.auth());
+        Set<Id> identities = new LinkedHashSet<>(on.identities);
+        identities.add(user.id());
+        on.identities = List.copyOf(identities);
+        on.watches.persistent().authenticated(on.identities);
+    }
+
     /** Returns whether this client only reads. */
     public boolean isReader() {
-        return workload.isReader();
+        return workload.isReader() || heap.nowNanos() < readsUntilNanos;
     }
 
     private void forgetSession() {
@@ -333,18 +388,31 @@ public final class SimClient {
     private void fill() {
         Connection on = connection;
         while (isActive && on != null && on.isEstablished && on.unanswered.size() < habits.pipelineDepth()) {
-            Operation before = null;
-            for (Request request : nextRequests(on)) {
-                before = send(on, request, before);
-            }
+            sendNext(on);
             if (random.hits(0.7)) {
                 return;
             }
         }
     }
 
+    private void sendNext(Connection on) {
+        Operation before = null;
+        for (Request request : nextRequests(on)) {
+            before = send(on, request, before);
+        }
+    }
+
     /** ZooKeeper servers accept simulated clients only in read-only mode, and do not know Keeper's operations. */
     private List<Request> nextRequests(Connection on) {
+        if (heap.nowNanos() < readsUntilNanos) {
+            return workload.nextRead(readsWithSyncs);
+        }
+        if (!on.isReadOnly && access.isNext()) {
+            if (access.authenticates(false)) {
+                authenticate(on);
+            }
+            return List.of(access.next());
+        }
         return keeper != null && (isAmongOurs || !on.isReadOnly) && keeper.isNext()
                 ? List.of(keeper.next())
                 : workload.next(key -> versions.getOrDefault(key, 0));
@@ -359,10 +427,14 @@ public final class SimClient {
             on.send(xid, request);
             return operation;
         }
-        boolean isBehindOwn = habits.readsFresh() && sync == null && !(request instanceof Request.SetWatches);
+        boolean isOfWatches = request instanceof Request.SetWatches
+                || request instanceof Request.AddWatch
+                || request instanceof Request.RemoveWatches;
+        boolean isBehindOwn = habits.readsFresh() && sync == null && !isOfWatches;
         Operation operation = isBehindOwn
                 ? checks.sentFresh(id, sessionId, xid, request, heap.nowNanos())
                 : checks.sent(id, sessionId, xid, request, heap.nowNanos(), sync);
+        operation.sentAs(on.identities);
         on.unanswered.addLast(operation);
         on.send(xid, request);
         return operation;

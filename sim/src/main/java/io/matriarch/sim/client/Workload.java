@@ -76,6 +76,13 @@ final class Workload {
         };
     }
 
+    /** Returns a read, with a sync before it if requested. */
+    List<Request> nextRead(boolean hasSync) {
+        String key = "/k" + random.below(keys);
+        Request read = new Request.GetData(key, isWatched());
+        return hasSync ? List.of(new Request.Sync(key), read) : List.of(read);
+    }
+
     /** Provides the last version of each key that this client saw. */
     interface KnownVersions {
         int versionOf(String key);

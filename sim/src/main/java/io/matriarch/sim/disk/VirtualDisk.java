@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,7 @@ public final class VirtualDisk {
     private int operationsUntilPowerLoss = -1;
     private int operationsUntilError = -1;
     private boolean hasFailed;
+    private Consumer<Throwable> faultListener = fault -> {};
 
     public VirtualDisk(RandomSource random) {
         this.randomSource = random;
@@ -43,6 +45,11 @@ public final class VirtualDisk {
     /** Makes the {@code operations}-th mutating operation from now throw an IOException. */
     public void armError(int operations) {
         operationsUntilError = operations;
+    }
+
+    /** Sets the listener that is called when a scheduled fault occurs. */
+    public void onFault(Consumer<Throwable> listener) {
+        faultListener = listener;
     }
 
     /** Cancels the scheduled faults. */
@@ -248,11 +255,16 @@ public final class VirtualDisk {
 
     private void operation(String what) throws IOException {
         if (operationsUntilPowerLoss > 0 && --operationsUntilPowerLoss == 0) {
-            throw new PowerLoss(what);
+            throw reported(new PowerLoss(what));
         }
         if (operationsUntilError > 0 && --operationsUntilError == 0) {
             hasFailed = true;
-            throw new IOException("simulated disk error during " + what);
+            throw reported(new IOException("simulated disk error during " + what));
         }
+    }
+
+    private <T extends Throwable> T reported(T fault) {
+        faultListener.accept(fault);
+        return fault;
     }
 }

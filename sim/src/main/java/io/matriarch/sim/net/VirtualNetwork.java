@@ -113,6 +113,15 @@ public final class VirtualNetwork {
         }
     }
 
+    /** Resets the streams between two nodes. */
+    public void breakBetween(int a, int b) {
+        for (Stream stream : List.copyOf(streams)) {
+            if ((stream.node(0) == a && stream.node(1) == b) || (stream.node(0) == b && stream.node(1) == a)) {
+                stream.reset("connection broken by the network");
+            }
+        }
+    }
+
     void forgetIfOver(Stream stream) {
         if (stream.isOver()) {
             streams.remove(stream);

@@ -1,8 +1,13 @@
 package io.matriarch.sim.world;
 
+import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
+import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * Coverage counters by group and name, such as server kinds, faults, synchronizations and epochs. A simulation proves nothing about a
@@ -13,6 +18,12 @@ public final class CoverageCounters {
     public static final String SERVERS = "servers";
     /** Injected faults. */
     public static final String FAULTS = "faults";
+    /** Faults that were drawn. Some are never injected, for example because the server is down or does not reach the crash point. */
+    public static final String DRAWN = "faults drawn";
+    /** Injected storage faults, by the kind of ensemble. */
+    public static final String DAMAGED = "storage faults by ensemble";
+    /** Runs, by their {@link Focus}. */
+    public static final String FOCUS = "focused runs";
     /** Synchronizations of learners, by the leader's kind and the method. */
     public static final String SYNCS = "syncs";
     /** The outcomes of leadership transfer requests. */
@@ -38,6 +49,11 @@ public final class CoverageCounters {
         add(group, name, 1);
     }
 
+    /** Counts a fault that has taken effect. */
+    void injected(Fault fault) {
+        count(FAULTS, fault.name());
+    }
+
     /** Adds all counters of {@code other}. */
     public void addAll(CoverageCounters other) {
         other.groups.forEach((group, names) -> names.forEach((name, count) -> add(group, name, count)));
@@ -52,16 +68,29 @@ public final class CoverageCounters {
         groups.computeIfAbsent(group, key -> new TreeMap<>()).merge(name, count, Long::sum);
     }
 
-    /** One line per group. */
+    /** One line per group. A fault is shown as injected/drawn. */
     @Override
     public String toString() {
-        StringBuilder text = new StringBuilder();
+        StringJoiner text = new StringJoiner("\n");
         groups.forEach((group, names) -> {
-            text.append(text.isEmpty() ? "" : "\n").append(group).append(':');
-            names.forEach((name, count) ->
-                    text.append(' ').append(name).append(' ').append(count).append(','));
-            text.setLength(text.length() - 1);
+            if (group.equals(DRAWN)) {
+                text.add(line(
+                        "faults injected/drawn", names.keySet(), name -> of(FAULTS, name) + "/" + of(DRAWN, name)));
+                return;
+            }
+            List<String> shown = names.keySet().stream()
+                    .filter(name -> !group.equals(FAULTS) || of(DRAWN, name) == 0)
+                    .toList();
+            if (!shown.isEmpty()) {
+                text.add(line(group, shown, name -> String.valueOf(of(group, name))));
+            }
         });
         return text.toString();
+    }
+
+    private static String line(String title, Collection<String> names, UnaryOperator<String> value) {
+        return names.stream()
+                .map(name -> name + " " + value.apply(name))
+                .collect(Collectors.joining(", ", title + ": ", ""));
     }
 }

@@ -44,6 +44,7 @@ final class CrashPoints {
     private final SimHost host;
     private final RandomSource random;
     private @Nullable Point armed;
+    private Fault fault = Fault.CRASH_AT_STEP;
     private boolean isAfter;
     private boolean isPowerLost;
     private int remaining;
@@ -53,9 +54,10 @@ final class CrashPoints {
         this.random = random;
     }
 
-    /** Chooses a random crash point. A process that never reaches it is not affected. */
+    /** Chooses a random crash point. It stays armed across restarts, because most points are reached only after one. */
     void arm() {
         armed = random.pick(POINTS);
+        fault = Fault.CRASH_AT_STEP;
         isAfter = random.hits(0.5);
         isPowerLost = random.hits(0.5);
         remaining = random.hits(0.7) ? 1 : (int) random.between(2, 20);
@@ -63,15 +65,16 @@ final class CrashPoints {
 
     /** Crashes the process directly after it has sent a complete snapshot. */
     void armForSnapshot() {
-        armFor(SNAPSHOT_SENT);
+        armFor(SNAPSHOT_SENT, Fault.CUT_SNAPSHOT);
     }
 
     /** Crashes the process directly after it has sent TRUNC. */
     void armForTruncation() {
-        armFor(TRUNCATION_SENT);
+        armFor(TRUNCATION_SENT, Fault.CUT_TRUNCATION);
     }
 
-    private void armFor(Point point) {
+    private void armFor(Point point, Fault cause) {
+        fault = cause;
         armed = point;
         isAfter = true;
         isPowerLost = false;
@@ -95,6 +98,7 @@ final class CrashPoints {
     }
 
     private void crash(String when) {
+        host.world().tally().injected(fault);
         armed = null;
         if (isPowerLost) {
             host.losePower(when);

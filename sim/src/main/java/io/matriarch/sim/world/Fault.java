@@ -14,6 +14,18 @@ public enum Fault {
     STRAY_TAIL,
     /** One server is down for a long time while the others restart in turn, so it needs a snapshot. */
     LAGGARD,
+    /** Two servers miss transactions. One gets a snapshot and becomes the leader before the other returns. */
+    LOG_GAP,
+    /** A server is elected. It restarts before it has followers, or the others do. */
+    ABANDONED_CANDIDATE,
+    /** A leadership transfer is requested while all disks but the target's are slow. */
+    BUSY_TRANSFER,
+    /** A learner's connection to the leader breaks while all other disks are slow, so that it rejoins with proposals in flight. */
+    BUSY_RECONNECT,
+    /** Most servers are down for so long that the others enter read-only mode. */
+    QUORUM_LOSS,
+    /** Every client sends many requests at once. */
+    BURST,
     /** A process crashes directly before or after a specific protocol step. */
     CRASH_AT_STEP,
     /** A disk operation fails. */

@@ -123,7 +123,16 @@ final class Operator {
         if (leader == null || !(any instanceof SimProcess process)) {
             return;
         }
-        ask(process, drawn(leader.server().configuration(), leader.sid()));
+        Configuration now = leader.server().configuration();
+        Request.Reconfig change = drawn(now, leader.sid());
+        if (world.storageFaults().isEnabled()) {
+            if (!world.storageFaults().allowsVoters(votersAfter(now, change))) {
+                return;
+            }
+            // The check holds only for the configuration that it was made for.
+            change = new Request.Reconfig(change.joining(), change.leaving(), null, now.version());
+        }
+        ask(process, change);
         if (world.plan().faults().contains(Fault.BLACKOUT) && stops.hits(0.3)) {
             cutOff(WATCHES);
         }
@@ -206,6 +215,18 @@ final class Operator {
             return new Request.Reconfig(line(other, true), String.valueOf(voter), null, now.version());
         }
         return new Request.Reconfig(line(other, randomSource.hits(0.8)), null, null, -1);
+    }
+
+    private List<Integer> votersAfter(Configuration now, Request.Reconfig change) {
+        List<Integer> voters = new ArrayList<>();
+        for (int sid = 1; sid <= world.plan().servers(); sid++) {
+            boolean isLeaving = String.valueOf(sid).equals(change.leaving())
+                    || line(sid, false).equals(change.joining());
+            if (line(sid, true).equals(change.joining()) || (now.isParticipant(new ServerId(sid)) && !isLeaving)) {
+                voters.add(sid);
+            }
+        }
+        return voters;
     }
 
     private static String line(int sid, boolean isParticipant) {

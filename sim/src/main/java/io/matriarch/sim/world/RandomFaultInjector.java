@@ -2,10 +2,14 @@ package io.matriarch.sim.world;
 
 import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.sim.client.SimClient;
+import io.matriarch.sim.disk.PowerLoss;
 import io.matriarch.sim.time.RandomSource;
 import io.matriarch.wire.election.PeerState;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Injects random faults, choosing their kind, time, target and duration. */
 final class RandomFaultInjector {
@@ -17,17 +21,41 @@ final class RandomFaultInjector {
 
     private static final long DISK_LOSS_GAP_NANOS = 2 * MILLI;
 
-    /** A disk that is slower by this factor completes no fsync while the uncommitted tail grows. */
-    private static final double TAIL_DISK_FACTOR = 1000;
+    /** In a focused run, the next fault waits at most this long for the ensemble to recover. */
+    private static final long RECOVERY_NANOS = 1_200 * MILLI;
 
-    private static final int TAIL_TRIES = 1000;
-    private static final long WATCH_NANOS = 2 * MILLI;
+    private static final long WATCH_NANOS = 10 * MILLI;
+
+    /** The faults that wait for a suitable moment, and are counted when it comes. */
+    private static final Set<Fault> DEFERRED = EnumSet.of(
+            Fault.POWER_LOSS_IN_WRITE,
+            Fault.DISK_ERROR,
+            Fault.CRASH_AT_STEP,
+            Fault.CUT_SNAPSHOT,
+            Fault.CUT_TRUNCATION,
+            Fault.STRAY_TAIL,
+            Fault.LOG_GAP,
+            Fault.ABANDONED_CANDIDATE,
+            Fault.BUSY_TRANSFER,
+            Fault.BUSY_RECONNECT,
+            Fault.ISOLATED_LEADER,
+            Fault.FORSAKEN_LEADER,
+            Fault.LOST_DISK,
+            Fault.CORRUPTION,
+            Fault.LOST_FILE,
+            Fault.FOREIGN_HISTORY);
+
+    /** The faults that have no effect on a server that is down. */
+    private static final Set<Fault> OF_PROCESS = EnumSet.of(
+            Fault.KILL, Fault.POWER_LOSS, Fault.LAGGARD, Fault.PAUSE, Fault.STOP, Fault.TRANSFER, Fault.STRANGERS);
 
     private final World world;
     private final RandomSource random;
     private final List<Fault> drawn;
     private final StrayMessages strangers;
     private final StorageFaults storageFaults;
+    private final FaultScenarios scenarios;
+    private boolean isFocused;
     private boolean isOver;
 
     RandomFaultInjector(World world, RandomSource random) {
@@ -35,10 +63,20 @@ final class RandomFaultInjector {
         this.random = random;
         this.strangers = new StrayMessages(world, random.fork("strangers"));
         this.storageFaults = new StorageFaults(world, random.fork("storage faults"));
+        this.scenarios = new FaultScenarios(world, random.fork("scenarios"));
         this.drawn = new ArrayList<>(world.plan().faults());
     }
 
-    void begin() {
+    void begin(@Nullable Focus focus) {
+        if (focus != null) {
+            isFocused = true;
+            world.tally().count(CoverageCounters.FOCUS, focus.name());
+        }
+        for (SimHost host : world.hosts()) {
+            host.disk().onFault(fault -> world.tally()
+                    .injected(fault instanceof PowerLoss ? Fault.POWER_LOSS_IN_WRITE : Fault.DISK_ERROR));
+        }
+        drawn.removeAll(storageFaults.unsupported());
         if (!drawn.isEmpty()) {
             next();
         }
@@ -47,11 +85,16 @@ final class RandomFaultInjector {
     void end() {
         isOver = true;
         storageFaults.end();
+        scenarios.end();
+    }
+
+    StorageFaults storageFaults() {
+        return storageFaults;
     }
 
     /** Returns a random downtime. It is usually short, and sometimes long enough to exceed timeouts. */
     long downNanos() {
-        return switch (random.weighted(6, 3, 1)) {
+        return switch (random.weighted(isFocused ? 30 : 6, 3, 1)) {
             case 0 -> random.between(5, 300) * MILLI;
             case 1 -> random.between(300, 3000) * MILLI;
             default -> random.between(3000, 9000) * MILLI;
@@ -59,7 +102,29 @@ final class RandomFaultInjector {
     }
 
     private void next() {
-        world.heap().after(random.exponential(world.plan().meanFaultNanos()), () -> {
+        if (!isFocused) {
+            injectAfter(random.exponential(world.plan().meanFaultNanos()));
+        } else if (random.hits(0.2)) {
+            injectAfter(random.exponential(100 * MILLI));
+        } else {
+            long deadlineNanos = world.heap().nowNanos() + RECOVERY_NANOS;
+            world.heap().after(250 * MILLI, () -> injectOnceRecovered(deadlineNanos));
+        }
+    }
+
+    /** Most faults show nothing new in an ensemble that is still down. */
+    private void injectOnceRecovered(long deadlineNanos) {
+        boolean isRecovered = world.hosts().stream()
+                .allMatch(host -> host.isUp() && host.server().isServing());
+        if (isRecovered || isOver || world.heap().nowNanos() >= deadlineNanos) {
+            injectAfter(random.between(0, 200 * MILLI));
+        } else {
+            world.heap().after(WATCH_NANOS, () -> injectOnceRecovered(deadlineNanos));
+        }
+    }
+
+    private void injectAfter(long nanos) {
+        world.heap().after(nanos, () -> {
             if (!isOver) {
                 inject(random.pick(drawn));
                 next();
@@ -70,13 +135,22 @@ final class RandomFaultInjector {
     private void inject(Fault fault) {
         SimHost host = victim();
         world.trace().note(world.heap().nowNanos(), host.sid(), "fault " + fault);
-        world.tally().count(CoverageCounters.FAULTS, fault.name());
+        world.tally().count(CoverageCounters.DRAWN, fault.name());
+        if (!DEFERRED.contains(fault) && takesEffect(fault, host)) {
+            world.tally().injected(fault);
+        }
         switch (fault) {
             case KILL -> ifUp(host, () -> host.kill("killed"));
             case POWER_LOSS -> ifUp(host, () -> host.losePower("out of the blue"));
             case POWER_LOSS_IN_WRITE -> host.disk().armPowerLoss((int) random.between(1, 30));
             case BLACKOUT -> world.hosts().forEach(each -> ifUp(each, () -> each.losePower("blackout")));
-            case STRAY_TAIL -> strayTail(host, TAIL_TRIES);
+            case STRAY_TAIL -> scenarios.strayTail(host);
+            case LOG_GAP -> scenarios.logGap();
+            case ABANDONED_CANDIDATE -> scenarios.abandonCandidate();
+            case BUSY_RECONNECT -> scenarios.busyReconnect();
+            case QUORUM_LOSS -> scenarios.loseQuorum(host);
+            case BURST -> scenarios.burst((int) random.between(10, 40));
+            case BUSY_TRANSFER -> scenarios.busyTransfer();
             case LAGGARD -> lag(host);
             case CRASH_AT_STEP -> host.crashPoints().arm();
             case CUT_SNAPSHOT ->
@@ -89,28 +163,17 @@ final class RandomFaultInjector {
                 }
             }
             case LOST_DISK -> loseDisk(host, DISK_LOSS_TRIES);
-            case CORRUPTION, LOST_FILE, FOREIGN_HISTORY -> storageFaults.inject(fault, host);
+            case CORRUPTION, LOST_FILE, FOREIGN_HISTORY -> storageFaults.inject(fault);
             case DISK_ERROR -> host.disk().armError((int) random.between(1, 30));
             case SLOW_DISK -> slowDisk(host);
             case PARTITION -> partition();
-            case ISOLATED_LEADER -> isolateLeader();
-            case FORSAKEN_LEADER -> forsakeLeader();
+            case ISOLATED_LEADER -> scenarios.withReadersAtLeader(random.hits(0.2), this::isolateLeader);
+            case FORSAKEN_LEADER -> scenarios.withReadersAtLeader(true, this::forsakeLeader);
             case ONE_WAY_PARTITION -> oneWay(host);
             case QUORUM_PORT -> troubleQuorumPort(host);
-            case BROKEN_CONNECTIONS -> {
-                world.network().breakSome((int) random.between(1, 4));
-                world.mesh().breakOne();
-            }
-            case DELAYS -> {
-                world.conditions().spikes(random.below(3) / 10.0, random.between(1, 400) * MILLI);
-                world.heap().after(random.between(100, 3000) * MILLI, () -> world.conditions()
-                        .spikes(0, 0));
-            }
-            case LOST_NOTIFICATIONS -> {
-                world.conditions().notificationLoss(random.below(8) / 10.0);
-                world.heap().after(random.between(500, 4000) * MILLI, () -> world.conditions()
-                        .notificationLoss(0));
-            }
+            case BROKEN_CONNECTIONS -> breakConnections();
+            case DELAYS -> delay();
+            case LOST_NOTIFICATIONS -> loseNotifications();
             case PAUSE -> pause(host);
             case SLOW_PROCESSORS -> slowProcessors(host);
             case STOP -> ifUp(host, () -> host.server().requestStop());
@@ -122,6 +185,11 @@ final class RandomFaultInjector {
                 client().vanish(random.between(10, 3L * world.plan().sessionTimeoutMillis()) * MILLI);
             case CLIENT_MOVE -> move(client());
         }
+    }
+
+    private static boolean takesEffect(Fault fault, SimHost host) {
+        boolean needsMatriarch = fault == Fault.STOP || fault == Fault.TRANSFER || fault == Fault.STRANGERS;
+        return (host.isUp() || !OF_PROCESS.contains(fault)) && (host.isMatriarch() || !needsMatriarch);
     }
 
     /** Chooses a random server, with a bias toward the leader. */
@@ -159,44 +227,6 @@ final class RandomFaultInjector {
         }
     }
 
-    /** Waits for a leader, because no tail grows without one. Then all servers but one lose the records that they have not fsynced. */
-    private void strayTail(SimHost owner, int tries) {
-        if (isOver || tries == 0) {
-            return;
-        }
-        if (world.leader() == null) {
-            world.heap().after(WATCH_NANOS, () -> strayTail(owner, tries - 1));
-            return;
-        }
-        world.hosts().stream().filter(host -> host != owner).forEach(host -> host.slowDisk(TAIL_DISK_FACTOR));
-        world.heap().after(random.between(30, 200) * MILLI, () -> {
-            boolean isFirst = random.hits(0.5);
-            for (SimHost host : world.hosts()) {
-                host.slowDisk(1);
-                boolean isAway = host == owner && !isFirst;
-                host.losePowerFor((isAway ? random.between(800, 4000) : random.between(5, 40)) * MILLI);
-            }
-            if (isFirst) {
-                killBeforeItLeads(owner, TAIL_TRIES);
-            }
-        });
-    }
-
-    /**
-     * Kills the server with the tail after it is elected and before it has followers. A ZooKeeper server has written the tail to a snapshot
-     * by then (ZAB-R12).
-     */
-    private void killBeforeItLeads(SimHost owner, int tries) {
-        if (isOver || tries == 0) {
-            return;
-        }
-        if (owner.isUp() && owner.server().isNearlyLeader()) {
-            owner.killFor(random.between(800, 4000) * MILLI);
-        } else {
-            world.heap().after(MILLI, () -> killBeforeItLeads(owner, tries - 1));
-        }
-    }
-
     /**
      * Replaces a server's disk once that is safe. The server's promises are lost with the disk, so nothing may depend on them: all other
      * servers follow one leader, and no proposal is outstanding. Afterward, the server does not count until a leader has synchronized it.
@@ -211,6 +241,7 @@ final class RandomFaultInjector {
                 && world.hosts().stream()
                         .allMatch(each -> each == leader || (isBehindALeader(each) && isInEpochOf(leader, each)));
         if (isSpare) {
+            world.tally().injected(Fault.LOST_DISK);
             host.loseDisk();
         } else if (tries > 0 && !isOver) {
             world.heap().after(DISK_LOSS_GAP_NANOS, () -> loseDisk(host, tries - 1));
@@ -230,6 +261,23 @@ final class RandomFaultInjector {
         PeerStatus status = other.peer().status();
         return status.role() != PeerState.FOLLOWING
                 || status.currentEpoch() == leader.peer().status().acceptedEpoch();
+    }
+
+    private void breakConnections() {
+        world.network().breakSome((int) random.between(1, 4));
+        world.mesh().breakOne();
+    }
+
+    private void delay() {
+        world.conditions().spikes(random.below(3) / 10.0, random.between(1, 400) * MILLI);
+        world.heap().after(random.between(100, 3000) * MILLI, () -> world.conditions()
+                .spikes(0, 0));
+    }
+
+    private void loseNotifications() {
+        world.conditions().notificationLoss(random.below(8) / 10.0);
+        world.heap().after(random.between(500, 4000) * MILLI, () -> world.conditions()
+                .notificationLoss(0));
     }
 
     private void slowDisk(SimHost host) {
@@ -310,13 +358,14 @@ final class RandomFaultInjector {
         if (leader == null) {
             return;
         }
+        world.tally().injected(Fault.ISOLATED_LEADER);
         List<Integer> left = new ArrayList<>(List.of(leader.sid()));
         List<Integer> right = new ArrayList<>();
         world.hosts().stream().filter(host -> host != leader).forEach(host -> right.add(host.sid()));
         // If its clients only read, no failed write reveals to a leader that it is deposed (ZAB-R27).
         boolean isReadOnly = random.hits(0.3);
         world.clients().stream()
-                .filter(client -> isReadOnly ? !client.isReader() : random.hits(0.3))
+                .filter(client -> !client.isReader() && (isReadOnly || random.hits(0.3)))
                 .forEach(client -> right.add(client.node()));
         cut(left, right);
     }
@@ -327,6 +376,7 @@ final class RandomFaultInjector {
         if (leader == null) {
             return;
         }
+        world.tally().injected(Fault.FORSAKEN_LEADER);
         List<Integer> left = new ArrayList<>(List.of(leader.sid()));
         List<Integer> right = new ArrayList<>();
         world.clients().forEach(client -> (client.isReader() ? left : right).add(client.node()));
@@ -355,6 +405,6 @@ final class RandomFaultInjector {
     }
 
     private long healNanos() {
-        return random.hits(0.5) ? random.between(20, 800) * MILLI : random.between(1, 6) * SECOND;
+        return random.hits(isFocused ? 0.7 : 0.5) ? random.between(20, 800) * MILLI : random.between(1, 6) * SECOND;
     }
 }

@@ -230,6 +230,12 @@ final class SimHost implements ElectionMesh.Port {
         }
     }
 
+    /** Ends a downtime that {@link #killFor} or {@link #losePowerFor} began. */
+    void startEarly() {
+        isAway = false;
+        start();
+    }
+
     /** Cuts the power, so the disk loses data that was not fsynced. */
     void losePower(String when) {
         if (postponeIfUnsafe(() -> losePower(when))) {
@@ -314,7 +320,6 @@ final class SimHost implements ElectionMesh.Port {
     private void gone(HostedServer old, boolean isSilent) {
         process = null;
         setForcing(false);
-        crashPoints.disarm();
         disk.disarm();
         old.end(isSilent);
         world.mesh().processGone(sid, isSilent);

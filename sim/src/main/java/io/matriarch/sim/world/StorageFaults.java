@@ -4,57 +4,115 @@ import io.matriarch.core.election.ElectionAlgorithm;
 import io.matriarch.core.zab.HeartbeatConfig;
 import io.matriarch.sim.time.RandomSource;
 import io.matriarch.wire.Bytes;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Injects corruption, lost files and foreign histories. All of them hit the same server in one run, and only where the others are a
- * quorum, so that the ensemble must always recover.
+ * Injects corruption, lost files and foreign histories. All of them hit the same Matriarch server in one run, and the other voters are
+ * always a quorum, so that the ensemble must recover. A fault waits until that server serves, because the high-water mark covers the log
+ * only from then on (docs/storage-faults.md).
  */
 final class StorageFaults {
     private static final long MILLI = 1_000_000;
+    private static final long WATCH_NANOS = 5 * MILLI;
     private static final int FOREIGN_TICK_MILLIS = 200;
+    private static final Set<Fault> KINDS = EnumSet.of(Fault.CORRUPTION, Fault.LOST_FILE, Fault.FOREIGN_HISTORY);
 
     private final World world;
     private final RandomSource random;
-    private @Nullable SimHost victim;
+    private final List<Fault> waiting = new ArrayList<>();
+    private final @Nullable SimHost victim;
+    private @Nullable SortedMap<String, Bytes> foreignImage;
+    private boolean hasStruck;
+    private boolean isOver;
 
     StorageFaults(World world, RandomSource random) {
         this.world = world;
         this.random = random;
+        List<SimHost> eligible = world.hosts().stream().filter(this::isSpare).toList();
+        boolean isDrawn = !Collections.disjoint(KINDS, world.plan().faults());
+        this.victim = isDrawn && !eligible.isEmpty() ? random.pick(eligible) : null;
+    }
+
+    /** Returns the faults that this ensemble is not meant to survive. Only an ensemble without ZooKeeper servers gets an ID. */
+    Set<Fault> unsupported() {
+        if (victim == null) {
+            return KINDS;
+        }
+        return world.plan().apache().isEmpty() ? Set.of() : Set.of(Fault.FOREIGN_HISTORY);
     }
 
     /** Whether a disk has been damaged in this run. The ensemble cannot afford to lose another one then. */
     boolean hasVictim() {
+        return hasStruck;
+    }
+
+    /** Whether these voters have a quorum without the server whose files may be damaged. */
+    boolean allowsVoters(Collection<Integer> voters) {
+        return victim == null || voters.size() > 2 || !voters.contains(victim.sid());
+    }
+
+    /** Whether the run may damage files. */
+    boolean isEnabled() {
         return victim != null;
     }
 
-    void inject(Fault fault, SimHost drawn) {
-        SimHost host = victim == null ? drawn : victim;
-        if (!isSafe(host) || (fault == Fault.FOREIGN_HISTORY && !isIdentified())) {
+    void inject(Fault fault) {
+        waiting.add(fault);
+        if (waiting.size() == 1) {
+            injectWaiting();
+        }
+    }
+
+    private void injectWaiting() {
+        if (isOver || victim == null) {
             return;
         }
-        victim = host;
+        for (int i = 0; i < waiting.size() && isSafe(victim); i++) {
+            if (waiting.get(i) != Fault.FOREIGN_HISTORY || isIdentified()) {
+                strike(waiting.remove(i), victim);
+            }
+        }
+        if (!waiting.isEmpty()) {
+            world.heap().after(WATCH_NANOS, this::injectWaiting);
+        }
+    }
+
+    private void strike(Fault fault, SimHost host) {
+        hasStruck = true;
         host.disk().disarm();
-        host.killFor(random.between(5, 2_000) * MILLI);
-        world.tally().count(CoverageCounters.FAULTS, fault + " injected");
+        host.killFor(random.between(5, random.hits(0.8) ? 200 : 2_000) * MILLI);
+        world.tally().injected(fault);
+        world.tally().count(CoverageCounters.DAMAGED, kindOfEnsemble());
+        world.trace().note(world.heap().nowNanos(), host.sid(), "gets " + fault);
         if (fault == Fault.FOREIGN_HISTORY) {
-            host.mountForeign(foreignImage());
-            world.heap().after(random.between(2_000, 6_000) * MILLI, host::unmountForeign);
+            host.mountForeign(foreignDisk(host));
+            world.heap().after(random.between(300, random.hits(0.8) ? 1_000 : 5_000) * MILLI, host::unmountForeign);
             return;
         }
         damage(new LogDamage(host, random), fault);
         SimHost leader = world.leader();
         if (leader != null && random.hits(0.5)) {
-            leader.killFor(
-                    random.between(5, 3_000) * MILLI); // without a leader, only records from a peer can repair it
+            // Without a leader, only records from a peer can repair it.
+            leader.killFor(random.between(5, random.hits(0.7) ? 500 : 3_000) * MILLI);
         }
+    }
+
+    private String kindOfEnsemble() {
+        String kind = world.plan().apache().isEmpty() ? "Matriarch" : "mixed";
+        return world.plan().isReconfigurable() ? kind + " reconfigurable" : kind;
     }
 
     /** The operator gives the victim its own disk back. */
     void end() {
+        isOver = true;
         if (victim != null) {
             victim.unmountForeign();
         }
@@ -81,17 +139,20 @@ final class StorageFaults {
         }
     }
 
-    private boolean isSafe(SimHost host) {
+    private boolean isSpare(SimHost host) {
         WorldPlan plan = world.plan();
-        return plan.apache().isEmpty()
-                && !plan.isReconfigurable()
+        return host.isMatriarch()
                 && !plan.hasOracle()
                 && world.parts().algorithm() == ElectionAlgorithm.FAST
                 && !plan.keepsInMemory(host.sid())
-                && plan.quorums().isQuorum(voter -> voter != host.sid())
-                && world.hosts().stream().noneMatch(each -> each.checks().isDiskNew())
-                && host.isUp()
-                && host.server().isServing();
+                && plan.quorums().isQuorum(voter -> voter != host.sid());
+    }
+
+    private boolean isSafe(SimHost host) {
+        return host.isUp()
+                && !host.isForeign()
+                && host.server().isServing()
+                && world.hosts().stream().noneMatch(each -> each.checks().isDiskNew());
     }
 
     private boolean isIdentified() {
@@ -100,6 +161,17 @@ final class StorageFaults {
                         && each.server().isServing()
                         && each.peer().status().integrity().ensemble().isKnown()
                         && !each.peer().tree().isEmpty());
+    }
+
+    /** Returns the host's own configuration files with a foreign data directory. */
+    private SortedMap<String, Bytes> foreignDisk(SimHost host) {
+        if (foreignImage == null) {
+            foreignImage = foreignImage();
+        }
+        SortedMap<String, Bytes> disk = host.disk().durableImage();
+        disk.keySet().removeIf(path -> path.startsWith(HostStorage.DATA_DIRECTORY));
+        disk.putAll(foreignImage);
+        return disk;
     }
 
     /** The disk of a server from another ensemble, whose epoch may be lower or higher. */

@@ -57,6 +57,7 @@ public final class World {
     private final PacketCounters packets;
     private int nextServerChecks = 1;
     private boolean isHealed;
+    private @Nullable Focus focus;
 
     /**
      * Creates a run with a random plan.
@@ -66,13 +67,8 @@ public final class World {
      * @param isHashing whether to compute {@link WorldResult#traceHash}
      */
     public World(long seed, Set<Fault> faults, WorldParts parts, @Nullable Consumer<String> sink, boolean isHashing) {
-        this(
-                seed,
-                WorldPlan.draw(new RandomSource(seed).fork("plan"), faults, parts.bias())
-                        .fittedTo(parts.algorithm()),
-                parts,
-                sink,
-                isHashing);
+        this(seed, draw(seed, faults, parts), parts, sink, isHashing);
+        this.focus = Focus.of(seed, faults, parts.bias());
     }
 
     /** Creates a run with a given plan. {@code seed} determines everything else. */
@@ -119,6 +115,15 @@ public final class World {
         this.datagrams = new Datagrams(this, random.fork("datagrams"));
     }
 
+    private static WorldPlan draw(long seed, Set<Fault> faults, WorldParts parts) {
+        Focus focus = Focus.of(seed, faults, parts.bias());
+        RandomSource random = new RandomSource(seed).fork("plan");
+        WorldPlan plan = focus == null
+                ? WorldPlan.draw(random, faults, parts.bias())
+                : WorldPlan.draw(random, focus.faults(), focus.bias());
+        return plan.fittedTo(parts.algorithm());
+    }
+
     /** Runs with faults for {@code faultyMillis} of virtual time, and then without faults until the ensemble converges. */
     public WorldResult run(long faultyMillis) {
         InvariantViolation violation = null;
@@ -142,14 +147,14 @@ public final class World {
     private void live(long faultyNanos) {
         trace.note(0, "world", plan.toString());
         RandomSource starts = random.fork("starts");
-        boolean hasLatecomer = starts.hits(0.4);
+        boolean hasLatecomer = starts.hits(focus == null ? 0.4 : 0.1);
         for (SimHost host : hosts) {
             // A server that starts late may find that the others' logs begin after the end of its own.
             boolean isLate = hasLatecomer && host == hosts.get(hosts.size() - 1);
             heap.after(starts.between(0, (isLate ? 9_000 : 500) * MILLI), host::start);
         }
         clients.forEach(SimClient::start);
-        faultInjector.begin();
+        faultInjector.begin(focus);
         datagrams.begin();
         switch (plan.course()) {
             case USUAL -> {}
@@ -373,6 +378,10 @@ public final class World {
     /** Updates the coverage counters for a sent packet. */
     void count(int sid, QuorumPacket packet) {
         packets.count(sid, packet);
+    }
+
+    StorageFaults storageFaults() {
+        return faultInjector.storageFaults();
     }
 
     QuorumPorts quorumPorts() {

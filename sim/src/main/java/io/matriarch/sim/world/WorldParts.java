@@ -45,6 +45,14 @@ public record WorldParts(
     public enum Bias {
         /** All kinds. */
         NONE,
+        /** Ensembles of at least three Matriarch voters, without ZooKeeper servers. */
+        MATRIARCH,
+        /** Matriarch-only ensembles whose default heartbeats expire well before {@code syncLimit}. */
+        HEARTBEATS,
+        /** Mixed ensembles in which the only Matriarch voter has the highest id, so that it usually leads. Most have short epochs. */
+        ONE_MATRIARCH,
+        /** Mixed ensembles in which one voter is a ZooKeeper server. */
+        ONE_ZOOKEEPER,
         /** Mixed ensembles in which most voters are ZooKeeper servers. */
         MIXED,
         /** Mixed ensembles with reconfiguration. */

@@ -103,14 +103,30 @@ record WorldPlan(
     private static final int UNLIKE_WINDOW = 3;
     private static final Set<WorldParts.Bias> MIXED_BIASES = EnumSet.of(
             WorldParts.Bias.MIXED,
+            WorldParts.Bias.ONE_MATRIARCH,
             WorldParts.Bias.MIXED_RECONFIGURED,
             WorldParts.Bias.MIXED_OBSERVED,
             WorldParts.Bias.MIXED_SESSIONS);
 
+    private static final Set<WorldParts.Bias> UNMIXED_BIASES = EnumSet.of(
+            WorldParts.Bias.MATRIARCH,
+            WorldParts.Bias.HEARTBEATS,
+            WorldParts.Bias.SESSIONS,
+            WorldParts.Bias.UNLIKE,
+            WorldParts.Bias.RECONFIGURED);
+    private static final Set<WorldParts.Bias> OBSERVED_BIASES =
+            EnumSet.of(WorldParts.Bias.OBSERVED, WorldParts.Bias.MIXED_OBSERVED, WorldParts.Bias.UNLIKE);
+    private static final Set<WorldParts.Bias> UNWEIGHTED_BIASES = EnumSet.of(
+            WorldParts.Bias.RECONFIGURED,
+            WorldParts.Bias.MIXED_RECONFIGURED,
+            WorldParts.Bias.UNLIKE,
+            WorldParts.Bias.HEARTBEATS,
+            WorldParts.Bias.ONE_MATRIARCH,
+            WorldParts.Bias.ONE_ZOOKEEPER);
     private static final int[] SIZES = {1, 3, 5};
 
     static WorldPlan draw(RandomSource random, Set<Fault> allowed, WorldParts.Bias bias) {
-        int tickMillis = (int) random.between(4, 20) * 10;
+        int tickMillis = (int) random.between(4, 20) * (bias == WorldParts.Bias.HEARTBEATS ? 50 : 10);
         int drawn = SIZES[random.weighted(bias == WorldParts.Bias.NONE ? 1 : 0, 6, 3)];
         boolean hasOracle = bias == WorldParts.Bias.NONE
                 && drawn == 3
@@ -122,13 +138,13 @@ record WorldPlan(
         if (!apache.isEmpty()) {
             tickMillis = 2 * tickMillis + MIXED_TICK_MILLIS; // ZooKeeper's delays are constants of 100 to 1000 ms
         }
-        List<Long> weights = hasOracle || bias == WorldParts.Bias.MIXED_RECONFIGURED
+        List<Long> weights = hasOracle || UNWEIGHTED_BIASES.contains(bias)
                 ? List.of()
                 : drawWeights(random.fork("weights"), voters, bias);
         boolean isReconfigurable =
                 voters > 2 && weights.isEmpty() && drawReconfigurable(random, !apache.isEmpty(), bias);
         ReplicationConfig replication = drawReplication(
-                        random.fork("replication"), !apache.isEmpty(), mayEndEpochs(apache.keySet(), weights))
+                        random.fork("replication"), !apache.isEmpty(), mayEndEpochs(apache.keySet(), weights), bias)
                 .withMaxTxnBytes(drawMaxTxnBytes(random.fork("limit"), isReconfigurable));
         WorldPlan plan = new WorldPlan(
                 voters,
@@ -137,14 +153,14 @@ record WorldPlan(
                 weights,
                 isReconfigurable,
                 drawObserving(random.fork("observing"), isReconfigurable, replication, bias),
-                (int) random.between(1, 5),
+                (int) random.between(bias == WorldParts.Bias.NONE ? 1 : 2, 5),
                 tickMillis,
                 Math.max((int) random.between(5, 10), leastInitLimit(apache, tickMillis)),
                 (int) random.between(3, 6),
                 random.hits(0.5) ? 100_000 : (int) random.between(10, 300),
                 random.fork("size").hits(0.3) ? random.fork("bytes").between(2, 64) * 1024 : 0,
                 drawFiles(random.pick(List.of(0L, 4096L, 16384L)), random.fork("files")),
-                (int) random.between(4, 20) * tickMillis,
+                drawSessionTicks(random, bias) * tickMillis,
                 random.fork("grain").hits(0.5) ? FINE_GRAIN_MILLIS : tickMillis,
                 voters > 1 ? drawSessionRules(random.fork("sessions"), !apache.isEmpty(), bias) : SessionRules.DEFAULT,
                 random.hits(0.3),
@@ -153,7 +169,7 @@ record WorldPlan(
                 apache,
                 drawFaults(random, allowed, bias),
                 replication,
-                hasOracle ? HeartbeatConfig.OFF : drawHeartbeat(random.fork("heartbeat")),
+                hasOracle ? HeartbeatConfig.OFF : drawHeartbeat(random.fork("heartbeat"), bias),
                 drawStandings(random.fork("standings"), voters + observers),
                 drawZnodes(random.fork("times to live"), !apache.isEmpty())
                         .withKeeper(random.fork("keeper").hits(0.2)),
@@ -177,11 +193,18 @@ record WorldPlan(
     private static boolean drawReconfigurable(RandomSource random, boolean isMixed, WorldParts.Bias bias) {
         return switch (bias) {
             case RECONFIGURED -> !isMixed;
+            case UNLIKE, HEARTBEATS -> false;
             case MIXED_RECONFIGURED -> true;
             case NONE, MIXED_OBSERVED, MIXED_SESSIONS ->
                 random.fork(isMixed ? "reconfigurable too" : "reconfigurable").hits(0.4);
             default -> !isMixed && random.fork("reconfigurable").hits(0.4);
         };
+    }
+
+    /** Multiples of four select slow readers and sliced reads; see {@link #hasSlowReaders} and {@link #workBudget}. */
+    private static int drawSessionTicks(RandomSource random, WorldParts.Bias bias) {
+        int ticks = (int) random.between(4, 20);
+        return bias == WorldParts.Bias.SESSIONS && ticks % 4 != 3 ? ticks / 4 * 4 : ticks;
     }
 
     /** A 3.5.10 follower waits one second before it reconnects, and its leader must still be waiting then (seed 12004345). */
@@ -236,7 +259,10 @@ record WorldPlan(
      * Chooses the default heartbeats, none, or timeouts so low that pauses and slow disks exceed them. With an oracle, a server always
      * disables heartbeats: the oracle decides which server may lead, and a leader that both servers elected does not learn that decision.
      */
-    private static HeartbeatConfig drawHeartbeat(RandomSource random) {
+    private static HeartbeatConfig drawHeartbeat(RandomSource random, WorldParts.Bias bias) {
+        if (bias == WorldParts.Bias.HEARTBEATS) {
+            return HeartbeatConfig.DEFAULT;
+        }
         if (random.hits(0.4)) {
             return random.hits(0.5) ? HeartbeatConfig.DEFAULT : HeartbeatConfig.OFF;
         }
@@ -249,7 +275,8 @@ record WorldPlan(
      * disabled or limited by size. Epochs can be short. They end with a rollover on the existing connections, or with an election if too
      * few followers support rollover. Snapshots have one piece or many.
      */
-    private static ReplicationConfig drawReplication(RandomSource random, boolean isMixed, boolean mayEndEpochs) {
+    private static ReplicationConfig drawReplication(
+            RandomSource random, boolean isMixed, boolean mayEndEpochs, WorldParts.Bias bias) {
         // In a fifth of the ensembles, a learner that missed more than a few transactions gets a snapshot.
         boolean isForgetful = random.hits(0.2);
         int most = isForgetful ? 3 : 40;
@@ -258,12 +285,15 @@ record WorldPlan(
                 : (int) random.between(1, most);
         // ZooKeeper learners are disconnected at the end of an epoch, so an epoch must outlast their election.
         long leastIds = isMixed ? 200 : 10;
-        long drawnEnd = random.hits(0.5) ? ReplicationConfig.DEFAULT.rollOverAt() : random.between(leastIds, 400);
+        boolean isShort = bias == WorldParts.Bias.ONE_MATRIARCH;
+        long drawnEnd = random.hits(isShort ? 0.2 : 0.5)
+                ? ReplicationConfig.DEFAULT.rollOverAt()
+                : random.between(leastIds, isShort ? leastIds + 20 : 400);
         long rollOverAt = mayEndEpochs ? drawnEnd : ReplicationConfig.DEFAULT.rollOverAt();
         double sizeFactor = isForgetful ? -1.0 : random.pick(List.of(0.0, 0.0, 0.33, -1.0));
         long usualEnd = ReplicationConfig.DEFAULT.lastCounter();
-        boolean isEndNear = rollOverAt != ReplicationConfig.DEFAULT.rollOverAt() && random.hits(0.5);
-        long lastCounter = isEndNear ? rollOverAt + random.between(20, 200) : usualEnd;
+        boolean isEndNear = rollOverAt != ReplicationConfig.DEFAULT.rollOverAt() && random.hits(isShort ? 1 : 0.5);
+        long lastCounter = isEndNear ? rollOverAt + random.between(20, isShort ? 30 : 200) : usualEnd;
         int maxTxnBytes = ReplicationConfig.DEFAULT.maxTxnBytes();
         int drawnBytes = random.hits(0.5) ? ReplicationConfig.DEFAULT.pieceBytes() : (int) random.between(1, 800);
         // A learner that is receiving a snapshot is disconnected at or soon after the end of an epoch, so the epoch
@@ -283,8 +313,7 @@ record WorldPlan(
     }
 
     private static int drawObservers(RandomSource random, WorldParts.Bias bias) {
-        boolean isObserved = bias == WorldParts.Bias.OBSERVED || bias == WorldParts.Bias.MIXED_OBSERVED;
-        return isObserved ? random.weighted(0, 3, 1) : random.weighted(6, 3, 1);
+        return OBSERVED_BIASES.contains(bias) ? random.weighted(0, 3, 1) : random.weighted(6, 3, 1);
     }
 
     /**
@@ -294,14 +323,18 @@ record WorldPlan(
             RandomSource random, int voters, int observers, WorldParts.Bias bias) {
         SortedMap<Integer, ApacheRelease> apache = new TreeMap<>();
         boolean isMixed = MIXED_BIASES.contains(bias);
-        if (voters == 1 || bias == WorldParts.Bias.SESSIONS || !random.hits(isMixed ? 1 : 0.33)) {
+        if (bias == WorldParts.Bias.ONE_ZOOKEEPER) {
+            apache.put(1 + random.below(voters), random.pick(List.of(ApacheRelease.values())));
+            return apache;
+        }
+        if (voters == 1 || UNMIXED_BIASES.contains(bias) || !random.hits(isMixed ? 1 : 0.33)) {
             return apache;
         }
         List<Integer> sids = new ArrayList<>();
         for (int sid = 1; sid <= voters + observers; sid++) {
             sids.add(sid);
         }
-        sids.remove(random.below(voters));
+        sids.remove(bias == WorldParts.Bias.ONE_MATRIARCH ? voters - 1 : random.below(voters));
         ApacheRelease release = random.pick(List.of(ApacheRelease.values()));
         boolean isOfOne = random.hits(0.5);
         double share = isMixed ? 0.9 : random.pick(List.of(0.3, 0.6, 1.0));
@@ -480,6 +513,7 @@ record WorldPlan(
         return switch (fault) {
             case CUT_SNAPSHOT -> "cut";
             case CUT_TRUNCATION -> "cut truncation";
+            case LOG_GAP, ABANDONED_CANDIDATE, BUSY_TRANSFER, BUSY_RECONNECT, QUORUM_LOSS, BURST -> fault.name();
             case STRANGERS -> "strangers";
             case FORSAKEN_LEADER -> "forsaken";
             case SLOW_PROCESSORS -> "slow processors";

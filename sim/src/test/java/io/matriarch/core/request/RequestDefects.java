@@ -1,8 +1,13 @@
 package io.matriarch.core.request;
 
+import io.matriarch.core.port.LinkId;
 import io.matriarch.core.tree.DataTree;
+import io.matriarch.core.watch.WatchKind;
+import io.matriarch.core.watch.WatchTable;
+import io.matriarch.wire.Acl;
 import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.Reply;
+import java.util.List;
 import net.bytebuddy.asm.Advice;
 
 /** Defects of requests that are more than another answer: code that {@code io.matriarch.sim.Defect} puts into methods. */
@@ -16,6 +21,37 @@ public final class RequestDefects {
         static void begin(@Advice.Argument(value = 0, readOnly = false) int error) {
             if (error == ErrorCode.NOT_READ_ONLY) {
                 error = ErrorCode.OK;
+            }
+        }
+    }
+
+    /** In Request.SetWatches.recursive: recursive watches are not restored after a reconnect. */
+    public static final class NoPaths {
+        @Advice.OnMethodExit
+        static void end(@Advice.Return(readOnly = false) List<String> paths) {
+            paths = List.of();
+        }
+    }
+
+    /** In AccessControl.fixUp: the znode gets the open ACL instead of the requested one. */
+    public static final class OpenAcl {
+        @Advice.OnMethodExit
+        static void end(@Advice.Return(readOnly = false) List<Acl> acl) {
+            acl = Acl.OPEN;
+        }
+    }
+
+    /** In WatchTable.remove: the reply is correct, but the watch stays. */
+    public static final class WatchesStay {
+        @Advice.OnMethodExit
+        static void end(
+                @Advice.This WatchTable table,
+                @Advice.Argument(0) LinkId link,
+                @Advice.Argument(1) String path,
+                @Advice.Argument(2) WatchKind kind,
+                @Advice.Return boolean isRemoved) {
+            if (isRemoved && kind != null) {
+                table.add(link, path, kind);
             }
         }
     }
