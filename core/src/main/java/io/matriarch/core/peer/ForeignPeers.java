@@ -68,7 +68,13 @@ final class ForeignPeers {
 
     /** Whether a notification must be ignored because its sender or its candidate belongs to another ensemble. */
     boolean excludes(ServerId from, Notification n) {
-        return !zab.history().isBlank() && (isConflict(from) || isForeign(n.leader()) || predatesRecovery(n));
+        return !zab.history().isBlank() && (isConflict(from) || hasForeignData(n) || isForeign(n.leader()) || predatesRecovery(n));
+    }
+
+    /** Needs no recorded claim, so it also covers a non-member, whose configuration this server would otherwise adopt. */
+    private boolean hasForeignData(Notification n) {
+        HistoryClaim claim = n.claim();
+        return claim != null && !claim.isBlank() && claim.ensemble().conflictsWith(zab.history().identity().id());
     }
 
     /**

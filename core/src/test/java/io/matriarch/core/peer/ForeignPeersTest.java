@@ -67,6 +67,14 @@ class ForeignPeersTest {
         assertThat(server.afterMillis(5000).status().isReadOnly()).isFalse();
     }
 
+    /** Its notification could otherwise replace the configuration, and then count as a member's vote. */
+    @Test
+    void aNonMemberWithOtherDataIsIgnored() {
+        one.claims(4, PeerState.LOOKING, 4, LAST, new HistoryClaim(OTHER, false, LAST, null));
+
+        assertThat(one.effects(Effect.SendNotification.class)).noneMatch(sent -> sent.to().value() == 4);
+    }
+
     @Test
     void aLookingServerWithOtherDataIsForeign() {
         one.claims(2, PeerState.LOOKING, 2, LAST, new HistoryClaim(OTHER, false, LAST, null));
