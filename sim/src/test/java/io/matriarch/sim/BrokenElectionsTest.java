@@ -88,7 +88,7 @@ class BrokenElectionsTest {
     /** 2845 (ZAB-D14). */
     @Test
     void aVoteForWhatIsAppliedIsCaught() {
-        DefectAssertions.in(Focus.STRAY_TAILS)
+        DefectAssertions.in(Focus.TRANSFERS)
                 .by(Invariant.VOTE_DURABLE)
                 .isCaught(Defect.changes("peer.Looking.ownVote", PeerDefects.VotesForWhatIsApplied.class));
     }
@@ -144,7 +144,7 @@ class BrokenElectionsTest {
     /** 4712, 4541 (ZAB-D7): what is appended after LOOKING began. */
     @Test
     void aVoteAheadOfTheLogIsCaught() {
-        DefectAssertions.in(Focus.STRAY_TAILS)
+        DefectAssertions.in(Focus.TRANSFERS)
                 .by(Invariant.VOTE_DURABLE)
                 .isCaught(Defect.changes("zab.log.DurabilityGate.whenStored", LearnerDefects.VotesAtOnce.class));
     }

@@ -27,7 +27,7 @@ record ClientBehavior(
         return new ClientBehavior(
                 mayAllowReadOnly && random.fork("read-only").hits(0.6),
                 isAmongOurs && random.fork("xids").hits(0.3),
-                isAmongOurs && random.fork("fresh").hits(0.2),
+                isAmongOurs && random.fork("fresh").hits(0.3),
                 random.hits(0.5) ? 1 : (int) random.between(2, 12),
                 random.between(3, 100) * MILLI);
     }

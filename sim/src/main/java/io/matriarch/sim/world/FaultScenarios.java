@@ -16,6 +16,8 @@ final class FaultScenarios {
     /** A scenario is abandoned if its next step is not possible within this time. */
     private static final long TIMEOUT_NANOS = 2_000 * MILLI;
 
+    private static final long SLOW_FSYNC_NANOS = 40 * MILLI;
+
     private final World world;
     private final RandomSource random;
     private boolean isOver;
@@ -46,27 +48,34 @@ final class FaultScenarios {
         });
     }
 
-    /** The owner of the tail returns after the others, before them, or during their leader's discovery. */
+    /** Restarts the owner of the tail before the others, after them, or during their leader's discovery. */
     private void restartAround(SimHost owner) {
         List<SimHost> others = othersThan(owner);
         others.forEach(host -> host.losePowerFor(random.between(5, 40) * MILLI));
-        long awayNanos = random.between(500, 2000) * MILLI;
-        switch (random.below(3)) {
-            case 0 -> owner.losePowerFor(awayNanos);
-            case 1 -> {
-                // A ZooKeeper server has written the tail to a snapshot by the time it is elected (ZAB-R12).
-                owner.losePowerFor(random.between(5, 40) * MILLI);
+        long awayNanos = random.between(300, 900) * MILLI;
+        if (random.hits(world.plan().apache().isEmpty() ? 0.3 : 0.8)) {
+            owner.losePowerFor(MILLI);
+            if (random.hits(owner.isMatriarch() ? 0.3 : 0.8)) {
+                // A ZooKeeper server has written the tail to a snapshot by the time it listens for learners (ZAB-R12).
                 when(() -> isElected(owner) && owner.server().isListeningForLearners(), () -> owner.killFor(awayNanos));
             }
-            default -> {
-                owner.losePowerFor(awayNanos);
-                when(() -> others.stream().anyMatch(FaultScenarios::isElected), () -> {
-                    long discoveryNanos = random.between(50, 300) * MILLI;
-                    others.stream().filter(host -> !isElected(host)).forEach(host -> host.hangDisk(discoveryNanos));
-                    owner.startEarly();
-                });
-            }
+            return;
         }
+        owner.losePowerFor(awayNanos);
+        if (random.hits(0.6)) {
+            others.forEach(host -> host.slowDisk((double) SLOW_FSYNC_NANOS / world.plan().forceNanos()));
+            after(awayNanos, () -> others.forEach(host -> host.slowDisk(1)));
+            when(() -> others.stream().anyMatch(FaultScenarios::isElected), () -> {
+                others.stream().filter(FaultScenarios::isElected).forEach(host -> host.slowDisk(1));
+                owner.startEarly();
+            });
+        }
+    }
+
+    /** Restarts a server, and runs the fault while that server is looking. */
+    void whileLooking(SimHost host, Runnable fault) {
+        host.killFor(MILLI);
+        after(MILLI + 1, fault);
     }
 
     /** Forces an election. Then restarts either the elected server, which the others still follow, or the others, who may elect another. */
@@ -91,7 +100,7 @@ final class FaultScenarios {
      * transactions from before that snapshot.
      */
     void logGap() {
-        when(() -> world.leader() != null, () -> {
+        when(() -> world.leader() != null && world.hosts().stream().allMatch(FaultScenarios::isServing), () -> {
             List<SimHost> learners = othersThan(world.leader());
             if (learners.size() < 2) {
                 return;
@@ -107,7 +116,7 @@ final class FaultScenarios {
                     .filter(host -> host.sid() <= voters && host.sid() % 2 != leader % 2)
                     .findFirst()
                     .orElse(learners.get(0));
-            laggard.killFor(3 * TIMEOUT_NANOS);
+            laggard.killFor(TIMEOUT_NANOS);
             after(random.between(20, 150) * MILLI, () -> {
                 successor.killFor(random.between(100, 400) * MILLI);
                 burst(4);

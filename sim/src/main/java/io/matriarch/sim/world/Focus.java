@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * The theme of a focused run: one kind of ensemble and a few faults, which are repeated whenever the ensemble has recovered. A defect that
  * needs a rare sequence of events is found much sooner in such a run than among all faults.
  *
- * <p>The seed selects the focus in rotation, so any range of seeds has the same share of each. Every third seed has no focus, and draws
+ * <p>The seed selects the focus in rotation, so any range of seeds has the same share of each. Every fourth seed has no focus, and draws
  * from all ensembles and faults.
  */
 public enum Focus {
@@ -59,9 +59,9 @@ public enum Focus {
     /** Reconfigurations, and notifications with other configurations. */
     MEMBERSHIP(Bias.RECONFIGURED, Fault.STRANGERS, KILL, PARTITION),
     /** Clients that move, and that send more than they read. */
-    SESSIONS(Bias.SESSIONS, BURST, CLIENT_MOVE),
+    SESSIONS(Bias.SESSIONS, BURST, CLIENT_MOVE, DELAYS),
     /** Servers that enter and leave read-only mode. */
-    READ_ONLY(Bias.SESSIONS, QUORUM_LOSS, DELAYS),
+    READ_ONLY(Bias.SESSIONS, QUORUM_LOSS),
     /** Restarts in ensembles in which most servers are ZooKeeper. */
     MIXED_RESTARTS(Bias.MIXED_SESSIONS, SLOW_DISK, LAGGARD, KILL),
     /** Elections that the only Matriarch server wins. */
@@ -75,7 +75,7 @@ public enum Focus {
     /** Disks that hang. */
     HANGING(Bias.HANGING);
 
-    private static final int UNFOCUSED_EVERY = 3;
+    private static final int UNFOCUSED_EVERY = 4;
 
     private final Bias bias;
 

@@ -126,7 +126,7 @@ final class Operator {
         Configuration now = leader.server().configuration();
         Request.Reconfig change = drawn(now, leader.sid());
         if (world.storageFaults().isEnabled()) {
-            if (!world.storageFaults().allowsVoters(votersAfter(now, change))) {
+            if (!world.storageFaults().allowsChange(now, votersAfter(now, change))) {
                 return;
             }
             // The check holds only for the configuration that it was made for.

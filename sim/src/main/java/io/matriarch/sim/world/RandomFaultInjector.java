@@ -157,11 +157,7 @@ final class RandomFaultInjector {
                 world.hosts().forEach(each -> each.crashPoints().armForSnapshot());
             case CUT_TRUNCATION ->
                 world.hosts().forEach(each -> each.crashPoints().armForTruncation());
-            case STRANGERS -> {
-                if (host.isMatriarch()) {
-                    strangers.visit(host);
-                }
-            }
+            case STRANGERS -> sendStrayMessages(host);
             case LOST_DISK -> loseDisk(host, DISK_LOSS_TRIES);
             case CORRUPTION, LOST_FILE, FOREIGN_HISTORY -> storageFaults.inject(fault);
             case DISK_ERROR -> host.disk().armError((int) random.between(1, 30));
@@ -263,6 +259,14 @@ final class RandomFaultInjector {
                 || status.currentEpoch() == leader.peer().status().acceptedEpoch();
     }
 
+    private void sendStrayMessages(SimHost host) {
+        if (host.isMatriarch() && random.hits(0.3)) {
+            scenarios.whileLooking(host, () -> strangers.visit(host));
+        } else if (host.isMatriarch()) {
+            strangers.visit(host);
+        }
+    }
+
     private void breakConnections() {
         world.network().breakSome((int) random.between(1, 4));
         world.mesh().breakOne();
@@ -324,7 +328,10 @@ final class RandomFaultInjector {
 
     /** Breaks a quorum port, with a bias toward the server that is likely to lead next. */
     private void troubleQuorumPort(SimHost victim) {
-        SimHost host = random.hits(0.5) ? world.hosts().get(world.plan().voters() - 1) : victim;
+        SimHost leader = world.leader();
+        int highest = world.plan().voters();
+        int likely = leader != null && leader.sid() == highest && highest > 1 ? highest - 1 : highest;
+        SimHost host = random.hits(0.7) ? world.hosts().get(likely - 1) : victim;
         QuorumPorts.Trouble trouble = random.pick(List.of(QuorumPorts.Trouble.values()));
         QuorumPorts ports = world.quorumPorts();
         boolean isListening = host.isUp() && host.server().isListeningForLearners();
@@ -336,11 +343,10 @@ final class RandomFaultInjector {
                     .filter(other -> random.hits(share))
                     .forEach(other -> ports.trouble(other.sid(), host.sid(), trouble));
         }
-        SimHost leader = world.leader();
-        if (leader != null && random.hits(0.5)) {
-            leader.killFor(downNanos());
+        if (leader != null && random.hits(0.7)) {
+            leader.killFor(random.hits(0.5) ? downNanos() : random.between(1, 3) * SECOND);
         }
-        world.heap().after(2 * healNanos(), () -> ports.heal(host));
+        world.heap().after(random.hits(0.5) ? 2 * healNanos() : random.between(3, 5) * SECOND, () -> ports.heal(host));
     }
 
     /** Splits the servers and clients randomly into two partitions. */
@@ -349,7 +355,7 @@ final class RandomFaultInjector {
         List<Integer> right = new ArrayList<>();
         world.hosts().forEach(host -> (random.hits(0.5) ? left : right).add(host.sid()));
         world.clients().forEach(client -> (random.hits(0.5) ? left : right).add(client.node()));
-        cut(left, right);
+        cut(left, right, healNanos());
     }
 
     /** Partitions the leader. Most clients stay with it, so that it has writes to log. */
@@ -367,7 +373,7 @@ final class RandomFaultInjector {
         world.clients().stream()
                 .filter(client -> !client.isReader() && (isReadOnly || random.hits(0.3)))
                 .forEach(client -> right.add(client.node()));
-        cut(left, right);
+        cut(left, right, random.hits(0.6) ? random.between(500, 1_200) * MILLI : healNanos());
     }
 
     /** Lets a new leader serve writes while the old leader's clients keep reading (ZAB-R27). */
@@ -381,20 +387,20 @@ final class RandomFaultInjector {
         List<Integer> right = new ArrayList<>();
         world.clients().forEach(client -> (client.isReader() ? left : right).add(client.node()));
         world.hosts().stream().filter(host -> host != leader).forEach(host -> right.add(host.sid()));
-        cut(left, right);
+        cut(left, right, healNanos());
         world.hosts().stream()
                 .filter(host -> host != leader)
                 .forEach(host -> host.killFor(random.between(1, 10) * MILLI));
     }
 
-    private void cut(List<Integer> left, List<Integer> right) {
+    private void cut(List<Integer> left, List<Integer> right, long nanos) {
         for (int a : left) {
             for (int b : right) {
                 world.topology().block(a, b);
                 world.topology().block(b, a);
             }
         }
-        world.heap().after(healNanos(), () -> {
+        world.heap().after(nanos, () -> {
             for (int a : left) {
                 for (int b : right) {
                     world.topology().unblock(a, b);

@@ -1,9 +1,11 @@
 package io.matriarch.sim.world;
 
 import io.matriarch.core.election.ElectionAlgorithm;
+import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.zab.HeartbeatConfig;
 import io.matriarch.sim.time.RandomSource;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.ServerId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -54,9 +56,19 @@ final class StorageFaults {
         return hasStruck;
     }
 
-    /** Whether these voters have a quorum without the server whose files may be damaged. */
-    boolean allowsVoters(Collection<Integer> voters) {
-        return victim == null || voters.size() > 2 || !voters.contains(victim.sid());
+    /**
+     * Whether the new configuration has a quorum without the server whose files may be damaged. The model of a ZooKeeper leader does not
+     * count a new voter that still considers itself an observer, so in a mixed ensemble the remaining old voters must be that quorum.
+     */
+    boolean allowsChange(Configuration before, Collection<Integer> voters) {
+        if (victim == null || !voters.contains(victim.sid())) {
+            return true;
+        }
+        long dependable = voters.stream()
+                .filter(sid -> sid != victim.sid())
+                .filter(sid -> world.plan().apache().isEmpty() || before.isParticipant(new ServerId(sid)))
+                .count();
+        return dependable > voters.size() / 2;
     }
 
     /** Whether the run may damage files. */
@@ -75,34 +87,47 @@ final class StorageFaults {
         if (isOver || victim == null) {
             return;
         }
-        for (int i = 0; i < waiting.size() && isSafe(victim); i++) {
-            if (waiting.get(i) != Fault.FOREIGN_HISTORY || isIdentified()) {
-                strike(waiting.remove(i), victim);
-            }
+        if (isSafe(victim)) {
+            strike(victim);
         }
         if (!waiting.isEmpty()) {
             world.heap().after(WATCH_NANOS, this::injectWaiting);
         }
     }
 
-    private void strike(Fault fault, SimHost host) {
+    /** Stops the server and injects all waiting faults. A foreign directory hides the damage until it is removed. */
+    private void strike(SimHost host) {
+        boolean isForeign = waiting.contains(Fault.FOREIGN_HISTORY) && isIdentified();
+        List<Fault> damages = waiting.stream().filter(fault -> fault != Fault.FOREIGN_HISTORY).toList();
+        if (damages.isEmpty() && !isForeign) {
+            return;
+        }
         hasStruck = true;
         host.disk().disarm();
         host.killFor(random.between(5, random.hits(0.8) ? 200 : 2_000) * MILLI);
-        world.tally().injected(fault);
-        world.tally().count(CoverageCounters.DAMAGED, kindOfEnsemble());
-        world.trace().note(world.heap().nowNanos(), host.sid(), "gets " + fault);
-        if (fault == Fault.FOREIGN_HISTORY) {
-            host.mountForeign(foreignDisk(host));
-            world.heap().after(random.between(300, random.hits(0.8) ? 1_000 : 5_000) * MILLI, host::unmountForeign);
-            return;
+        for (Fault fault : damages) {
+            if (damage(new LogDamage(host, random), fault)) {
+                count(fault, host);
+            }
+            waiting.remove(fault);
         }
-        damage(new LogDamage(host, random), fault);
+        if (isForeign) {
+            host.mountForeign(foreignDisk(host));
+            world.heap().after(random.between(300, random.hits(0.9) ? 800 : 5_000) * MILLI, host::unmountForeign);
+            count(Fault.FOREIGN_HISTORY, host);
+            waiting.remove(Fault.FOREIGN_HISTORY);
+        }
         SimHost leader = world.leader();
-        if (leader != null && random.hits(0.5)) {
+        if (!damages.isEmpty() && leader != null && random.hits(0.5)) {
             // Without a leader, only records from a peer can repair it.
             leader.killFor(random.between(5, random.hits(0.7) ? 500 : 3_000) * MILLI);
         }
+    }
+
+    private void count(Fault fault, SimHost host) {
+        world.tally().injected(fault);
+        world.tally().count(CoverageCounters.DAMAGED, kindOfEnsemble());
+        world.trace().note(world.heap().nowNanos(), host.sid(), "gets " + fault);
     }
 
     private String kindOfEnsemble() {
@@ -118,7 +143,8 @@ final class StorageFaults {
         }
     }
 
-    private void damage(LogDamage damage, Fault fault) {
+    /** Returns false if the server has no such file. */
+    private boolean damage(LogDamage damage, Fault fault) {
         List<LogDamage.Place> records = damage.records();
         List<String> snapshots = damage.files("snapshot.");
         if (records.isEmpty() || random.hits(0.2)) {
@@ -127,7 +153,7 @@ final class StorageFaults {
             } else if (!snapshots.isEmpty()) {
                 damage.delete(random.pick(snapshots));
             }
-            return;
+            return !snapshots.isEmpty();
         }
         LogDamage.Place record = random.hits(0.4) ? records.get(records.size() - 1) : random.pick(records);
         if (fault == Fault.CORRUPTION) {
@@ -137,6 +163,7 @@ final class StorageFaults {
         } else {
             damage.delete(record.path());
         }
+        return true;
     }
 
     private boolean isSpare(SimHost host) {
