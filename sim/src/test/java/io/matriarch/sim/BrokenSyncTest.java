@@ -79,7 +79,7 @@ class BrokenSyncTest {
     @Test
     void aDiffFromALogWithAHoleIsCaught() {
         DefectAssertions.in(Focus.LAGGARDS)
-                .by(Invariant.SYNC_WITHOUT_HOLES)
+                .by(Invariant.SYNC_WITHOUT_HOLES, Invariant.PREFIX_CONSISTENCY, Invariant.EQUAL_TREES)
                 .isCaught(new WorldParts(
                         ForgottenLogGaps::new, WorldParts.CORRECT.tuning(), WorldParts.CORRECT.storedReport()));
     }

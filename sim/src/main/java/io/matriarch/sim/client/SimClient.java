@@ -237,11 +237,10 @@ public final class SimClient {
         }
     }
 
-    /** Moves to server {@code sid}, and sends no writes for the given time. */
-    public void readAt(int sid, long nanos, boolean hasSyncs) {
+    /** Sends no writes for the given time. */
+    public void onlyRead(long nanos, boolean hasSyncs) {
         readsUntilNanos = heap.nowNanos() + nanos;
         readsWithSyncs = hasSyncs;
-        moveTo(sid);
     }
 
     /** Sends this many requests at once, whatever the client's pipeline depth. */

@@ -97,35 +97,40 @@ final class FaultScenarios {
 
     /**
      * Stops two servers in turn. The second returns first, may get a snapshot, and takes over the leadership. The first then needs
-     * transactions from before that snapshot.
+     * transactions from before that snapshot. In runs with unlike servers, odd leaders send snapshots and even ones read their logs.
      */
     void logGap() {
-        when(() -> world.leader() != null && world.hosts().stream().allMatch(FaultScenarios::isServing), () -> {
-            List<SimHost> learners = othersThan(world.leader());
-            if (learners.size() < 2) {
-                return;
-            }
-            world.tally().injected(Fault.LOG_GAP);
-            // With three voters this must be an observer, because the remaining voters must be a quorum.
-            int voters = world.plan().voters();
-            SimHost laggard = voters > 3 ? random.pick(learners) : learners.get(learners.size() - 1);
-            learners.remove(laggard);
-            // In runs with unlike servers, the odd ones send snapshots and the even ones read their logs.
-            int leader = world.leader().sid();
-            SimHost successor = learners.stream()
-                    .filter(host -> host.sid() <= voters && host.sid() % 2 != leader % 2)
-                    .findFirst()
-                    .orElse(learners.get(0));
-            laggard.killFor(TIMEOUT_NANOS);
-            after(random.between(20, 150) * MILLI, () -> {
-                successor.killFor(random.between(100, 400) * MILLI);
-                burst(4);
-                when(() -> isServing(successor), () -> {
-                    transferTo(successor);
-                    after(random.between(50, 300) * MILLI, laggard::startEarly);
-                });
-            });
+        if (world.plan().voters() < 3) {
+            return;
+        }
+        when(this::isRecovered, () -> {
+            SimHost leader = world.hosts().get(random.hits(0.5) ? 0 : 2);
+            transferTo(leader);
+            when(() -> isRecovered() && world.leader() == leader, () -> leaveGap(world.hosts().get(1)));
         });
+    }
+
+    private void leaveGap(SimHost successor) {
+        world.tally().injected(Fault.LOG_GAP);
+        // A fourth or fifth voter, or else an observer, so that the remaining voters are a quorum.
+        SimHost laggard = world.hosts().get(Math.min(3, world.hosts().size() - 1));
+        laggard.killFor(TIMEOUT_NANOS);
+        burst(2);
+        after(random.between(20, 60) * MILLI, () -> {
+            successor.killFor(random.between(100, 150) * MILLI);
+            burst(4);
+            // Only a gap at the end of an epoch cannot be recognized by its zxids.
+            world.clients().forEach(client -> client.onlyRead(250 * MILLI, false));
+            when(() -> isServing(successor), () -> transferTo(successor));
+            after(260 * MILLI, () -> burst(4));
+            after(random.between(300, 400) * MILLI, laggard::startEarly);
+        });
+    }
+
+    /** Whether there is a leader and all servers serve. */
+    boolean isRecovered() {
+        return world.hosts().stream().allMatch(FaultScenarios::isServing)
+                && (world.hosts().size() == 1 || world.leader() != null);
     }
 
     /** Requests a transfer while only the target's disk keeps up, so that it has logged proposals that are not committed. */
@@ -174,7 +179,9 @@ final class FaultScenarios {
         SimHost leader = world.leader();
         if (leader != null) {
             List<SimClient> clients = world.clients();
-            clients.get(clients.size() - 1).readAt(leader.sid(), random.between(800, 2_000) * MILLI, hasSyncs);
+            SimClient reader = clients.get(clients.size() - 1);
+            reader.onlyRead(random.between(1_200, 2_000) * MILLI, hasSyncs);
+            reader.moveTo(leader.sid());
         }
         after(random.between(20, 80) * MILLI, fault);
     }

@@ -22,8 +22,9 @@ final class RandomFaultInjector {
     private static final long DISK_LOSS_GAP_NANOS = 2 * MILLI;
 
     /** In a focused run, the next fault waits at most this long for the ensemble to recover. */
-    private static final long RECOVERY_NANOS = 1_200 * MILLI;
+    private static final long RECOVERY_NANOS = 1_000 * MILLI;
 
+    private static final long LONGEST_WAIT_NANOS = 3 * SECOND;
     private static final long WATCH_NANOS = 10 * MILLI;
 
     /** The faults that wait for a suitable moment, and are counted when it comes. */
@@ -55,6 +56,9 @@ final class RandomFaultInjector {
     private final StrayMessages strangers;
     private final StorageFaults storageFaults;
     private final FaultScenarios scenarios;
+    /** The end of the last partition or port fault. Servers may serve until then without having recovered. */
+    private long healedNanos;
+
     private boolean isFocused;
     private boolean isOver;
 
@@ -107,16 +111,16 @@ final class RandomFaultInjector {
         } else if (random.hits(0.2)) {
             injectAfter(random.exponential(100 * MILLI));
         } else {
-            long deadlineNanos = world.heap().nowNanos() + RECOVERY_NANOS;
-            world.heap().after(250 * MILLI, () -> injectOnceRecovered(deadlineNanos));
+            world.heap().after(250 * MILLI, () -> {
+                long fromNanos = Math.max(world.heap().nowNanos(), healedNanos);
+                world.heap().at(fromNanos, () -> injectOnceRecovered(fromNanos + RECOVERY_NANOS));
+            });
         }
     }
 
     /** Most faults show nothing new in an ensemble that is still down. */
     private void injectOnceRecovered(long deadlineNanos) {
-        boolean isRecovered = world.hosts().stream()
-                .allMatch(host -> host.isUp() && host.server().isServing());
-        if (isRecovered || isOver || world.heap().nowNanos() >= deadlineNanos) {
+        if (scenarios.isRecovered() || isOver || world.heap().nowNanos() >= deadlineNanos) {
             injectAfter(random.between(0, 200 * MILLI));
         } else {
             world.heap().after(WATCH_NANOS, () -> injectOnceRecovered(deadlineNanos));
@@ -166,7 +170,7 @@ final class RandomFaultInjector {
             case ISOLATED_LEADER -> scenarios.withReadersAtLeader(random.hits(0.2), this::isolateLeader);
             case FORSAKEN_LEADER -> scenarios.withReadersAtLeader(true, this::forsakeLeader);
             case ONE_WAY_PARTITION -> oneWay(host);
-            case QUORUM_PORT -> troubleQuorumPort(host);
+            case QUORUM_PORT -> troubleQuorumPorts(host);
             case BROKEN_CONNECTIONS -> breakConnections();
             case DELAYS -> delay();
             case LOST_NOTIFICATIONS -> loseNotifications();
@@ -326,6 +330,22 @@ final class RandomFaultInjector {
         world.heap().after(healNanos(), () -> world.topology().unblock(host.sid(), other.sid()));
     }
 
+    /** Breaks the port of one server, or of all but one so that the next election probably chooses an unreachable leader. */
+    private void troubleQuorumPorts(SimHost host) {
+        SimHost leader = world.leader();
+        if (leader == null || random.hits(0.5)) {
+            troubleQuorumPort(host);
+            return;
+        }
+        QuorumPorts.Trouble trouble = random.pick(List.of(QuorumPorts.Trouble.values()));
+        List<SimHost> unreachable = world.hosts().subList(1, world.plan().voters());
+        for (SimHost to : unreachable) {
+            world.hosts().forEach(from -> world.quorumPorts().trouble(from.sid(), to.sid(), trouble));
+        }
+        leader.killFor(random.between(5, 300) * MILLI);
+        healAfter(random.between(3_000, 5_000) * MILLI, () -> unreachable.forEach(world.quorumPorts()::heal));
+    }
+
     /** Breaks a quorum port, with a bias toward the server that is likely to lead next. */
     private void troubleQuorumPort(SimHost victim) {
         SimHost leader = world.leader();
@@ -344,9 +364,9 @@ final class RandomFaultInjector {
                     .forEach(other -> ports.trouble(other.sid(), host.sid(), trouble));
         }
         if (leader != null && random.hits(0.7)) {
-            leader.killFor(random.hits(0.5) ? downNanos() : random.between(1, 3) * SECOND);
+            leader.killFor(downNanos());
         }
-        world.heap().after(random.hits(0.5) ? 2 * healNanos() : random.between(3, 5) * SECOND, () -> ports.heal(host));
+        world.heap().after(2 * healNanos(), () -> ports.heal(host));
     }
 
     /** Splits the servers and clients randomly into two partitions. */
@@ -373,7 +393,7 @@ final class RandomFaultInjector {
         world.clients().stream()
                 .filter(client -> !client.isReader() && (isReadOnly || random.hits(0.3)))
                 .forEach(client -> right.add(client.node()));
-        cut(left, right, random.hits(0.6) ? random.between(500, 1_200) * MILLI : healNanos());
+        cut(left, right, random.hits(0.6) ? random.between(900, 1_300) * MILLI : healNanos());
     }
 
     /** Lets a new leader serve writes while the old leader's clients keep reading (ZAB-R27). */
@@ -400,7 +420,7 @@ final class RandomFaultInjector {
                 world.topology().block(b, a);
             }
         }
-        world.heap().after(nanos, () -> {
+        healAfter(nanos, () -> {
             for (int a : left) {
                 for (int b : right) {
                     world.topology().unblock(a, b);
@@ -408,6 +428,11 @@ final class RandomFaultInjector {
                 }
             }
         });
+    }
+
+    private void healAfter(long nanos, Runnable healing) {
+        healedNanos = world.heap().nowNanos() + Math.min(nanos, LONGEST_WAIT_NANOS);
+        world.heap().after(nanos, healing);
     }
 
     private long healNanos() {
