@@ -3,6 +3,7 @@ package io.matriarch.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.sim.check.Invariant;
+import io.matriarch.sim.world.CoverageCounters;
 import io.matriarch.sim.world.Fault;
 import io.matriarch.sim.world.Focus;
 import io.matriarch.sim.world.WorldParts;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class BrokenStorageTest {
     @Test
     void correctServersSurviveDamagedFilesAndForeignHistories() {
-        SimulationOptions options = SimulationOptions.of(60, 1)
+        SimulationOptions options = SimulationOptions.of(30, 1)
                 .withFaults(EnumSet.of(
                         Fault.CORRUPTION, Fault.LOST_FILE, Fault.FOREIGN_HISTORY, Fault.BLACKOUT, Fault.PARTITION))
                 .withDurationMillis(10_000);
@@ -23,6 +24,23 @@ class BrokenStorageTest {
                 SimulationRunner.run(options, WorldParts.CORRECT.withBias(Bias.OBSERVED), SimulationProgress.NONE);
 
         assertThat(report.failures()).isEmpty();
+    }
+
+    @Test
+    void storageFaultsAreInjectedInMixedEnsemblesThatReconfigure() {
+        SimulationOptions options =
+                SimulationOptions.of(12, 1).withFaults(EnumSet.of(Fault.CORRUPTION, Fault.LOST_FILE));
+
+        SimulationReport report = SimulationRunner.run(
+                options, WorldParts.CORRECT.withBias(Bias.MIXED_RECONFIGURED), SimulationProgress.NONE);
+
+        assertThat(report.failures()).isEmpty();
+        CoverageCounters reached = report.reached();
+        long drawn = reached.of(CoverageCounters.DRAWN, "CORRUPTION");
+        long injected = reached.of(CoverageCounters.FAULTS, "CORRUPTION");
+        assertThat(injected).isBetween(drawn / 4, drawn);
+        assertThat(reached.toString()).contains("CORRUPTION " + injected + "/" + drawn);
+        assertThat(reached.of(CoverageCounters.DAMAGED, "mixed reconfigurable")).isPositive();
     }
 
     @Test

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RegisterChecker {
     private static final int MAX_STEPS = 200_000;
+    private static final int HASHED_BYTES = 12;
     private static final int ANY_VERSION = -1;
 
     /** The result of a search. */
@@ -39,6 +40,23 @@ final class RegisterChecker {
     /** The value and version of a key, and whether it exists. */
     private record Register(@Nullable Bytes data, int version, boolean exists) {
         static final Register ABSENT = new Register(null, 0, false);
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Register that
+                    && version == that.version
+                    && exists == that.exists
+                    && Objects.equals(data, that.data);
+        }
+
+        /** Hashes only the start of the value, because hashing large values dominated the search. */
+        @Override
+        public int hashCode() {
+            int start = data == null
+                    ? 0
+                    : data.slice(0, Math.min(data.length(), HASHED_BYTES)).hashCode();
+            return 31 * start + version;
+        }
     }
 
     private record Configuration(BitSet done, Register register) {}

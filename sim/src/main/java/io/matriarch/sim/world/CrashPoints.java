@@ -100,6 +100,13 @@ final class CrashPoints {
     private void crash(String when) {
         host.world().tally().injected(fault);
         armed = null;
+        if (fault != Fault.CRASH_AT_STEP) {
+            // Every server was armed, but only the first one crashes.
+            host.world().hosts().stream()
+                    .map(SimHost::crashPoints)
+                    .filter(other -> other.fault == fault)
+                    .forEach(CrashPoints::disarm);
+        }
         if (isPowerLost) {
             host.losePower(when);
         } else {

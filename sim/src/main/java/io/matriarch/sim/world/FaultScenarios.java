@@ -63,7 +63,8 @@ final class FaultScenarios {
         }
         owner.losePowerFor(awayNanos);
         if (random.hits(0.6)) {
-            others.forEach(host -> host.slowDisk((double) SLOW_FSYNC_NANOS / world.plan().forceNanos()));
+            others.forEach(host ->
+                    host.slowDisk((double) SLOW_FSYNC_NANOS / world.plan().forceNanos()));
             after(awayNanos, () -> others.forEach(host -> host.slowDisk(1)));
             when(() -> others.stream().anyMatch(FaultScenarios::isElected), () -> {
                 others.stream().filter(FaultScenarios::isElected).forEach(host -> host.slowDisk(1));
@@ -106,7 +107,9 @@ final class FaultScenarios {
         when(this::isRecovered, () -> {
             SimHost leader = world.hosts().get(random.hits(0.5) ? 0 : 2);
             transferTo(leader);
-            when(() -> isRecovered() && world.leader() == leader, () -> leaveGap(world.hosts().get(1)));
+            when(
+                    () -> isRecovered() && world.leader() == leader,
+                    () -> leaveGap(world.hosts().get(1)));
         });
     }
 

@@ -149,11 +149,10 @@ final class HostChecks {
         }
     }
 
-    void stepped(Peer peer) {
+    void stepped(Peer peer, PeerStatus status) {
         if (host.isForeign()) {
             return;
         }
-        PeerStatus status = peer.status();
         if (host.world().plan().isReconfigurable()) {
             showsWhatIsAgreed(status);
         }

@@ -24,6 +24,9 @@ final class RandomFaultInjector {
     /** In a focused run, the next fault waits at most this long for the ensemble to recover. */
     private static final long RECOVERY_NANOS = 1_000 * MILLI;
 
+    /** It waits longer if all servers are up, because another fault could rescue an ensemble that is stuck. */
+    private static final long STUCK_NANOS = 5 * SECOND;
+
     private static final long LONGEST_WAIT_NANOS = 3 * SECOND;
     private static final long WATCH_NANOS = 10 * MILLI;
 
@@ -113,17 +116,19 @@ final class RandomFaultInjector {
         } else {
             world.heap().after(250 * MILLI, () -> {
                 long fromNanos = Math.max(world.heap().nowNanos(), healedNanos);
-                world.heap().at(fromNanos, () -> injectOnceRecovered(fromNanos + RECOVERY_NANOS));
+                world.heap().at(fromNanos, () -> injectOnceRecovered(fromNanos));
             });
         }
     }
 
     /** Most faults show nothing new in an ensemble that is still down. */
-    private void injectOnceRecovered(long deadlineNanos) {
+    private void injectOnceRecovered(long sinceNanos) {
+        boolean areAllUp = world.hosts().stream().allMatch(SimHost::isUp);
+        long deadlineNanos = sinceNanos + (areAllUp ? STUCK_NANOS : RECOVERY_NANOS);
         if (scenarios.isRecovered() || isOver || world.heap().nowNanos() >= deadlineNanos) {
             injectAfter(random.between(0, 200 * MILLI));
         } else {
-            world.heap().after(WATCH_NANOS, () -> injectOnceRecovered(deadlineNanos));
+            world.heap().after(WATCH_NANOS, () -> injectOnceRecovered(sinceNanos));
         }
     }
 

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.matriarch.core.peer.Peer;
 import io.matriarch.core.peer.PeerConfig;
+import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.Now;
@@ -36,6 +37,9 @@ final class SimProcess implements HostedServer {
     private final Peer peer;
     private final ArrayDeque<Event> inbox = new ArrayDeque<>();
 
+    /** The status since the last step, if it was requested. */
+    private @Nullable PeerStatus status;
+
     private long deadlineNanos;
     private boolean isGone;
     private boolean isPaused;
@@ -65,6 +69,14 @@ final class SimProcess implements HostedServer {
 
     Peer peer() {
         return peer;
+    }
+
+    /** Returns the core's status. It is cached, because faults and checks poll it far more often than it changes. */
+    private PeerStatus status() {
+        if (status == null) {
+            status = peer.status();
+        }
+        return status;
     }
 
     /** Returns whether an event would be processed immediately. */
@@ -111,22 +123,22 @@ final class SimProcess implements HostedServer {
 
     @Override
     public boolean isServing() {
-        return peer.status().isServing();
+        return status().isServing();
     }
 
     @Override
     public boolean isEstablishedLeader() {
-        return peer.status().syncedFollowers() > 0;
+        return status().syncedFollowers() > 0;
     }
 
     @Override
     public boolean isNearlyLeader() {
-        return peer.status().role() == PeerState.LEADING && !isServing();
+        return status().role() == PeerState.LEADING && !isServing();
     }
 
     @Override
     public Configuration configuration() {
-        return peer.status().configuration();
+        return status().configuration();
     }
 
     @Override
@@ -136,7 +148,7 @@ final class SimProcess implements HostedServer {
 
     @Override
     public String describe() {
-        return peer.status().toString();
+        return status().toString();
     }
 
     @Override
@@ -245,10 +257,11 @@ final class SimProcess implements HostedServer {
             throw new InvariantViolation(
                     Invariant.NO_CRASH, "server " + host.sid() + " fails on " + event + ": " + e, e);
         }
+        status = null;
         world.trace().step(world.heap().nowNanos(), host.sid(), event, effects);
         effects.forEach(host.checks()::emitted);
         world.datagrams().checks().stepped(host.sid(), world.heap().nowNanos(), effects);
-        host.checks().stepped(peer);
+        host.checks().stepped(peer, status());
         for (Effect effect : effects) {
             if (isGone) {
                 return;
@@ -303,9 +316,12 @@ final class SimProcess implements HostedServer {
         if (deadlineNanos == Long.MAX_VALUE) {
             return; // a wake-up that is already scheduled will find nothing to do
         }
+        if (wakeUp != null && host.clock().toLocal(wakeUp.nanos()) <= deadlineNanos) {
+            return; // deadlines usually move later; the early wake-up schedules the next one
+        }
         long at = Math.max(host.clock().toVirtual(deadlineNanos), world.heap().nowNanos() + 1);
         if (wakeUp != null && wakeUp.nanos() <= at) {
-            return; // deadlines usually move later; the early wake-up schedules the next one
+            return;
         }
         if (wakeUp != null) {
             wakeUp.cancel();

@@ -98,7 +98,8 @@ final class StorageFaults {
     /** Stops the server and injects all waiting faults. A foreign directory hides the damage until it is removed. */
     private void strike(SimHost host) {
         boolean isForeign = waiting.contains(Fault.FOREIGN_HISTORY) && isIdentified();
-        List<Fault> damages = waiting.stream().filter(fault -> fault != Fault.FOREIGN_HISTORY).toList();
+        List<Fault> damages =
+                waiting.stream().filter(fault -> fault != Fault.FOREIGN_HISTORY).toList();
         if (damages.isEmpty() && !isForeign) {
             return;
         }

@@ -164,7 +164,7 @@ record WorldPlan(
                 random.fork("grain").hits(0.5) ? FINE_GRAIN_MILLIS : tickMillis,
                 voters > 1 ? drawSessionRules(random.fork("sessions"), !apache.isEmpty(), bias) : SessionRules.DEFAULT,
                 random.hits(0.3),
-                random.pick(List.of(MILLI / 10, MILLI, 3 * MILLI, 10 * MILLI)),
+                drawForceNanos(random, bias),
                 random.between(100, 2500) * MILLI,
                 apache,
                 drawFaults(random, allowed, bias),
@@ -199,6 +199,12 @@ record WorldPlan(
                 random.fork(isMixed ? "reconfigurable too" : "reconfigurable").hits(0.4);
             default -> !isMixed && random.fork("reconfigurable").hits(0.4);
         };
+    }
+
+    /** Only a ZooKeeper follower with a fast disk acknowledges proposals before NEWLEADER (ZAB-D5). */
+    private static long drawForceNanos(RandomSource random, WorldParts.Bias bias) {
+        long nanos = random.pick(List.of(MILLI / 10, MILLI, 3 * MILLI, 10 * MILLI));
+        return bias == WorldParts.Bias.ONE_MATRIARCH && random.hits(0.6) ? MILLI / 10 : nanos;
     }
 
     /** Multiples of four select slow readers and sliced reads; see {@link #hasSlowReaders} and {@link #workBudget}. */
@@ -337,6 +343,11 @@ record WorldPlan(
         sids.remove(bias == WorldParts.Bias.ONE_MATRIARCH ? voters - 1 : random.below(voters));
         ApacheRelease release = random.pick(List.of(ApacheRelease.values()));
         boolean isOfOne = random.hits(0.5);
+        if (bias == WorldParts.Bias.ONE_MATRIARCH && random.hits(0.5)) {
+            // These releases have most of the known defects in synchronization (ZAB-8.4).
+            sids.forEach(sid -> apache.put(sid, ApacheRelease.R3_6_TO_3_8_4));
+            return apache;
+        }
         double share = isMixed ? 0.9 : random.pick(List.of(0.3, 0.6, 1.0));
         for (int sid : sids) {
             if (random.hits(share)) {
