@@ -78,11 +78,10 @@ class BrokenSyncTest {
     /** ZAB-D15, ZOOKEEPER-2846. */
     @Test
     void aDiffFromALogWithAHoleIsCaught() {
-        // The recorded ends of epochs are a second guard, which would hide the defect unless a power loss drops them.
-        Defect.skips("storage.LogCursor.checkEpochsWith").during(() -> DefectAssertions.in(Focus.LAGGARDS)
+        DefectAssertions.in(Focus.LAGGARDS)
                 .by(Invariant.SYNC_WITHOUT_HOLES, Invariant.PREFIX_CONSISTENCY, Invariant.EQUAL_TREES)
                 .isCaught(new WorldParts(
-                        ForgottenLogGaps::new, WorldParts.CORRECT.tuning(), WorldParts.CORRECT.storedReport())));
+                        ForgottenLogGaps::new, WorldParts.CORRECT.tuning(), WorldParts.CORRECT.storedReport()));
     }
 
     /** ZAB-D10, ZOOKEEPER-5094: memory is cut, and what should follow the cut does not come. */

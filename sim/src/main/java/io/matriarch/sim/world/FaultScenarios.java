@@ -123,10 +123,16 @@ final class FaultScenarios {
             successor.killFor(random.between(100, 150) * MILLI);
             burst(4);
             // Only a gap at the end of an epoch cannot be recognized by its zxids.
-            world.clients().forEach(client -> client.onlyRead(250 * MILLI, false));
-            when(() -> isServing(successor), () -> transferTo(successor));
-            after(260 * MILLI, () -> burst(4));
-            after(random.between(300, 400) * MILLI, laggard::startEarly);
+            world.clients().forEach(client -> client.onlyRead(300 * MILLI, false));
+            when(() -> isServing(successor), () -> {
+                // After a restart, only its files tell the successor of the gap.
+                if (random.hits(0.8)) {
+                    successor.killFor(MILLI);
+                }
+                when(() -> isServing(successor), () -> transferTo(successor));
+            });
+            after(310 * MILLI, () -> burst(4));
+            after(random.between(350, 450) * MILLI, laggard::startEarly);
         });
     }
 
