@@ -131,7 +131,7 @@ groups:
         expr: increase(digest_mismatches_count[10m]) > 0
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} had a digest mismatch: its data differed from the leader's; check its disk and memory"
+          summary: "{{ $labels.instance }} had a digest mismatch: its data may differ from the leader's; run matriarch ensemble verify"
 
       - alert: ZooKeeperAwaitingRepair
         expr: matriarch_awaiting_repair > 0

@@ -19,18 +19,22 @@ import org.jspecify.annotations.Nullable;
  *   <li>The <em>high-water mark</em> is the last zxid that was fsynced. A log that ends earlier has lost records.
  *   <li>For each recent epoch, the <em>predecessor</em> is the zxid before its first record. Without it, a log that lacks the end
  *       of an epoch looks contiguous.
+ *   <li>The <em>verified zxid</em> is a recent transaction whose digest matched this server's tree. A replay that does not match it has
+ *       read other data than the server had (DISK-R17).
  * </ul>
  *
  * <p>Entries are written after the records that they describe are durable, and are not fsynced on the write path. A power loss
  * can therefore leave fewer facts, but no false ones. Entries that are about to become false are removed and fsynced first.
  *
  * <pre>
- * slot: key long | zxid long | CRC-32 of both long | 8 unused bytes
- * slot 0: key = currentEpoch; zxid = the high-water mark
+ * slot: key long | zxid long | CRC-32 of both long | extra long
+ * slot 0: key = currentEpoch; zxid = the high-water mark; extra = the verified zxid, or 0
  * slot 1 + epoch % 127: key = epoch; zxid = its predecessor
  * </pre>
  *
- * The file counts only while slot 0 matches {@code currentEpoch}. Otherwise ZooKeeper has used the directory since, or an operator
+ * The CRC does not cover the extra field, which earlier releases set to 0. A corrupt value is almost certainly not a zxid in the log.
+ *
+ * <p>The file counts only while slot 0 matches {@code currentEpoch}. Otherwise ZooKeeper has used the directory since, or an operator
  * has restored a copy without its epoch files.
  */
 final class DurableMarks {
@@ -39,6 +43,7 @@ final class DurableMarks {
     private static final int SLOT_BYTES = 32;
     private static final int SLOTS = 128;
     private static final int CHECKED_BYTES = 16;
+    private static final int EXTRA_OFFSET = 24;
 
     private final FileSystem files;
     private final String path;
@@ -54,6 +59,7 @@ final class DurableMarks {
     private long currentEpoch;
     private boolean isLoaded;
     private Zxid highWater = Zxid.NONE;
+    private Zxid verified = Zxid.NONE;
 
     /** @param isKept false if the log is not fsynced, so that no record is known to be durable */
     DurableMarks(FileSystem files, DataDirLayout layout, boolean isKept) {
@@ -66,6 +72,7 @@ final class DurableMarks {
     void load(OptionalLong storedEpoch) throws IOException {
         close();
         highWater = Zxid.NONE;
+        verified = Zxid.NONE;
         isLoaded = false;
         if (storedEpoch.isEmpty() || !files.exists(path)) {
             return;
@@ -81,6 +88,7 @@ final class DurableMarks {
         }
         isLoaded = true;
         highWater = new Zxid(all.getLong(Long.BYTES));
+        verifiedAt(new Zxid(all.getLong(EXTRA_OFFSET)));
         for (int at = SLOT_BYTES; at < all.capacity(); at += SLOT_BYTES) {
             if (isValid(all, at)) {
                 predecessors.put(all.getLong(at), new Zxid(all.getLong(at + Long.BYTES)));
@@ -96,6 +104,18 @@ final class DurableMarks {
     /** The last zxid known to have been fsynced; {@link Zxid#NONE} if unknown. */
     Zxid highWater() {
         return highWater;
+    }
+
+    /** A transaction whose digest matched this server's tree; {@link Zxid#NONE} if unknown. */
+    Zxid verified() {
+        return verified;
+    }
+
+    /** Notes that the digest of {@code zxid} matched. It is written with the next high-water mark. */
+    void verifiedAt(Zxid zxid) {
+        if (zxid.counter() > 0 && zxid.isAfter(verified)) {
+            verified = zxid;
+        }
     }
 
     /** The zxid directly before {@code zxid}; null if {@code zxid} starts an epoch whose predecessor is unknown. */
@@ -125,7 +145,7 @@ final class DurableMarks {
         unwritten.clear();
         if (last.counter() > 0 && last.isAfter(highWater)) {
             highWater = last;
-            file.write(0, encode(currentEpoch, last));
+            file.write(0, encodeFirst());
         }
     }
 
@@ -133,7 +153,7 @@ final class DurableMarks {
     void enterEpoch(long epoch) throws IOException {
         currentEpoch = epoch;
         if (file != null) {
-            file.write(0, encode(epoch, highWater));
+            file.write(0, encodeFirst());
         }
     }
 
@@ -153,11 +173,12 @@ final class DurableMarks {
     void forgetAbove(Zxid last) throws IOException {
         predecessors.keySet().removeIf(epoch -> Zxid.of(epoch, 1).isAfter(last));
         unwritten.clear();
+        verified = verified.isAfter(last) ? Zxid.NONE : verified;
         if (highWater.isAfter(last)) {
             highWater = last.counter() > 0 ? last : Zxid.NONE;
         }
         if (file != null) {
-            ByteBuffer all = ByteBuffer.allocate(SLOTS * SLOT_BYTES).put(encode(currentEpoch, highWater));
+            ByteBuffer all = ByteBuffer.allocate(SLOTS * SLOT_BYTES).put(encodeFirst());
             predecessors.forEach(
                     (epoch, previous) -> all.position(offsetOf(epoch)).put(encode(epoch, previous)));
             file.write(0, all.clear());
@@ -186,9 +207,13 @@ final class DurableMarks {
         return (1 + (int) (epoch % (SLOTS - 1))) * SLOT_BYTES;
     }
 
+    private ByteBuffer encodeFirst() {
+        return encode(currentEpoch, highWater).putLong(EXTRA_OFFSET, Math.max(0, verified.value()));
+    }
+
     private ByteBuffer encode(long key, Zxid zxid) {
         slot.clear().putLong(key).putLong(zxid.value());
-        return slot.putLong(checksum(slot, 0)).clear();
+        return slot.putLong(checksum(slot, 0)).putLong(0).clear();
     }
 
     private boolean isValid(ByteBuffer all, int at) {

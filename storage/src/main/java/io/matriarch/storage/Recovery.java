@@ -90,6 +90,7 @@ final class Recovery {
         storedEpoch = epoch.orElse(0);
         boolean startsAgain = hasInitializeMarker() && layout.snapshots().isEmpty();
         marks.load(startsAgain ? OptionalLong.empty() : epoch);
+        sink.verifiedAt(marks.verified());
         Position position;
         try {
             position = recoverHistory();

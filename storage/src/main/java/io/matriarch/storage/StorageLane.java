@@ -261,6 +261,7 @@ public final class StorageLane {
                                     + "; this is a bug, please report it");
         }
         log.append(effect.entry());
+        marks.verifiedAt(effect.verified());
         if (zxid.counter() == 1) {
             marks.follows(zxid, lastLogged);
         }

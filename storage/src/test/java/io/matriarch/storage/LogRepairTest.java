@@ -39,6 +39,23 @@ class LogRepairTest {
         return files;
     }
 
+    @Test
+    void theVerifiedZxidSurvivesARestart_butNotATruncation() {
+        MemoryFileSystem files = history();
+        Zxid verified = new Zxid(0x2_0000_0006L);
+        StorageLane lane = Histories.open(files);
+        lane.perform(new Effect.Append(1, Histories.entry(0x2_0000_0007L), verified));
+        lane.force();
+        lane.close();
+        assertThat(Histories.recover(files).verified).isEqualTo(verified);
+        assertThat(Histories.recover(files).verified).isEqualTo(verified);
+
+        lane = Histories.open(files);
+        lane.perform(new Effect.Truncate(1, new Zxid(0x2_0000_0005L)));
+        lane.close();
+        assertThat(Histories.recover(files).verified).isEqualTo(Zxid.NONE);
+    }
+
     private static String path(String log) {
         return Histories.LOG_DIR + "/" + log;
     }

@@ -13,6 +13,7 @@ import java.util.List;
 
 /** What a recovery found. */
 final class RecoveredHistory implements RecoverySink {
+    Zxid verified = Zxid.NONE;
     Zxid base = Zxid.NONE;
     final List<SnapshotPiece> pieces = new ArrayList<>();
     final List<LogEntry> entries = new ArrayList<>();
@@ -22,6 +23,11 @@ final class RecoveredHistory implements RecoverySink {
     boolean isFinished;
     Damage damage;
     EnsembleId ensemble;
+
+    @Override
+    public void verifiedAt(Zxid zxid) {
+        verified = zxid;
+    }
 
     @Override
     public void snapshotStarted(Zxid zxid) {

@@ -205,7 +205,7 @@ public final class Archive {
             if (after.isAfter(range.last())) {
                 continue;
             }
-            ReplayedTree replayed = replayTo(after.isAfter(range.first()) ? after : range.first());
+            Replaying replayed = replayTo(after.isAfter(range.first()) ? after : range.first());
             visitor.entered(range, replayed.tree());
             try {
                 if (!replay(replayed, range.last(), visitor)) {
@@ -218,7 +218,7 @@ public final class Archive {
         }
     }
 
-    private ReplayedTree replayTo(Zxid zxid) throws IOException {
+    private Replaying replayTo(Zxid zxid) throws IOException {
         RestorableRange range = ranges().stream()
                 .filter(each -> each.contains(zxid))
                 .findFirst()
@@ -231,7 +231,7 @@ public final class Archive {
             StoredFile snapshot = snapshots().get(i);
             if (!snapshot.zxidOrZero().isAfter(zxid) && snapshot.zxidOrZero().isAfter(previousEnd)) {
                 try {
-                    return replayFrom(snapshot, zxid);
+                    return replayFrom(snapshot, zxid, range);
                 } catch (MalformedException e) {
                     problems.add("\n  from " + snapshot.path() + ": " + e.getMessage());
                 }
@@ -241,32 +241,96 @@ public final class Archive {
                 + "\nUse another backup or server.");
     }
 
-    private ReplayedTree replayFrom(StoredFile snapshot, Zxid zxid) throws IOException {
-        DataTree.Loader loader = new DataTree.Loader();
-        SnapshotSummary summary = SnapshotSummary.read(files, snapshot, loader::accept);
-        if (summary.scan().damage() != null) {
+    private Replaying replayFrom(StoredFile snapshot, Zxid zxid, RestorableRange range) throws IOException {
+        Replaying replaying = new Replaying(snapshot, range);
+        if (replaying.exactFrom.isAfter(zxid)) {
             throw new MalformedException(
-                    "the snapshot is damaged: " + summary.scan().damage());
-        } else if (summary.exactFrom().isAfter(zxid)) {
-            throw new MalformedException(
-                    "the snapshot contains parts of the transactions up to " + summary.exactFrom());
+                    "the snapshot contains parts of the transactions up to " + replaying.exactFrom);
         }
-        ReplayedTree replayed = new ReplayedTree(loader.finish(snapshot.zxidOrZero()), summary.exactFrom());
-        replay(replayed, zxid, (txn, before) -> true);
-        DataTree tree = replayed.tree();
+        replay(replaying, zxid, (txn, before) -> true);
+        DataTree tree = replaying.tree();
         // The replay tolerates a wrong digest just after the snapshot, but the result must be exact.
-        LogEntry last = tree.lastApplied().isAfter(summary.exactFrom().next())
+        LogEntry last = tree.lastApplied().isAfter(replaying.exactFrom.next())
                 ? null
                 : RangeFinder.recordAt(history, tree.lastApplied());
-        if (last != null) {
-            require(replayed.compare(Txn.decode(last.payload())), last.zxid());
+        if (last != null && replaying.replayed.differsFrom(Txn.decode(last.payload()))) {
+            replaying.requireWrongDigest(last.zxid());
         }
         tree.requireResolvedAcls();
-        return replayed;
+        return replaying;
+    }
+
+    /** One replay from a snapshot. */
+    private final class Replaying {
+        private final StoredFile snapshot;
+        private final RestorableRange range;
+        private final ReplayedTree replayed;
+        private final Zxid exactFrom;
+        private final long trailerDigest;
+
+        /** A later transaction whose digest is known to match, which proves the tree up to there. */
+        private Zxid confirmed = Zxid.NONE;
+
+        Replaying(StoredFile snapshot, RestorableRange range) throws IOException {
+            DataTree.Loader loader = new DataTree.Loader();
+            SnapshotSummary summary = SnapshotSummary.read(files, snapshot, loader::accept);
+            if (summary.scan().damage() != null) {
+                throw new MalformedException(
+                        "the snapshot is damaged: " + summary.scan().damage());
+            }
+            this.snapshot = snapshot;
+            this.range = range;
+            this.exactFrom = summary.exactFrom();
+            this.trailerDigest = summary.scan().digest();
+            this.replayed = new ReplayedTree(loader.finish(snapshot.zxidOrZero()), exactFrom);
+        }
+
+        DataTree tree() {
+            return replayed.tree();
+        }
+
+        void apply(Txn txn) {
+            replayed.apply(txn);
+            if (replayed.isSuspect() && txn.header().zxid().isAfter(confirmed)) {
+                try {
+                    confirmed = firstMatchAfter(txn.header().zxid());
+                } catch (IOException e) {
+                    throw new MalformedException("the files cannot be read again: " + e.getMessage());
+                }
+                if (confirmed.equals(Zxid.NONE)) {
+                    throw mismatch(txn.header().zxid());
+                }
+            }
+        }
+
+        /** Requires that the digest of {@code zxid} is wrong, rather than a tree that ends in the fuzzy part of its snapshot. */
+        void requireWrongDigest(Zxid zxid) throws IOException {
+            boolean isExact = zxid.isAfter(exactFrom) || tree().digest() == trailerDigest;
+            if (!isExact || firstMatchAfter(zxid).equals(Zxid.NONE)) {
+                throw mismatch(zxid);
+            }
+        }
+
+        /** Replays a second tree beyond {@code zxid}. Returns the first transaction whose digest matches it; NONE if there is none. */
+        private Zxid firstMatchAfter(Zxid zxid) throws IOException {
+            ReplayedTree ahead = new Replaying(snapshot, range).replayed;
+            history.replay(
+                    ahead.tree().lastApplied(),
+                    entry -> !entry.zxid().isAfter(range.last())
+                            && !(ahead.apply(Txn.decode(entry.payload()))
+                                    && entry.zxid().isAfter(zxid)));
+            Zxid match = ahead.tree().digestCheck().lastMatched();
+            return match.isAfter(zxid) ? match : Zxid.NONE;
+        }
+
+        private MalformedException mismatch(Zxid zxid) {
+            return new MalformedException("the tree does not match the digest of transaction " + zxid
+                    + ", so transactions are missing or the files are from different ensembles");
+        }
     }
 
     /** Applies the transactions up to {@code last}. Returns false if the visitor ended the replay. */
-    private boolean replay(ReplayedTree replayed, Zxid last, Visitor visitor) throws IOException {
+    private boolean replay(Replaying replayed, Zxid last, Visitor visitor) throws IOException {
         DataTree tree = replayed.tree();
         if (!last.isAfter(tree.lastApplied())) {
             return true;
@@ -281,7 +345,7 @@ public final class Archive {
             Txn txn = Txn.decode(entry.payload());
             isWanted[0] = visitor.visit(txn, tree);
             if (isWanted[0]) {
-                require(replayed.apply(txn), entry.zxid());
+                replayed.apply(txn);
                 visitor.applied(txn, tree);
             }
             return isWanted[0];
@@ -290,13 +354,6 @@ public final class Archive {
             throw new MalformedException(end.damage() != null ? end.damage() : "the log ends at " + end.last());
         }
         return isWanted[0];
-    }
-
-    private static void require(ReplayedTree.Verdict verdict, Zxid zxid) {
-        if (verdict == ReplayedTree.Verdict.DIFFERS) {
-            throw new MalformedException("the tree does not match the digest of transaction " + zxid
-                    + ", so transactions are missing or the files are from different ensembles");
-        }
     }
 
     /** The path that the source was opened with. */

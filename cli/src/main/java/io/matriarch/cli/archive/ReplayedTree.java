@@ -2,32 +2,26 @@ package io.matriarch.cli.archive;
 
 import io.matriarch.core.database.CharsetDigests;
 import io.matriarch.core.tree.DataTree;
+import io.matriarch.core.tree.DigestCheck;
 import io.matriarch.core.tree.TreeListener;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.txn.Txn;
-import io.matriarch.wire.txn.TxnDigest;
 
-/** A tree that was loaded from a snapshot and is compared with the digest of each transaction applied to it (DISK-7, DISK-R17). */
+/**
+ * A tree that an offline tool has loaded from a snapshot and replays a log onto (DISK-7, DISK-R17). The files do not say who wrote a
+ * digest, so only a mismatch where files are joined casts suspicion on them, and only until a later digest matches.
+ */
 public final class ReplayedTree {
     private final DataTree tree;
-    private final Zxid fuzzyUntil;
-    private boolean hasOtherCharset;
+    private boolean isSuspect;
 
-    /** The result of comparing the tree with the digest in a transaction. */
-    public enum Verdict {
-        MATCHES,
-        /** The transaction has no usable digest, or the tree may still contain parts of later transactions. */
-        UNKNOWN,
-        DIFFERS
-    }
-
-    /** @param snapshotEnd the last transaction that the snapshot of {@code tree} is known to contain in part */
+    /** Starts from a snapshot that is known to contain parts of the transactions up to {@code snapshotEnd}. */
     public ReplayedTree(DataTree tree, Zxid snapshotEnd) {
         this.tree = tree;
         // Compat: a snapshot that ZooKeeper took under load may include part of the transaction after the one in its
         // trailer.
-        this.fuzzyUntil = snapshotEnd.next();
+        tree.exactFrom(snapshotEnd.next());
     }
 
     public DataTree tree() {
@@ -35,29 +29,31 @@ public final class ReplayedTree {
     }
 
     /**
-     * Applies the next transaction.
+     * Applies the next transaction. Returns whether its digest matches.
      *
      * @throws MalformedException if it cannot be applied
      */
-    public Verdict apply(Txn txn) {
+    public boolean apply(Txn txn) {
+        Zxid zxid = txn.header().zxid();
         tree.apply(txn, TreeListener.NONE);
-        if (txn.header().zxid().isAfter(fuzzyUntil)) {
-            return compare(txn);
+        DigestCheck.Mismatch first = tree.digestCheck().first();
+        if (first == null) {
+            isSuspect = false;
+        } else if (first.zxid().equals(zxid)) {
+            isSuspect = !first.followsMatch() && differsFrom(txn);
         }
-        TxnDigest digest = txn.digest();
-        return digest != null && digest.value() == tree.digest() ? compare(txn) : Verdict.UNKNOWN;
+        return tree.digestCheck().lastMatched().equals(zxid);
     }
 
-    /** Compares the tree with the state after {@code txn}, without allowance for a fuzzy snapshot. */
-    Verdict compare(Txn txn) {
-        TxnDigest digest = txn.digest();
-        if (digest == null || digest.version() != TxnDigest.VERSION) {
-            return Verdict.UNKNOWN;
-        } else if (digest.value() == tree.digest()) {
-            return Verdict.MATCHES;
-        }
-        // Compat: ZooKeeper hashes paths in the platform's charset (DISK-R18). That check takes linear time.
-        hasOtherCharset = hasOtherCharset || CharsetDigests.anyEquals(tree, digest.value());
-        return hasOtherCharset ? Verdict.UNKNOWN : Verdict.DIFFERS;
+    /** Whether the digests have differed ever since the snapshot or the start of an epoch. */
+    public boolean isSuspect() {
+        return isSuspect;
+    }
+
+    /** Compat: ZooKeeper hashes paths in the platform's charset (DISK-R18). That check takes linear time. */
+    boolean differsFrom(Txn txn) {
+        return DigestCheck.Result.of(tree.digest(), txn.digest()) == DigestCheck.Result.DIFFERS
+                && txn.digest() != null
+                && !CharsetDigests.anyEquals(tree, txn.digest().value());
     }
 }

@@ -13,7 +13,6 @@ import io.matriarch.storage.StorageException;
 import io.matriarch.storage.StoredFile;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.txn.Txn;
-import io.matriarch.wire.txn.TxnDigest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -81,7 +80,7 @@ final class BackupInspection {
         if (backup != null) {
             checkLogs(backup);
         }
-        archive.scan(new DigestCheck());
+        archive.scan(new SnapshotComparison());
         Recovered started = start();
         list();
         report.verified(source, started.lastLogged().toString(), started.tree().nodeCount(), digests);
@@ -136,7 +135,7 @@ final class BackupInspection {
     }
 
     /** Counts the digests, which the archive compares, and compares a backup's snapshots with the replayed tree. */
-    private final class DigestCheck implements Archive.Visitor {
+    private final class SnapshotComparison implements Archive.Visitor {
         @Override
         public boolean visit(Txn txn, DataTree before) {
             report.progress().show(() -> "replayed the transactions up to " + before.lastApplied());
@@ -145,8 +144,7 @@ final class BackupInspection {
 
         @Override
         public void applied(Txn txn, DataTree after) {
-            TxnDigest digest = txn.digest();
-            digests += digest != null && digest.value() == after.digest() ? 1 : 0;
+            digests += after.digestCheck().lastMatched().equals(txn.header().zxid()) ? 1 : 0;
             Long stored = backup == null ? null : snapshotDigests.get(after.lastApplied());
             if (stored != null && stored != after.digest()) {
                 throw invalid(

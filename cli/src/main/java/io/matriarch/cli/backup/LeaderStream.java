@@ -4,12 +4,12 @@ import io.matriarch.cli.archive.BackupManifest;
 import io.matriarch.cli.ensemble.observer.ObserverConnection;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.tree.DataTree;
+import io.matriarch.core.tree.DigestCheck;
 import io.matriarch.core.tree.TreeListener;
 import io.matriarch.wire.JuteReader;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.txn.Txn;
-import io.matriarch.wire.txn.TxnDigest;
 import io.matriarch.wire.txn.TxnHeader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -150,13 +150,13 @@ final class LeaderStream implements ObserverConnection.SyncListener {
     }
 
     private boolean isConsistent(DataTree received) {
-        TxnDigest digest = lastApplied == null ? null : lastApplied.digest();
-        return digest == null || digest.version() != TxnDigest.VERSION || digest.value() == received.digest();
+        return lastApplied == null
+                || DigestCheck.Result.of(received.digest(), lastApplied.digest()) != DigestCheck.Result.DIFFERS;
     }
 
     private void startRange(DataTree received, boolean isWanted) {
         if (!isConsistent(received)) {
-            report.warning("the leader's tree does not match its own digest; run matriarch ensemble verify --full");
+            report.warning("the leader's tree does not match its own digest; run matriarch ensemble verify");
         }
         received.advanceTo(Zxid.of(connection.epoch(), 0));
         try {

@@ -79,7 +79,8 @@ public final class LogCommand extends PrintCommand {
             StoredFile log = logs.get(i);
             // Logs before the requested file are only replayed to build the tree. They are not reported.
             boolean isAsked = only == null || log.equals(only);
-            reading.read(log, isAsked, i == logs.size() - 1 ? null : logs.get(i + 1));
+            StoredFile following = i == logs.size() - 1 ? null : logs.get(i + 1);
+            reading.read(log, isAsked, following == null || log.equals(only), following);
             if (only != null && isAsked) {
                 return;
             }

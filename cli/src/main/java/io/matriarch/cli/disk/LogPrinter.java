@@ -52,8 +52,12 @@ final class LogPrinter implements LogScan.Visitor {
         this.replay = new Replay(files, snapshots, this::find);
     }
 
-    /** Reads {@code log}, which precedes {@code following}. Unless {@code isReported} is set, the file is replayed without output. */
-    void read(StoredFile log, boolean isReported, @Nullable StoredFile following) throws IOException {
+    /**
+     * Reads {@code log}, which precedes {@code following}. Unless {@code isReported} is set, the file is replayed without output.
+     *
+     * @param isLast whether no further file will be read
+     */
+    void read(StoredFile log, boolean isReported, boolean isLast, @Nullable StoredFile following) throws IOException {
         file = log;
         isAsked = isReported;
         nextFile = following;
@@ -65,6 +69,9 @@ final class LogPrinter implements LogScan.Visitor {
             report.print(new PrintedLine("file").bare("file", file.path()));
         }
         LogScan.read(files, file, this);
+        if (isLast) {
+            replay.giveUp();
+        }
         if (following == null && endsBeforeHighWater()) {
             find(lostRecords(file.path()));
         }

@@ -2,13 +2,13 @@ package io.matriarch.cli.disk;
 
 import io.matriarch.cli.archive.ReplayedTree;
 import io.matriarch.core.tree.DataTree;
+import io.matriarch.core.tree.DigestCheck;
 import io.matriarch.storage.FileSystem;
 import io.matriarch.storage.SnapshotScan;
 import io.matriarch.storage.StoredFile;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.txn.Txn;
-import io.matriarch.wire.txn.TxnDigest;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Replays logged transactions on a tree and compares the tree's digest with the digest in each transaction (DISK-7, DISK-R17). Replay
- * starts at the first transaction that directly follows a snapshot. After a gap, a record that cannot be applied or a digest mismatch, it
- * restarts from a later snapshot.
+ * starts at the first transaction that directly follows a snapshot. After a gap or a record that cannot be applied, it
+ * restarts from a later snapshot. A mismatch is reported once a later digest has matched or the tree is discarded.
  */
 final class Replay {
     /** The number of recent zxids for which a duplicate record can be distinguished from a conflicting one (DISK-R7). */
@@ -39,6 +39,11 @@ final class Replay {
     private String base = "";
     private Zxid last = Zxid.NONE;
     private long verifiedCount;
+
+    /** The first mismatch since the last match; null if there is none. */
+    private @Nullable Located mismatch;
+
+    private record Located(StoredFile file, long offset, DigestCheck.Mismatch what) {}
 
     /** The fields that distinguish two transactions with the same zxid. */
     private record Identity(long session, int cxid, int type) {
@@ -75,9 +80,35 @@ final class Replay {
         return last.equals(Zxid.NONE) || zxid.directlyFollows(last);
     }
 
-    /** Discards the tree because the following records do not continue from it. */
+    /** Discards the tree because no further record continues from it, and reports a mismatch that no later digest has cleared. */
     void giveUp() {
+        if (tree != null && mismatch != null && tree.isSuspect()) {
+            findings.accept(Finding.wrong(
+                    mismatch.file,
+                    mismatch.offset,
+                    mismatch.what.zxid(),
+                    describe(mismatch)
+                            + ", and no later digest matches: the snapshot differs from the leader's tree, or"
+                            + " transactions are missing before this one",
+                    Finding.GET_A_SNAPSHOT));
+        } else {
+            note("ZooKeeper logs wrong digests for correct data; 'matriarch ensemble verify' compares the servers");
+        }
+        mismatch = null;
         tree = null;
+    }
+
+    private void note(String conclusion) {
+        if (mismatch != null) {
+            findings.accept(Finding.note(
+                    mismatch.file, mismatch.offset, mismatch.what.zxid(), describe(mismatch) + ": " + conclusion));
+            mismatch = null;
+        }
+    }
+
+    private String describe(Located located) {
+        return "the record has digest " + Report.hex(located.what.logged()) + ", but replaying from " + base + " gives "
+                + Report.hex(located.what.digest());
     }
 
     /** Starts from a tree that was just loaded from {@code snapshot}. */
@@ -94,15 +125,15 @@ final class Replay {
             return;
         }
         if (!continuesWith(zxid)) {
+            giveUp();
             reportGap(file, offset, zxid);
-            tree = null;
         }
         if (tree == null) {
             findBase(zxid);
         }
         last = zxid;
         if (txn == null) {
-            tree = null;
+            giveUp();
             return;
         }
         remembered.put(zxid, Identity.of(txn));
@@ -113,29 +144,21 @@ final class Replay {
 
     private void apply(ReplayedTree onto, StoredFile file, long offset, Txn txn) {
         Zxid zxid = txn.header().zxid();
-        ReplayedTree.Verdict verdict;
+        boolean isMatch;
         try {
-            verdict = onto.apply(txn);
+            isMatch = onto.apply(txn);
         } catch (MalformedException unusable) {
+            giveUp();
             findings.accept(Finding.wrong(
                     file, offset, zxid, "cannot be applied: " + unusable.getMessage(), Finding.GET_A_SNAPSHOT));
-            tree = null;
             return;
         }
-        TxnDigest digest = txn.digest();
-        if (verdict == ReplayedTree.Verdict.MATCHES) {
+        DigestCheck.Mismatch first = onto.tree().digestCheck().first();
+        if (isMatch) {
             verifiedCount++;
-        } else if (verdict == ReplayedTree.Verdict.DIFFERS && digest != null) {
-            findings.accept(Finding.wrong(
-                    file,
-                    offset,
-                    zxid,
-                    "the record has digest " + Report.hex(digest.value()) + ", but replaying from "
-                            + base
-                            + " gives " + Report.hex(onto.tree().digest())
-                            + ": the snapshot or a later transaction differs from the leader's",
-                    Finding.GET_A_SNAPSHOT));
-            tree = null;
+            note("the digest is wrong and the data is intact, because the digest of " + zxid + " matches again");
+        } else if (mismatch == null && first != null) {
+            mismatch = new Located(file, offset, first);
         }
     }
 

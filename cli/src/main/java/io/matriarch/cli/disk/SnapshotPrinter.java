@@ -123,6 +123,7 @@ final class SnapshotPrinter {
         replay.begin(file, scan, tree);
         if (isNamed) {
             replayOnto(replay);
+            replay.giveUp();
         }
         if (report.wrongCount() > wrongBefore) {
             return "digest is wrong";

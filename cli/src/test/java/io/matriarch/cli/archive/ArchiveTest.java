@@ -167,6 +167,32 @@ class ArchiveTest {
     }
 
     @Test
+    void wrongDigestsAfterAMatch_areAHint() throws IOException {
+        history.create("/a", "");
+        history.create("/b", "");
+        Zxid last = history.withDigestError(1).create("/c", "");
+        history.roll();
+
+        assertThat(Archive.open(directory).load(last).digest()).isEqualTo(history.tree.digest());
+    }
+
+    @Test
+    void wrongDigestsAroundTheOnlySnapshot_needALaterMatch() throws IOException {
+        Zxid first = history.withDigestError(1).create("/a", "");
+        history.snapshot();
+        history.create("/b", "");
+        Zxid wrong = history.create("/c", "");
+        history.roll();
+        Files.delete(directory.resolve("version-2/snapshot.0"));
+        assertThatThrownBy(() -> Archive.open(directory).load(wrong)).hasMessageContaining("digest");
+
+        history.withDigestError(0).create("/d", "");
+        history.roll();
+        assertThat(Archive.open(directory).load(wrong).find("/d")).isNull();
+        assertThat(Archive.open(directory).load(first).find("/b")).isNull();
+    }
+
+    @Test
     void separateLogDirectory_isFoundThroughTheOptionOrTheConfiguration(@TempDir Path logs) throws IOException {
         Zxid last = history.create("/a", "");
         Path log = history.roll();

@@ -34,6 +34,7 @@ public final class WrittenHistory {
     private Zxid firstInLog = Zxid.NONE;
     private Zxid last = Zxid.of(1, 0);
     private long millis = START_MILLIS;
+    private long digestError;
 
     public WrittenHistory(Path dataDir) throws IOException {
         versioned = Files.createDirectories(dataDir.resolve("version-2"));
@@ -42,6 +43,12 @@ public final class WrittenHistory {
     /** Sets the time of the following transactions. */
     public WrittenHistory atSecond(long second) {
         millis = START_MILLIS + second * 1000;
+        return this;
+    }
+
+    /** Adds {@code error} to the digests of the following transactions. */
+    public WrittenHistory withDigestError(long error) {
+        digestError = error;
         return this;
     }
 
@@ -80,7 +87,8 @@ public final class WrittenHistory {
             LogFormat.encodeHeader(log);
             firstInLog = last;
         }
-        LogFormat.encodeRecord(log, new Txn(header, body, new TxnDigest(TxnDigest.VERSION, tree.digest())).encode());
+        LogFormat.encodeRecord(
+                log, new Txn(header, body, new TxnDigest(TxnDigest.VERSION, tree.digest() + digestError)).encode());
         return last;
     }
 

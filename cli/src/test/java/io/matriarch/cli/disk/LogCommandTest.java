@@ -175,9 +175,9 @@ class LogCommandTest {
         assertThat(outcome.wrong()).singleElement().asString().contains("bad magic");
     }
 
-    /** Data changed and sealed again: only the digest can tell. */
+    /** Data changed and sealed again cannot be told from a wrong digest, which ZooKeeper logs for correct data. */
     @Test
-    void aRecordThatIsNotTheLeaders_isFoundByItsDigest() throws IOException {
+    void aMismatchAfterAMatch_isANote() throws IOException {
         ApacheDirectory files = plain();
         byte[] bytes = files.bytes("log.1");
         bytes[SET_DATA_AT + PAYLOAD + 32 + 4 + 3 + 4] ^= 1;
@@ -186,8 +186,9 @@ class LogCommandTest {
         ByteBuffer.wrap(bytes).putLong(SET_DATA_AT, adler.getValue());
         Files.write(files.file("log.1"), bytes);
         Outcome outcome = log("--summary", dir);
-        assertThat(outcome.exit()).isEqualTo(1);
-        assertThat(outcome.wrong())
+        assertThat(outcome.exit()).isZero();
+        assertThat(outcome.out())
+                .filteredOn(line -> line.startsWith("note"))
                 .singleElement()
                 .asString()
                 .contains("log.1", "offset 1406", "zxid 0xe", "has digest 0x641b07a23", "snapshot.0");

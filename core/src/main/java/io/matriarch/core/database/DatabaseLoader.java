@@ -5,12 +5,12 @@ import io.matriarch.core.port.Recovered;
 import io.matriarch.core.port.RecoverySink;
 import io.matriarch.core.port.StoredState;
 import io.matriarch.core.tree.DataTree;
+import io.matriarch.core.tree.DigestCheck;
 import io.matriarch.core.tree.TreeListener;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.SnapshotPiece;
 import io.matriarch.wire.txn.Txn;
-import io.matriarch.wire.txn.TxnDigest;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -33,7 +33,7 @@ public final class DatabaseLoader implements RecoverySink {
     private Zxid lastLogged = Zxid.ZERO;
     private long replayedCount;
     private long replayedBytes;
-    private boolean hasIgnoredDigests;
+    private Zxid verified = Zxid.NONE;
     private @Nullable Recovered recovered;
     private final boolean checksDigests;
 
@@ -42,9 +42,14 @@ public final class DatabaseLoader implements RecoverySink {
         this(true);
     }
 
-    /** With {@code checksDigests}, a transaction whose digest does not match the tree is damage (DISK-R17). */
+    /** With {@code checksDigests}, the replay must reproduce the tree that the server last verified (DISK-R17). */
     public DatabaseLoader(boolean checksDigests) {
         this.checksDigests = checksDigests;
+    }
+
+    @Override
+    public void verifiedAt(Zxid zxid) {
+        verified = zxid;
     }
 
     @Override
@@ -72,8 +77,8 @@ public final class DatabaseLoader implements RecoverySink {
     public void logEntry(LogEntry entry) {
         Txn txn = Txn.decode(entry.payload());
         tree().apply(txn, TreeListener.NONE);
-        if (checksDigests && tree().digestMismatch() != null) {
-            rejectUnlessOfAnotherCharset(txn);
+        if (checksDigests && entry.zxid().equals(verified)) {
+            requireMatch(txn);
         }
         lastLogged = entry.zxid();
         recent.addLast(entry);
@@ -89,9 +94,6 @@ public final class DatabaseLoader implements RecoverySink {
 
     @Override
     public void finished(StoredState state) {
-        if (hasIgnoredDigests) {
-            tree().ignoreDigestsThrough(lastLogged);
-        }
         recovered = new Recovered(
                 tree(),
                 snapshotZxid,
@@ -116,16 +118,14 @@ public final class DatabaseLoader implements RecoverySink {
         return recovered;
     }
 
-    /** Compat: ZooKeeper hashes paths in the platform's charset, so its digests can differ without any damage (DISK-R18). */
-    private void rejectUnlessOfAnotherCharset(Txn txn) {
-        TxnDigest expected = txn.digest();
-        if (expected == null || !CharsetDigests.anyEquals(tree(), expected.value())) {
-            throw new MalformedException(
-                    "the tree does not match the record's digest, so an earlier transaction is missing or"
-                            + " the snapshot is wrong (digest.enabled=false skips this check)");
+    private void requireMatch(Txn txn) {
+        if (DigestCheck.Result.of(tree().digest(), txn.digest()) == DigestCheck.Result.DIFFERS) {
+            Zxid first = tree().digestMismatch();
+            throw new MalformedException("the tree does not match the record's digest, although it did when this server"
+                    + " applied the record" + (first == null ? "" : ". The digests differ from " + first + " on")
+                    + ", so an earlier transaction is missing or the snapshot is wrong (digest.enabled=false skips this"
+                    + " check)");
         }
-        tree().ignoreDigestsThrough(Zxid.ofRestored(Integer.MAX_VALUE));
-        hasIgnoredDigests = true;
     }
 
     private DataTree tree() {

@@ -258,6 +258,10 @@ public final class FastElectionAttempt implements ElectionAttempt {
             drop(decision, "that server is looking for a leader again");
         }
         if (ownVote.zxid().equals(Zxid.NONE) || received.vote().zxid().equals(Zxid.NONE)) {
+            if (roundVotes.contains(from) && !ownVote.zxid().equals(Zxid.NONE)) {
+                roundVotes.remove(from); // it has stopped voting since, because of a digest dispute
+                evaluate(now);
+            }
             return; // a server with an untrusted history neither counts votes nor is counted (ELECTION-3.10)
         }
         if (mustDefer(from, received)) {

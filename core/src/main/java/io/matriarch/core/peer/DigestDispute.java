@@ -4,72 +4,143 @@ import io.matriarch.core.election.Election;
 import io.matriarch.core.election.FastLeaderElection;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.port.TraceEvent;
+import io.matriarch.core.zab.log.DigestAlarm;
 import io.matriarch.core.zab.log.History;
 import io.matriarch.core.zab.role.Snapshots;
 import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.wire.ServerId;
+import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.HistoryClaim;
 import io.matriarch.wire.election.Notification;
 import io.matriarch.wire.election.PeerState;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides by quorum whether this server's tree or the leader's is right after their digests differed (DISK-R17). The server does
- * not vote or follow meanwhile. Without a quorum for either tree, both are kept and an operator must decide.
+ * Decides by quorum whether this server's tree or the leader's is right after their digests differed (DISK-R17). The server does not vote
+ * or follow while the dispute is open.
+ *
+ * <pre>
+ * open ──► upheld      a quorum has this server's digest; every server with the leader's digest loses
+ *   ├────► lost        a quorum has the leader's digest; this server takes a snapshot
+ *   └────► adjourned   a quorum has not contradicted this server; it joins the election, and can still be upheld or lose
+ * </pre>
  */
 final class DigestDispute {
     private static final int POLL_MILLIS = 500;
+
+    /** Long enough for a live leader to bring a lagging voter up to the disputed transaction. */
+    private static final int ADJOURN_MILLIS = 2_000;
+
     private static final int WARN_MILLIS = 10_000;
 
     private final ZabContext zab;
     private final Election election;
     private final Snapshots snapshots;
+    private final DigestAlarm alarm;
 
-    /** The latest notification from each voter since the dispute started. */
-    private final Map<ServerId, Notification> heard = new TreeMap<>();
+    /** The dispute that this server has raised, until it loses or serves again. */
+    private @Nullable Case current;
 
-    private long pollNanos = Long.MAX_VALUE;
-    private long warnNanos;
-
-    /** The leader that this server last served under. */
+    /** The leader of this server's last role. */
     private @Nullable ServerId leader;
 
-    /** The leader whose tree a quorum rejected. Votes for it are ignored until this server serves again. */
-    private @Nullable ServerId outvoted;
+    /** The epoch of the last dispute that this server lost. */
+    private long lostEpoch = -1;
+
+    /** Why the current role must end; null if it need not. */
+    private @Nullable String exitReason;
+
+    private static final class Case {
+        final HistoryClaim.Dispute own;
+
+        /** The leader that wrote the disputed digest. */
+        final @Nullable ServerId author;
+
+        final Now since;
+
+        /** The latest notification from each voter. */
+        final Map<ServerId, Notification> heard = new TreeMap<>();
+
+        boolean isUpheld;
+        long pollNanos;
+        long warnNanos;
+
+        Case(HistoryClaim.Dispute own, @Nullable ServerId author, Now since) {
+            this.own = own;
+            this.author = author;
+            this.since = since;
+            this.warnNanos = since.plusMillis(WARN_MILLIS);
+        }
+    }
 
     DigestDispute(ZabContext zab, Election election, Snapshots snapshots) {
         this.zab = zab;
         this.election = election;
         this.snapshots = snapshots;
+        this.alarm = zab.history().digestAlarm();
     }
 
     boolean isOpen() {
-        return zab.history().digestAlarm().isOpen();
+        return alarm.isOpen();
     }
 
-    /** Records that this server is serving with {@code current} as its leader. */
-    void serves(@Nullable ServerId current) {
-        leader = current;
-        outvoted = null;
+    /** The transaction of a dispute that is open or adjourned; null if there is none. */
+    @Nullable
+    Zxid undecided() {
+        HistoryClaim.Dispute own = alarm.dispute();
+        return own != null && (isOpen() || (current != null && !current.isUpheld)) ? own.zxid() : null;
     }
 
-    /** Whether {@code n} votes for a leader whose tree is known to be wrong. */
+    /** Records that this server is serving, which ends its dispute. */
+    void serves() {
+        current = null;
+    }
+
+    /** Returns the transition that {@code role} requests, unless a dispute requires an election. */
+    Role.Next next(Role role) {
+        leader = role.leader() == null ? leader : role.leader();
+        String reason = exitReason;
+        exitReason = null;
+        if (reason != null && !(role instanceof Looking)) {
+            return new Role.Next.Look(reason);
+        }
+        Role.Next next = role.endStep();
+        return next instanceof Role.Next.Succeed succeed && isOpen() ? new Role.Next.Look(succeed.reason()) : next;
+    }
+
+    /**
+     * Whether {@code n} votes for the leader whose digest this server disputes. An outvoted leader can enter a later epoch only with
+     * another tree.
+     */
     boolean excludes(Notification n) {
-        return n.leader().equals(outvoted);
+        Case known = current;
+        return known != null
+                && n.leader().equals(known.author)
+                && !zab.self().equals(known.author)
+                && (!known.isUpheld || n.peerEpoch() <= known.own.epoch());
     }
 
     /** Starts to poll the voters. Elections with datagrams cannot carry a dispute, so the leader's tree wins there. */
     void begin() {
-        heard.clear();
-        warnNanos = zab.now().plusMillis(WARN_MILLIS);
-        if (election instanceof FastLeaderElection) {
-            poll();
+        HistoryClaim.Dispute own = alarm.dispute();
+        if (election instanceof FastLeaderElection && own != null) {
+            Case opened = new Case(own, leader, zab.now());
+            current = opened;
+            poll(opened);
         } else if (zab.self().equals(leader)) {
-            uphold(zab.epochs().current());
+            alarm.adjourn();
         } else {
             lose();
+        }
+    }
+
+    /** Handles a notification in a role other than Looking. An outvoted server leaves its role at the end of the step. */
+    void heardInRole(ServerId from, Notification n) {
+        if (zab.verifier().isVoter(from) && losesTo(disputeIn(n))) {
+            exitReason = "a quorum of voters has another tree than this server";
         }
     }
 
@@ -78,51 +149,86 @@ final class DigestDispute {
         if (!zab.verifier().isVoter(from)) {
             return false;
         }
-        HistoryClaim.Dispute own = zab.history().digestAlarm().dispute();
-        if (own == null) {
-            return losesTo(disputeIn(n));
-        } else if (own.isUpheld()) {
+        if (losesTo(disputeIn(n))) {
+            return true;
+        }
+        Case known = current;
+        if (known == null || known.isUpheld || !known.own.agreesWith(alarm.dispute())) {
             return false;
         }
-        heard.put(from, n);
-        HistoryClaim.Dispute theirs = disputeIn(n);
-        boolean isUpheldThere = theirs != null && theirs.isUpheld() && own.agreesWith(theirs);
-        if (isUpheldThere
-                || zab.verifier()
-                        .isQuorum(voter -> voter.equals(zab.self()) || own.agreesWith(disputeIn(heard.get(voter))))) {
-            boolean isLeaderWrong =
-                    leader != null && !leader.equals(zab.self()) && !own.agreesWith(disputeIn(heard.get(leader)));
-            outvoted = isLeaderWrong ? leader : null;
-            uphold(lastEpochOf(own));
-        } else if (zab.verifier().isQuorum(voter -> confirmsLeader(heard.get(voter), own))) {
-            lose();
-        }
-        return !isOpen();
+        known.heard.put(from, n);
+        boolean wasOpen = isOpen();
+        return decide(known) && (wasOpen || !zab.history().isTrusted());
     }
 
-    void timePassed(Now now) {
-        if (!isOpen() || !now.isAtOrAfter(pollNanos)) {
-            return;
+    /** Polls the voters. Returns whether the dispute is no longer open as a result. */
+    boolean timePassed(Now now) {
+        Case known = current;
+        if (known == null || !isOpen() || !now.isAtOrAfter(known.pollNanos)) {
+            return false;
         }
-        poll();
-        if (now.isAtOrAfter(warnNanos)) {
-            warnNanos = now.plusMillis(6L * WARN_MILLIS);
+        if (decide(known)) {
+            return true;
+        }
+        poll(known);
+        if (now.isAtOrAfter(known.warnNanos)) {
+            known.warnNanos = now.plusMillis(6L * WARN_MILLIS);
             warn(
-                    "no quorum agrees with either tree after the digest mismatch, so this server keeps its data and does not serve."
-                            + " Start the missing voters. If there are none, stop the server with the wrong tree, move its version-2"
-                            + " directory away, and restart both");
+                    "no quorum agrees with either tree after the digest mismatch, so this server keeps its data and does not"
+                            + " serve. Start the missing voters. If there are none, stop the server with the wrong tree, replace its"
+                            + " version-2 directory with a copy from the other, and restart both");
         }
+        return false;
     }
 
     long deadlineNanos() {
-        return isOpen() ? pollNanos : Long.MAX_VALUE;
+        return current != null && isOpen() ? current.pollNanos : Long.MAX_VALUE;
     }
 
-    private void poll() {
-        pollNanos = zab.now().plusMillis(POLL_MILLIS);
+    private void poll(Case known) {
+        known.pollNanos = zab.now().plusMillis(POLL_MILLIS);
         zab.verifier().voters().stream()
                 .filter(voter -> !voter.equals(zab.self()))
                 .forEach(election::query);
+    }
+
+    /** Returns whether the state of the dispute has changed. */
+    private boolean decide(Case known) {
+        HistoryClaim.Dispute own = known.own;
+        long openMillis = zab.now().millisSince(known.since.nanos());
+        boolean isUpheldElsewhere = known.heard.values().stream()
+                .map(DigestDispute::disputeIn)
+                .anyMatch(theirs -> theirs != null && theirs.isUpheld() && own.agreesWith(theirs));
+        if (isUpheldElsewhere || isQuorum(known, true, n -> own.agreesWith(disputeIn(n)))) {
+            known.isUpheld = true;
+            alarm.uphold();
+            snapshots.request(); // earlier releases refuse to replay the records with the wrong digests
+            warn(
+                    "a quorum agrees with this server's tree, so the digests of the previous leader were wrong; this server"
+                            + " keeps its tree");
+        } else if (isQuorum(known, false, n -> confirmsLeader(n, own))) {
+            // If a snapshot from this leader did not help, the next one is unlikely to, so do not ask for them in a
+            // tight loop.
+            if (own.epoch() == lostEpoch && openMillis < WARN_MILLIS && isOpen()) {
+                return false;
+            }
+            lostEpoch = own.epoch();
+            lose();
+        } else if (isOpen() && openMillis >= ADJOURN_MILLIS && isQuorum(known, true, n -> isUndecided(n, known))) {
+            alarm.adjourn();
+            warn("too few voters have applied transaction " + own.zxid() + " to decide the digest mismatch; this server"
+                    + " joins the election, and the digests of the next leader will decide");
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    private boolean isQuorum(Case known, boolean countsSelf, Predicate<Notification> condition) {
+        return zab.verifier().isQuorum(voter -> {
+            Notification n = known.heard.get(voter);
+            return voter.equals(zab.self()) ? countsSelf : n != null && condition.test(n);
+        });
     }
 
     /** A server whose tree matched a digest that a quorum has rejected has the wrong tree itself. */
@@ -131,9 +237,9 @@ final class DigestDispute {
         boolean isWrong = theirs != null
                 && theirs.isUpheld()
                 && history.isTrusted()
+                && !history.isReloading()
                 && theirs.zxid().isAfter(history.base())
-                && !theirs.zxid().isAfter(history.lastInTree())
-                && history.tree().digestMismatches() == 0;
+                && history.tree().digestCheck().hasMatchedSince(theirs.zxid());
         if (isWrong) {
             lose();
         }
@@ -141,41 +247,35 @@ final class DigestDispute {
     }
 
     /** ZooKeeper does not report its digest. Its servers count for the leader for as long as they follow. */
-    private static boolean confirmsLeader(@Nullable Notification n, HistoryClaim.Dispute own) {
-        HistoryClaim claim = n == null ? null : n.claim();
+    private static boolean confirmsLeader(Notification n, HistoryClaim.Dispute own) {
+        HistoryClaim claim = n.claim();
         if (claim == null) {
-            return n != null && n.state() != PeerState.LOOKING;
+            return n.state() != PeerState.LOOKING;
         }
         return !own.zxid().isAfter(claim.verified()) && !own.agreesWith(claim.dispute());
     }
 
-    private long lastEpochOf(HistoryClaim.Dispute own) {
-        long epoch = own.epoch();
-        for (Notification n : heard.values()) {
-            HistoryClaim.Dispute theirs = disputeIn(n);
-            epoch = theirs != null && own.agreesWith(theirs) ? Math.max(epoch, theirs.epoch()) : epoch;
-        }
-        return epoch;
-    }
-
-    private void uphold(long epoch) {
-        zab.history().digestAlarm().uphold(zab.history().tree(), epoch);
-        snapshots.request(); // a restart must not replay the records with the wrong digests
-        warn(
-                "a quorum agrees with this server's tree, so the digests of the previous leader were wrong; this server keeps its tree");
+    /** Whether the sender has neither the leader's tree nor a third one, and is not about to find out from that leader. */
+    private static boolean isUndecided(Notification n, Case known) {
+        HistoryClaim.Dispute theirs = disputeIn(n);
+        boolean hasThirdTree =
+                theirs != null && theirs.zxid().equals(known.own.zxid()) && !known.own.agreesWith(theirs);
+        boolean followsAuthor = n.state() != PeerState.LOOKING && n.leader().equals(known.author);
+        return !confirmsLeader(n, known.own) && !hasThirdTree && !followsAuthor;
     }
 
     private void lose() {
+        current = null;
         zab.history().reject();
-        warn(
-                "a quorum disagrees with this server's tree; it will keep a copy of its files and take a snapshot from the leader");
+        warn("a quorum disagrees with this server's tree; it will keep a copy of its files and take a snapshot from the"
+                + " leader");
     }
 
     private void warn(String text) {
         zab.out().trace(new TraceEvent.Warning(TraceEvent.Topic.STORAGE, text));
     }
 
-    private static HistoryClaim.@Nullable Dispute disputeIn(@Nullable Notification n) {
-        return n == null || n.claim() == null ? null : n.claim().dispute();
+    private static HistoryClaim.@Nullable Dispute disputeIn(Notification n) {
+        return n.claim() == null ? null : n.claim().dispute();
     }
 }

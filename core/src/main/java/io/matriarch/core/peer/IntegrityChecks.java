@@ -18,7 +18,7 @@ record IntegrityChecks(ZabContext zab, PeerRepair repair, DigestDispute dispute,
 
     /** The claim that a server with this history appends to its notifications. */
     static HistoryClaim claimOf(History history) {
-        boolean isVerified = history.isTrusted() && !history.digestAlarm().isOpen();
+        boolean isVerified = history.isTrusted() && !history.digestAlarm().isInDoubt();
         return new HistoryClaim(
                 history.identity().id(),
                 history.isBlank(),
@@ -34,11 +34,10 @@ record IntegrityChecks(ZabContext zab, PeerRepair repair, DigestDispute dispute,
 
     IntegrityStatus status() {
         Damage damage = zab.history().damage();
-        HistoryClaim.Dispute open = zab.history().digestAlarm().dispute();
         return new IntegrityStatus(
                 zab.history().identity().id(),
                 damage == null ? null : damage.description(),
-                open == null || open.isUpheld() ? null : open.zxid(),
+                dispute.undecided(),
                 foreign.all());
     }
 }

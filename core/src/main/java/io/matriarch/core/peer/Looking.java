@@ -244,7 +244,9 @@ final class Looking implements Role {
         if (!isDue && now.isAtOrAfter(startNanos)) {
             begin();
         }
-        integrity.dispute().timePassed(now);
+        if (integrity.dispute().timePassed(now)) {
+            begin();
+        }
         if (attempt == null) {
             return;
         }

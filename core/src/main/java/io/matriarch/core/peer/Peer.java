@@ -150,7 +150,7 @@ public final class Peer {
                 snapshots.beginIfDue();
             }
             restoration.served();
-            integrity.dispute().serves(roles.role().leader());
+            integrity.dispute().serves();
         }
         history.memory().check(history.tree().heapBytes(), out);
         checkInvariants();
@@ -297,6 +297,9 @@ public final class Peer {
             if (!event.from().equals(zab.self())) {
                 integrity.heard(event.from(), event.notification());
                 role().notified(zab.now(), event.from(), event.notification());
+                if (!(role() instanceof Looking) && !integrity.foreign().excludes(event.from(), event.notification())) {
+                    integrity.dispute().heardInRole(event.from(), event.notification());
+                }
             }
         }
 

@@ -64,7 +64,7 @@ final class RoleChanges {
      */
     boolean settle(boolean isStopping) {
         for (int changes = 0; changes <= MOST_IN_A_STEP; changes++) {
-            Role.Next next = role.endStep();
+            Role.Next next = integrity.dispute().next(role);
             if (next instanceof Role.Next.Stay) {
                 if (role.zabRole().isServing()) {
                     requireAbleToServe(zab);
@@ -75,9 +75,6 @@ final class RoleChanges {
             } else if (next instanceof Role.Next.Look look) {
                 ServerId lostLeader = role instanceof Following ? role.leader() : null;
                 become(looking(look.reason(), masters.electionDelayMillis(), lostLeader), look.reason());
-            } else if (next instanceof Role.Next.Succeed succeed
-                    && integrity.dispute().isOpen()) {
-                become(looking(succeed.reason(), 0, null), succeed.reason());
             } else if (next instanceof Role.Next.Succeed succeed) {
                 become(
                         new DesignatedLeader(zab, election, preparation, succeed.leader(), succeed.reason()),

@@ -253,7 +253,12 @@ public sealed interface Effect {
         long ticket();
     }
 
-    record Append(long ticket, LogEntry entry) implements StorageEffect {}
+    /** Appends {@code entry}. {@code verified} is an earlier transaction whose digest matched the tree, or {@link Zxid#NONE}. */
+    record Append(long ticket, LogEntry entry, Zxid verified) implements StorageEffect {
+        public Append(long ticket, LogEntry entry) {
+            this(ticket, entry, Zxid.NONE);
+        }
+    }
 
     /** Removes all log records after {@code to}, and invalidates snapshots that may contain later transactions (DISK-R9). */
     record Truncate(long ticket, Zxid to) implements StorageEffect {}

@@ -8,6 +8,12 @@ import io.matriarch.wire.disk.SnapshotPiece;
  * snapshot turns out to be corrupt, {@code snapshotStarted} is called again and the sink discards everything received so far.
  */
 public interface RecoverySink {
+    /**
+     * Reports, before the first snapshot, a transaction whose digest matched this server's tree when the server applied it.
+     * {@link Zxid#NONE} if none is known.
+     */
+    void verifiedAt(Zxid zxid);
+
     /** Starts a snapshot. A {@code zxid} of 0 with no chunks is the empty database. */
     void snapshotStarted(Zxid zxid);
 

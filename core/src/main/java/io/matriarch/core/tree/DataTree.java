@@ -99,6 +99,7 @@ public final class DataTree {
 
     /** Advances {@link #lastApplied} without a transaction. The tree must contain everything committed up to {@code zxid}. */
     public void advanceTo(Zxid zxid) {
+        digestCheck.caughtUp();
         if (zxid.isAfter(lastApplied)) {
             lastApplied = zxid;
         }
@@ -220,22 +221,15 @@ public final class DataTree {
         return digest;
     }
 
-    /**
-     * Returns the first transaction after which this tree's digest differed from the leader's, or null if all matched. A mismatch means
-     * that the trees have diverged (DISK-R17).
-     */
+    /** Returns the first transaction whose digest differed from this tree's since the last match, or null if there is none (DISK-R17). */
     public @Nullable Zxid digestMismatch() {
-        return digestCheck.mismatch();
+        DigestCheck.Mismatch first = digestCheck.first();
+        return first == null ? null : first.zxid();
     }
 
-    /** This tree's own digest after the transaction {@link #digestMismatch}. */
-    public long digestAtMismatch() {
-        return digestCheck.digestAtMismatch();
-    }
-
-    /** Clears {@link #digestMismatch}. Mismatches up to {@code zxid} are only counted from now on. */
-    public void ignoreDigestsThrough(Zxid zxid) {
-        digestCheck.ignoreThrough(zxid);
+    /** Returns the live results of comparing this tree with the digests in its transactions. */
+    public DigestCheck digestCheck() {
+        return digestCheck;
     }
 
     /** Returns the number of transactions after which the digest differed from the leader's. */

@@ -17,18 +17,13 @@ import io.matriarch.core.port.StoredState;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.TreeListener;
-import io.matriarch.wire.Acl;
-import io.matriarch.wire.Bytes;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.Zxid;
-import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.election.HistoryClaim;
 import io.matriarch.wire.election.PeerState;
-import io.matriarch.wire.txn.CreateTxn;
 import io.matriarch.wire.txn.Txn;
 import io.matriarch.wire.txn.TxnDigest;
-import io.matriarch.wire.txn.TxnHeader;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -59,7 +54,9 @@ class DigestAlarmClausesTest {
     }
 
     private static ScriptedLeader leaderSaysWrong(PeerFixture follower) {
-        ScriptedLeader leader = follower.follows(3, 2);
+        ScriptedLeader leader = follower.turnsTo(3).accepts().leaderInfoOfOurs(2);
+        leader.diff(z(1, 2)).newLeader(2).upToDate();
+        follower.forget();
         return leader.sendsCommitted(List.of(withDigest(entry(2, 1), WRONG)));
     }
 
@@ -67,9 +64,8 @@ class DigestAlarmClausesTest {
     void aRightDigestIsNoAlarm() {
         PeerFixture follower = follower();
         ScriptedLeader leader = follower.follows(3, 2);
-        DataTree expected = MemoryDisk.tree(entries(1, 1, 2));
-        expected.apply(Txn.decode(entry(2, 1).payload()), TreeListener.NONE);
-        leader.sendsCommitted(List.of(withDigest(entry(2, 1), expected.digest())));
+        leader.sendsCommitted(List.of(rightFirstOfEpochTwo()));
+        assertThat(follower.status().digestMismatches()).isZero();
         assertThat(alarms(follower)).isEmpty();
         assertThat(follower.status().isServing()).isTrue();
     }
@@ -93,17 +89,116 @@ class DigestAlarmClausesTest {
     }
 
     @Test
-    void whoseDigestsDifferAgainAfterTheSnapshotGoesOnServing() {
+    void aServerWhoseDigestsDifferAgainAfterTheSnapshotStopsServingAndRetriesLater() {
         PeerFixture follower = follower();
         leaderSaysWrong(follower);
-        follower.forget().says(2, PeerState.FOLLOWING, 3, Zxid.ZERO, 2).says(3, PeerState.LEADING, 3, Zxid.ZERO, 2);
-        ScriptedLeader again = follower.dialed().accepts().leaderInfo(2);
+        othersKeepTheirLeader(follower);
+        ScriptedLeader again = follower.dialed().accepts().leaderInfoOfOurs(2);
         again.snap(z(2, 1), MemoryDisk.tree(entries(1, 1, 3))).newLeader(2).upToDate();
-        again.sendsCommitted(List.of(withDigest(entry(2, 2), WRONG), withDigest(entry(2, 3), WRONG)));
-        assertThat(follower.status().isServing())
-                .as("the leader counts otherwise")
-                .isTrue();
-        assertThat(follower.status().digestMismatches()).isEqualTo(3);
+
+        again.sendsCommitted(List.of(withDigest(entry(2, 2), WRONG)));
+        othersKeepTheirLeader(follower);
+
+        assertThat(follower.status().isServing()).isFalse();
+        assertThat(follower.effects(Effect.ConnectToLeader.class)).isEmpty();
+        othersKeepTheirLeader(follower.afterMillis(10_500));
+        assertThat(follower.dialed().accepts().leaderInfoOfOurs(2).got()).endsWith("ACKEPOCH -1 of -1");
+    }
+
+    private static void othersKeepTheirLeader(PeerFixture follower) {
+        follower.forget().says(2, PeerState.FOLLOWING, 3, Zxid.ZERO, 2).says(3, PeerState.LEADING, 3, Zxid.ZERO, 2);
+    }
+
+    private static List<String> warnings(PeerFixture server) {
+        return server.effects(Effect.Trace.class).stream()
+                .map(Effect.Trace::event)
+                .filter(TraceEvent.Warning.class::isInstance)
+                .map(TraceEvent::sentence)
+                .toList();
+    }
+
+    @Test
+    void aZooKeeperLeadersDigestsAreCountedAndLoggedOnce() {
+        PeerFixture follower = follower();
+
+        follower.follows(3, 2).sendsCommitted(List.of(withDigest(entry(2, 1), WRONG), withDigest(entry(2, 2), WRONG)));
+
+        assertThat(follower.status().isServing()).isTrue();
+        assertThat(follower.status().digestMismatches()).isEqualTo(2);
+        assertThat(warnings(follower)).singleElement().asString().contains("0x200000001", "ensemble verify");
+    }
+
+    @Test
+    void aDigestOfAnEarlierLeaderIsAHint_andTheCurrentLeadersIsProof() {
+        PeerFixture follower = follower();
+        ScriptedLeader leader = follower.turnsTo(3).accepts().leaderInfoOfOurs(2);
+
+        leader.diff(z(1, 3))
+                .sendsCommitted(List.of(withDigest(entry(1, 3), WRONG)))
+                .newLeader(2)
+                .upToDate();
+        assertThat(follower.status().isServing()).isTrue();
+
+        leader.sendsCommitted(List.of(withDigest(entry(2, 1), WRONG)));
+        assertThat(follower.peer().status().integrity().disputedZxid()).isEqualTo(z(2, 1));
+    }
+
+    @Test
+    void aDisputeThatOnlyALaggingVoterHearsIsAdjourned() {
+        PeerFixture follower = follower();
+        leaderSaysWrong(follower);
+
+        follower.claims(2, PeerState.LOOKING, 2, z(1, 2), verified(z(1, 2))).afterMillis(1_000);
+        assertThat(follower.toldTo(2)).endsWith("LOOKING (1, -1, -1)");
+
+        follower.afterMillis(1_500);
+        assertThat(follower.toldTo(2)).endsWith("LOOKING (1, (2,1), 2)");
+    }
+
+    @Test
+    void twoVotersThatKnowThatTheirTreesDifferWaitForTheThird() {
+        PeerFixture follower = follower();
+        leaderSaysWrong(follower);
+
+        follower.forget()
+                .claims(3, PeerState.LOOKING, 3, z(2, 1), verified(z(2, 1)))
+                .afterMillis(30_000);
+
+        assertThat(follower.toldTo(3)).containsOnly("LOOKING (1, -1, -1)");
+        assertThat(warnings(follower)).anyMatch(text -> text.contains("Start the missing voters"));
+    }
+
+    @Test
+    void anOutvotedLeaderStepsDownAndItsVoteDoesNotCount() {
+        PeerFixture leader = new PeerFixture(3, 3, oneAndTwo());
+        ScriptedLearner two = leader.leadsWith(2).get(0);
+        leader.client().connects(1000);
+        two.ack(z(2, 1));
+
+        leader.claims(1, PeerState.LOOKING, 1, Zxid.NONE, disputing(7, false));
+        assertThat(leader.status().isServing()).as("one follower is no quorum").isTrue();
+
+        leader.claims(1, PeerState.LOOKING, 1, z(2, 1), disputing(7, true));
+        assertThat(leader.status().role()).isEqualTo(PeerState.LOOKING);
+        assertThat(leader.toldTo(2)).endsWith("LOOKING (3, -1, -1)");
+    }
+
+    @Test
+    void appendsCarryTheLastTransactionWhoseDigestMatched() {
+        PeerFixture follower = follower();
+
+        follower.follows(3, 2)
+                .sendsCommitted(List.of(rightFirstOfEpochTwo(), withDigest(entry(2, 2), WRONG), entry(2, 3)));
+
+        assertThat(follower.effects(Effect.Append.class))
+                .extracting(Effect.Append::verified)
+                .containsExactly(Zxid.NONE, z(2, 1), z(2, 1));
+    }
+
+    private static LogEntry rightFirstOfEpochTwo() {
+        DataTree expected = MemoryDisk.tree(entries(1, 1, 2));
+        expected.apply(Txn.decode(entry(2, 1).payload()), TreeListener.NONE);
+        return withDigest(entry(2, 1), expected.digest());
     }
 
     private static HistoryClaim verified(Zxid zxid) {
@@ -174,7 +269,7 @@ class DigestAlarmClausesTest {
 
     @Test
     void theServerWhoseDigestWasRejectedStopsVoting() {
-        PeerFixture former = new PeerFixture(3, 3, oneAndTwo().epochs(2, 2).log(entries(2, 1, 1)));
+        PeerFixture former = new PeerFixture(3, 3, oneAndTwo().epochs(2, 2).log(List.of(rightFirstOfEpochTwo())));
 
         former.forget().claims(2, PeerState.LOOKING, 2, z(2, 1), disputing(7, true));
 
@@ -182,33 +277,28 @@ class DigestAlarmClausesTest {
     }
 
     @Test
-    void replayRejectsARecordWhoseDigestDoesNotMatch() {
+    void replayRejectsAMismatchAtTheRecordThatThisServerHadVerified() {
         DatabaseLoader loader = new DatabaseLoader();
+        loader.verifiedAt(z(1, 2));
         loader.snapshotStarted(Zxid.ZERO);
 
-        assertThatThrownBy(() -> loader.logEntry(withDigest(entry(1, 1), WRONG)))
+        loader.logEntry(withDigest(entry(1, 1), WRONG));
+
+        assertThatThrownBy(() -> loader.logEntry(withDigest(entry(1, 2), WRONG)))
                 .isInstanceOf(MalformedException.class)
-                .hasMessageContaining("digest");
+                .hasMessageContainingAll("digest", "0x100000001");
     }
 
     @Test
-    void replayAcceptsDigestsThatZooKeeperComputedFromAsciiPaths() {
-        DataTree ascii = new DataTree();
-        ascii.apply(create("/gr?n"), TreeListener.NONE);
+    void replayCountsAnyOtherMismatch() {
         DatabaseLoader loader = new DatabaseLoader();
+        loader.verifiedAt(Zxid.NONE);
         loader.snapshotStarted(Zxid.ZERO);
 
-        loader.logEntry(withDigest(new LogEntry(z(1, 1), create("/gr\u00fcn").encode()), ascii.digest()));
+        loader.logEntry(withDigest(entry(1, 1), WRONG));
         loader.finished(new StoredState(1, 1, true, EnsembleId.NONE, null));
 
-        assertThat(loader.recovered().tree().digestMismatch()).isNull();
-    }
-
-    private static Txn create(String path) {
-        return new Txn(
-                new TxnHeader(1, 1, z(1, 1), 5, OpCode.CREATE),
-                new CreateTxn(path, Bytes.EMPTY, Acl.OPEN, false, 1),
-                null);
+        assertThat(loader.recovered().tree().digestMismatches()).isEqualTo(1);
     }
 
     @Test
@@ -233,8 +323,8 @@ class DigestAlarmClausesTest {
         leader.sendsCommitted(List.of(withDigest(entry(2, 2), WRONG)))
                 .newLeader(2)
                 .upToDate();
-        assertThat(alarms(follower)).isEmpty();
+        assertThat(follower.status().digestMismatches()).isZero();
         leader.sendsCommitted(List.of(withDigest(entry(2, 3), WRONG)));
-        assertThat(alarms(follower)).hasSize(1);
+        assertThat(follower.status().digestMismatches()).isEqualTo(1);
     }
 }

@@ -8,7 +8,9 @@ import io.matriarch.core.request.TxnLimit;
 import io.matriarch.core.request.TxnPreparation;
 import io.matriarch.core.request.WriteRequest;
 import io.matriarch.core.request.ZnodeConfig;
+import io.matriarch.sim.check.DigestChecks;
 import io.matriarch.sim.check.Quorums;
+import io.matriarch.sim.time.RandomSource;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
@@ -64,6 +66,11 @@ final class ApacheBroadcast {
     private record Sync(LearnerHandler handler, Zxid after, Map<Integer, Long> pings) {}
 
     private final ApacheServer server;
+    private static final double WRONG_DIGEST_RATE = 0.05;
+
+    private final RandomSource digestErrors;
+    private boolean hasWrongDigest;
+
     private final ApacheEnvironment around;
     private final ApacheLeader leader;
     private final List<LearnerHandler> handlers;
@@ -83,6 +90,7 @@ final class ApacheBroadcast {
         this.mayCommit = mayCommit;
         this.server = server;
         this.around = server.around();
+        this.digestErrors = around.chance().fork("digests " + around.now().nanos());
         this.leader = leader;
         this.handlers = handlers;
         this.lastProposed = Zxid.of(epoch, 0);
@@ -285,6 +293,10 @@ final class ApacheBroadcast {
         if (txn.body() instanceof CreateSessionTxn created) {
             sessions.created(around.now(), request.sessionId(), created.timeoutMillis(), origin);
         }
+        // ZooKeeper derives each digest from the previous outstanding one, so an error lasts until none is outstanding
+        // (DISK-R18).
+        hasWrongDigest = (hasWrongDigest && !outstanding.isEmpty()) || digestErrors.hits(WRONG_DIGEST_RATE);
+        txn = hasWrongDigest ? DigestChecks.withWrongDigest(txn) : txn;
         LogEntry entry = new LogEntry(zxid, txn.encode());
         lastProposed = zxid;
         server.logged(zxid);

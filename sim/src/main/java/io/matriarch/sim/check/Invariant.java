@@ -20,6 +20,9 @@ public enum Invariant {
     PROPOSALS_CONTIGUOUS("ZAB-18.19: proposals of an epoch have consecutive zxids"),
     EQUAL_TREES("ZAB-18.28: trees at the same zxid have the same digest"),
     DIGESTS_AGREE("ZAB-6.2, ZAB-18.28: after a transaction the tree has the digest that the transaction carries"),
+    DIFFERENCE_ENDS_SERVICE(
+            "DISK-R17: a server stops serving at the first digest from a Matriarch leader that differs"),
+    RIGHT_TREE_WINS("DISK-R17: after a digest dispute, all Matriarch servers have the tree of the majority"),
     RECOVERY("ZAB-18.41: fsynced records survive a crash, and truncated records do not reappear"),
     FOREIGN_HISTORY_KEPT("ZAB-20: a server neither changes nor serves the history of another ensemble"),
     VALID_TRANSACTION("ZAB-10.1: a transaction is valid in the state it was proposed for"),

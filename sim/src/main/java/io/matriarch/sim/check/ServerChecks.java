@@ -45,6 +45,7 @@ public final class ServerChecks {
     private final RestoreChecks restores;
     private final DeliveredHistory history;
     private final DatabaseChecks database;
+    private final DigestChecks digests;
     private final LeaderConnectChecks approach;
     private final LookingChecks attempt;
 
@@ -98,6 +99,7 @@ public final class ServerChecks {
         this.restores = restores;
         this.history = history;
         this.database = new DatabaseChecks(sid, history);
+        this.digests = new DigestChecks(sid, history);
         this.approach = new LeaderConnectChecks(sid);
         this.attempt = new LookingChecks(sid, quorums);
     }
@@ -144,6 +146,10 @@ public final class ServerChecks {
         mayBeDamaged = true;
     }
 
+    public DigestChecks digests() {
+        return digests;
+    }
+
     /** Returns whether the disk was replaced and no leader has sent a snapshot yet. */
     public boolean isDiskNew() {
         return isDiskNew;
@@ -166,7 +172,7 @@ public final class ServerChecks {
                 recovered.isTrusted() || isDiskNew,
                 Invariant.RECOVERY,
                 () -> "server " + sid + " does not trust its own disk after a crash");
-        requireDigests(recovered.tree());
+        digests.applied(recovered.tree());
         require(
                 (isDiskNew || recovered.lastLogged().value() == log.lastForced())
                         && recovered.acceptedEpoch() >= epochs.accepted()
@@ -353,9 +359,7 @@ public final class ServerChecks {
                 && closed.reason().equals("expired")) {
             local.expired(closed.sessionId(), localNanos);
         } else if (event instanceof TraceEvent.DigestMismatch mismatch) {
-            // The server would repair itself, which would hide the defect that made the trees differ.
-            throw new InvariantViolation(
-                    Invariant.DIGESTS_AGREE, "server " + sid + " finds a digest mismatch at " + mismatch.zxid());
+            digests.disputed(mismatch.zxid());
         } else if (event instanceof TraceEvent.LeadHandedOver handed) {
             handedOverAt = handed.last().counter() > 0 ? handed.last().value() : 0;
         } else if (event instanceof TraceEvent.ReadOnlyChanged) {
@@ -414,6 +418,7 @@ public final class ServerChecks {
                 Invariant.OBSERVERS_UNCOUNTED,
                 () -> "server " + sid + ", an observer, is " + role);
         requireCommittedAtHandOver(tree);
+        digests.stepped(tree);
         leaderMayHope(role, localNanos);
         approach.stepped(localNanos);
         attempt.stepped();
@@ -438,6 +443,7 @@ public final class ServerChecks {
                 applied >= verified,
                 Invariant.PREFIX_CONSISTENCY,
                 () -> "server " + sid + " serves at " + Zxids.show(applied) + " after " + Zxids.show(verified));
+        digests.serves(tree, servedEpoch);
         delivers(tree);
         if (isLeading) {
             restores.led(sid, tree, expiry.ledNanos(localNanos));
@@ -457,7 +463,7 @@ public final class ServerChecks {
 
     private void delivers(DataTree tree) {
         long applied = tree.lastApplied().value();
-        requireDigests(tree);
+        digests.applied(tree);
         if (mayDiskLag) {
             // The log lacks these transactions. Digests verify them now, and the reference model does at the end of the
             // run.
@@ -465,7 +471,9 @@ public final class ServerChecks {
         } else {
             history.served(sid, log, verified, applied);
         }
-        history.digest(sid, applied, tree.digest());
+        if (!DigestChecks.isChanged(tree)) {
+            history.digest(sid, applied, tree.digest());
+        }
         verified = applied;
     }
 
@@ -482,13 +490,6 @@ public final class ServerChecks {
                 tree.lastApplied().value() >= proposed,
                 Invariant.HANDED_OVER,
                 () -> "server " + sid + " hands over before it has committed " + Zxids.show(proposed));
-    }
-
-    private void requireDigests(DataTree tree) {
-        require(
-                tree.digestMismatch() == null,
-                Invariant.DIGESTS_AGREE,
-                () -> "server " + sid + " has a tree that differs from the leader's since " + tree.digestMismatch());
     }
 
     private void leaderMayHope(PeerState role, long localNanos) {

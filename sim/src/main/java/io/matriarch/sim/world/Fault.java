@@ -74,6 +74,8 @@ public enum Fault {
     CORRUPTION,
     /** One server loses a log, the end of a log, or a snapshot while it is down. */
     LOST_FILE,
+    /** The tree of one server changes without a transaction, which leads to a digest dispute. */
+    CHANGED_TREE,
     /** One server runs on the data directory of another ensemble for a while. */
     FOREIGN_HISTORY
 }

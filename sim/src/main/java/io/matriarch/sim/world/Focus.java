@@ -5,6 +5,7 @@ import static io.matriarch.sim.world.Fault.BLACKOUT;
 import static io.matriarch.sim.world.Fault.BURST;
 import static io.matriarch.sim.world.Fault.BUSY_RECONNECT;
 import static io.matriarch.sim.world.Fault.BUSY_TRANSFER;
+import static io.matriarch.sim.world.Fault.CHANGED_TREE;
 import static io.matriarch.sim.world.Fault.CLIENT_MOVE;
 import static io.matriarch.sim.world.Fault.CORRUPTION;
 import static io.matriarch.sim.world.Fault.CUT_SNAPSHOT;
@@ -70,6 +71,10 @@ public enum Focus {
     MIXED_LOAD(Bias.ONE_MATRIARCH, BUSY_RECONNECT, BURST),
     /** Uncommitted proposals in the log of the only ZooKeeper server. */
     MIXED_TAILS(Bias.ONE_ZOOKEEPER, STRAY_TAIL),
+    /** Digest disputes, also while a voter is down or lags. */
+    DISPUTES(Bias.OBSERVED, CHANGED_TREE, KILL, LAGGARD, PARTITION),
+    /** Digest disputes in which a ZooKeeper server takes part. */
+    MIXED_DISPUTES(Bias.ONE_ZOOKEEPER, CHANGED_TREE, KILL),
     /** Pauses and delays that must not end a leadership. */
     QUIET(Bias.QUIET),
     /** Disks that hang. */

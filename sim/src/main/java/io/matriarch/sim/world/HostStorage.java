@@ -180,6 +180,11 @@ final class HostStorage {
     /** Passes the recovered data to both the core's loader and the checks. */
     private record Tee(DatabaseLoader loader, ServerLog.Found found) implements RecoverySink {
         @Override
+        public void verifiedAt(Zxid zxid) {
+            loader.verifiedAt(zxid);
+        }
+
+        @Override
         public void snapshotStarted(Zxid zxid) {
             loader.snapshotStarted(zxid);
             found.snapshot(zxid);

@@ -32,6 +32,7 @@ final class RandomFaultInjector {
 
     /** The faults that wait for a suitable moment, and are counted when it comes. */
     private static final Set<Fault> DEFERRED = EnumSet.of(
+            Fault.CHANGED_TREE,
             Fault.POWER_LOSS_IN_WRITE,
             Fault.DISK_ERROR,
             Fault.CRASH_AT_STEP,
@@ -62,6 +63,7 @@ final class RandomFaultInjector {
     /** The end of the last partition or port fault. Servers may serve until then without having recovered. */
     private long healedNanos;
 
+    private final TreeFaults treeFaults;
     private boolean isFocused;
     private boolean isOver;
 
@@ -70,6 +72,7 @@ final class RandomFaultInjector {
         this.random = random;
         this.strangers = new StrayMessages(world, random.fork("strangers"));
         this.storageFaults = new StorageFaults(world, random.fork("storage faults"));
+        this.treeFaults = new TreeFaults(world, random.fork("trees"));
         this.scenarios = new FaultScenarios(world, random.fork("scenarios"));
         this.drawn = new ArrayList<>(world.plan().faults());
     }
@@ -84,6 +87,7 @@ final class RandomFaultInjector {
                     .injected(fault instanceof PowerLoss ? Fault.POWER_LOSS_IN_WRITE : Fault.DISK_ERROR));
         }
         drawn.removeAll(storageFaults.unsupported());
+        drawn.removeAll(treeFaults.unsupported());
         if (!drawn.isEmpty()) {
             next();
         }
@@ -93,6 +97,11 @@ final class RandomFaultInjector {
         isOver = true;
         storageFaults.end();
         scenarios.end();
+        treeFaults.end();
+    }
+
+    TreeFaults treeFaults() {
+        return treeFaults;
     }
 
     StorageFaults storageFaults() {
@@ -169,6 +178,7 @@ final class RandomFaultInjector {
             case STRANGERS -> sendStrayMessages(host);
             case LOST_DISK -> loseDisk(host, DISK_LOSS_TRIES);
             case CORRUPTION, LOST_FILE, FOREIGN_HISTORY -> storageFaults.inject(fault);
+            case CHANGED_TREE -> treeFaults.inject();
             case DISK_ERROR -> host.disk().armError((int) random.between(1, 30));
             case SLOW_DISK -> slowDisk(host);
             case PARTITION -> partition();

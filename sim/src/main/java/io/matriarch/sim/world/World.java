@@ -177,6 +177,7 @@ public final class World {
                 host.serverChecks().showsConfiguration(host.server().tree(), plan.configText());
             }
         }
+        faultInjector.treeFaults().checkOutcome();
         requireLabels();
         observed.clients().atEnd();
     }

@@ -31,7 +31,7 @@ public record HistoryClaim(
      * A transaction whose digest did not match the sender's tree (DISK-R17).
      *
      * @param digest the digest of the sender's own tree after {@code zxid}
-     * @param epoch the last epoch whose leader may have computed digests from the other tree
+     * @param epoch the epoch of the leader that wrote the digest
      * @param isUpheld whether a quorum of voters has computed the same digest as the sender
      */
     public record Dispute(Zxid zxid, long digest, long epoch, boolean isUpheld) {

@@ -137,8 +137,8 @@ final class EnsembleWarnings {
         PeerAnswer standing = server.standing();
         if (standing != null && standing.digestMismatches() > 0) {
             found.add(server.name() + " found " + standing.digestMismatches()
-                    + " digest mismatches between its tree and the leader's: run 'matriarch ensemble verify"
-                    + " --full'");
+                    + " digest mismatches between its tree and the leader's; run 'matriarch ensemble verify' to see"
+                    + " whether the data differs");
         }
     }
 

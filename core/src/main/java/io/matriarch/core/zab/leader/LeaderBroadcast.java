@@ -297,12 +297,9 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
     }
 
     private void resignIfTreeIsWrong() {
-        String why = zab.history().digestAlarm().applied(zab.history().tree(), discovery.epoch(), zab.out());
-        if (why != null && links.isQuorumWith(follower -> false)) {
-            zab.history()
-                    .digestAlarm()
-                    .uphold(zab.history().tree(), discovery.epoch()); // there is no other tree to compare with
-        } else if (why != null) {
+        boolean isComparable = !links.isQuorumWith(follower -> false);
+        String why = zab.history().digestAlarm().applied(discovery.epoch(), isComparable, zab.out());
+        if (why != null) {
             exit.because(why);
         }
     }

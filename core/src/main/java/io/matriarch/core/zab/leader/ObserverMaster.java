@@ -120,6 +120,7 @@ public final class ObserverMaster implements LinkOwner, LearnerLinks.Handler {
                     epoch,
                     Capabilities.OUR_CAPABILITIES
                             | zab.memoryCapability()
+                            | (forwarding.hasExactDigests() ? Capabilities.RELAYS_EXACT_DIGESTS : 0)
                             | (forwarding.acceptsKeeperWrites() ? Capabilities.KEEPER : 0),
                     zab.history().identity().id());
         }

@@ -96,8 +96,9 @@ public final class Learner implements ZabRole {
         EnsembleId ensemble = zab.history().isBlank()
                 ? EnsembleId.NONE
                 : zab.history().identity().id();
+        int capabilities = zab.capabilities() | (zab.isObserver() ? Capabilities.RELAYS_EXACT_DIGESTS : 0);
         LearnerInfo us =
-                new LearnerInfo(zab.self(), LearnerInfo.PROTOCOL_VERSION, configVersion, zab.capabilities(), ensemble);
+                new LearnerInfo(zab.self(), LearnerInfo.PROTOCOL_VERSION, configVersion, capabilities, ensemble);
         long promised = Zxid.of(zab.epochs().promisedBefore(leader), 0).value();
         int type = zab.isObserver() ? PacketType.OBSERVERINFO : PacketType.FOLLOWERINFO;
         return new QuorumPacket(type, promised, us.encode(), null);

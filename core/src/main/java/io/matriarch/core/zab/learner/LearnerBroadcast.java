@@ -253,7 +253,7 @@ final class LearnerBroadcast {
         if (history.commitThrough(clock.now(), zxid) > 0) {
             history.traceFirstCommit(zxid, out);
         }
-        String why = history.digestAlarm().applied(history.tree(), epoch, out);
+        String why = history.digestAlarm().applied(epoch, forwarding.hasExactDigests(), out);
         if (why != null) {
             exit.because(why);
         }

@@ -3,82 +3,120 @@ package io.matriarch.core.zab.log;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.tree.DataTree;
-import io.matriarch.wire.Zxid;
+import io.matriarch.core.tree.DigestCheck;
 import io.matriarch.wire.election.HistoryClaim;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks a transaction whose digest does not match this server's tree (ZAB-6.2, DISK-R17).
+ * Reacts to a digest mismatch on a running server (ZAB-6.2, DISK-R17).
  *
- * <p>Either tree may be the wrong one. The server therefore leaves its role and keeps its data until the other voters have decided
- * the dispute. If it loses, it takes a snapshot from the leader. If it wins, it ignores the digests of the wrong tree.
- *
- * <p>A server takes one such snapshot per epoch. If the digests differ again, the leader computes them differently, such as
- * ZooKeeper with an ASCII default charset (DISK-R18), and another snapshot would not help.
+ * <p>Only a digest from the current leader, and only from a Matriarch leader, proves that two trees differ. Either may be the wrong one.
+ * The server therefore leaves its role and keeps its data until the other voters have decided the dispute. Any other digest is a hint that
+ * is counted and logged. Nothing is lost by that: if the trees do differ, the next digest from a Matriarch leader shows it.
  */
 public final class DigestAlarm {
     private final boolean isOn;
-    private long seen;
+    private DataTree tree;
     private long ofEarlierTrees;
-    private long lostInEpoch = -1;
+
+    /** The number of mismatches of {@link #tree} that were logged, or passed over because their epoch had a warning. */
+    private long handled;
+
+    private long warnedEpoch = -1;
     private HistoryClaim.@Nullable Dispute dispute;
+    private boolean isOpen;
 
     DigestAlarm(boolean isOn, DataTree tree) {
         this.isOn = isOn;
-        treeTaken(tree);
+        this.tree = tree;
     }
 
-    /** {@code tree} replaces the previous tree, and with it any dispute about that one. */
-    void treeTaken(DataTree tree) {
-        ofEarlierTrees += seen;
-        seen = tree.digestMismatches();
-        dispute = null;
+    /** {@code next} replaces the previous tree, and with it any dispute about that one. */
+    void treeTaken(DataTree next) {
+        ofEarlierTrees += tree.digestMismatches();
+        tree = next;
+        handled = 0;
+        lose();
     }
 
     /** The number of transactions after which the digests differed, since this process started. */
     long mismatches() {
-        return ofEarlierTrees + seen;
+        return ofEarlierTrees + tree.digestMismatches();
     }
 
-    /** The dispute that is open, or the last one that this tree has won; null if there is neither. */
-    public HistoryClaim.@Nullable Dispute dispute() {
-        return dispute;
-    }
-
-    /** Whether the other voters have yet to decide if this server's tree is right. */
+    /** Whether this server waits for the other voters to decide if its tree is right. */
     public boolean isOpen() {
-        return dispute != null && !dispute.isUpheld();
+        return isOpen;
     }
 
-    /** Checks the tree after transactions were applied in {@code epoch}. Returns why the role must end; null if it need not. */
-    public @Nullable String applied(DataTree tree, long epoch, EffectSink out) {
-        seen = tree.digestMismatches();
-        Zxid first = tree.digestMismatch();
-        if (!isOn || first == null || isOpen()) {
-            return null;
-        }
-        if (lostInEpoch == epoch) {
-            tree.ignoreDigestsThrough(Zxid.ofRestored(epoch));
-            out.trace(new TraceEvent.DigestMismatch(
-                    first, "continuing, because a snapshot from this leader did not help"));
-            return null;
-        }
-        dispute = new HistoryClaim.Dispute(first, tree.digestAtMismatch(), epoch, false);
-        out.trace(new TraceEvent.DigestMismatch(first, "asking the other voters which tree is right"));
-        return "the tree does not match the digest of transaction " + first;
+    /** Whether a digest has differed from this tree and no later one has matched. */
+    public boolean isInDoubt() {
+        return isOn && tree.digestCheck().isInDoubt();
     }
 
-    /** A quorum agrees with this tree. Digests up to the end of {@code epoch} may come from the wrong one. */
-    public void uphold(DataTree tree, long epoch) {
+    /**
+     * The mismatch that this server reports to its peers; null if there is none. That includes a hint, because it can confirm the dispute
+     * of a peer that received the same digest from its author.
+     */
+    public HistoryClaim.@Nullable Dispute dispute() {
+        DigestCheck.Mismatch mismatch = isOn ? tree.digestCheck().firstOfEpoch() : null;
+        if (dispute != null && (isOpen || mismatch == null || !mismatch.zxid().isAfter(dispute.zxid()))) {
+            return dispute;
+        }
+        return mismatch == null ? null : disputeOf(mismatch);
+    }
+
+    /**
+     * Checks the tree after transactions were applied. Returns why the role must end; null if it need not.
+     *
+     * @param epoch the epoch of the current leader
+     * @param isComparable whether that leader runs Matriarch, and there is another voter to compare with
+     */
+    public @Nullable String applied(long epoch, boolean isComparable, EffectSink out) {
+        if (!isOn || isOpen) {
+            return null;
+        }
+        DigestCheck.Mismatch mismatch = tree.digestCheck().firstOfEpoch();
+        if (mismatch != null && isComparable && mismatch.zxid().epoch() == epoch) {
+            handled = tree.digestMismatches();
+            dispute = disputeOf(mismatch);
+            isOpen = true;
+            out.trace(new TraceEvent.DigestMismatch(mismatch.zxid(), "asking the other voters which tree is right"));
+            return "the tree does not match the digest of transaction " + mismatch.zxid();
+        }
+        if (mismatch != null && handled < tree.digestMismatches() && warnedEpoch != epoch) {
+            warnedEpoch = epoch;
+            out.trace(new TraceEvent.Warning(
+                    TraceEvent.Topic.STORAGE,
+                    "digest mismatch: transaction " + mismatch.zxid() + " does not match this server's tree. The server"
+                            + " continues, because that alone is no proof of damage: ZooKeeper logs wrong digests for"
+                            + " correct data. Run 'matriarch ensemble verify' to compare the servers"));
+        }
+        handled = tree.digestMismatches();
+        return null;
+    }
+
+    /** A quorum agrees with this tree. */
+    public void uphold() {
         HistoryClaim.Dispute open = Objects.requireNonNull(dispute);
-        dispute = new HistoryClaim.Dispute(open.zxid(), open.digest(), epoch, true);
-        tree.ignoreDigestsThrough(Zxid.ofRestored(epoch));
+        dispute = new HistoryClaim.Dispute(open.zxid(), open.digest(), open.epoch(), true);
+        isOpen = false;
+    }
+
+    /** No quorum can decide the dispute, but none contradicts this tree either. The digests of the next leader will decide. */
+    public void adjourn() {
+        isOpen = false;
     }
 
     /** A quorum disagrees with this tree. */
     void lose() {
-        lostInEpoch = dispute == null ? lostInEpoch : dispute.epoch();
         dispute = null;
+        isOpen = false;
+    }
+
+    private static HistoryClaim.Dispute disputeOf(DigestCheck.Mismatch mismatch) {
+        return new HistoryClaim.Dispute(
+                mismatch.zxid(), mismatch.digest(), mismatch.zxid().epoch(), false);
     }
 }

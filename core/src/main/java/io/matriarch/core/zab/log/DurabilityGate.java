@@ -44,7 +44,12 @@ public final class DurabilityGate {
     }
 
     public void append(LogEntry entry) {
-        out.emit(new Effect.Append(++issued, entry));
+        append(entry, Zxid.NONE);
+    }
+
+    /** Also records {@code verified}, a transaction whose digest matched the tree, for the next recovery (DISK-R17). */
+    void append(LogEntry entry, Zxid verified) {
+        out.emit(new Effect.Append(++issued, entry, verified));
         appended.addLast(new Appended(issued, entry.zxid(), entry.payload().length()));
         waitingBytes += entry.payload().length();
     }

@@ -193,7 +193,7 @@ public final class History {
         }
         configurations.logged(proposal.txn());
         if (!isDiskBehind) {
-            gate.append(proposal.entry());
+            gate.append(proposal.entry(), tree().digestCheck().lastMatched());
         }
         pending.addLast(proposal);
         lastLogged = proposal.zxid();

@@ -30,6 +30,9 @@ public final class Capabilities {
     /** Exchanges ensemble IDs in discovery, and understands ENSEMBLEID (ZAB-20). */
     public static final int IDENTIFIES = 128;
 
+    /** Offered by observers. An observer master returns it if its leader runs Matriarch, whose digests are exact (ZAB-6.2). */
+    public static final int RELAYS_EXACT_DIGESTS = 0x2000;
+
     /** Has {@code matriarch.keeper.enabled}: reads or forwards Keeper's writes, and understands KEEPERMEMBERS (KEEPER-6). */
     public static final int KEEPER = 0x4000;
 

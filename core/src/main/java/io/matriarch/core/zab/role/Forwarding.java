@@ -45,6 +45,7 @@ public final class Forwarding implements Upstream {
     private LongConsumer revalidatedHere = sessionId -> {};
     private boolean isLeaderMatriarch;
     private boolean isLeaderOf34;
+    private boolean hasExactDigests;
     private boolean takesTreeLimits;
     private boolean acceptsKeeperWrites;
 
@@ -108,9 +109,15 @@ public final class Forwarding implements Upstream {
         return acceptsKeeperWrites;
     }
 
+    /** Whether the leader is known to run Matriarch, whose digests are exact (ZAB-6.2). */
+    public boolean hasExactDigests() {
+        return hasExactDigests;
+    }
+
     /** Records the capabilities of the server at the other end. */
     public void setPeerCapabilities(int capabilities) {
         isLeaderMatriarch = (capabilities & Capabilities.CUMULATIVE) != 0;
+        hasExactDigests = decider == null ? (capabilities & Capabilities.RELAYS_EXACT_DIGESTS) != 0 : isLeaderMatriarch;
         takesTreeLimits = (capabilities & Capabilities.LIMITS_TREE) != 0;
         acceptsKeeperWrites = (capabilities & Capabilities.KEEPER) != 0;
     }

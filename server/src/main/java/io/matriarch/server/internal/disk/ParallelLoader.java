@@ -34,6 +34,11 @@ public final class ParallelLoader implements RecoverySink, AutoCloseable {
     }
 
     @Override
+    public void verifiedAt(Zxid zxid) {
+        loader.verifiedAt(zxid);
+    }
+
+    @Override
     public void snapshotStarted(Zxid zxid) {
         awaitAll();
         failure = null;

@@ -22,6 +22,11 @@ public final class StartupMetrics implements RecoverySink {
     }
 
     @Override
+    public void verifiedAt(Zxid zxid) {
+        loader.verifiedAt(zxid);
+    }
+
+    @Override
     public void snapshotStarted(Zxid zxid) {
         snapshotNanos = System.nanoTime();
         entries = 0;

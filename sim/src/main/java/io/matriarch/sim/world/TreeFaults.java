@@ -1,0 +1,137 @@
+package io.matriarch.sim.world;
+
+import io.matriarch.core.election.ElectionAlgorithm;
+import io.matriarch.sim.check.DigestChecks;
+import io.matriarch.sim.check.Invariant;
+import io.matriarch.sim.check.InvariantViolation;
+import io.matriarch.sim.time.RandomSource;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Silently changes the tree of one Matriarch server, which leads to a digest dispute (DISK-R17). It does so only in runs in which no disk
+ * is damaged, so that the other servers are a healthy quorum.
+ */
+final class TreeFaults {
+    /** The faults that cost a second server its vote. */
+    private static final Set<Fault> OF_STORAGE =
+            Set.of(Fault.LOST_DISK, Fault.CORRUPTION, Fault.LOST_FILE, Fault.FOREIGN_HISTORY);
+
+    private static final long MILLI = 1_000_000;
+    private static final long POLL_NANOS = MILLI / 4;
+
+    private final World world;
+    private final RandomSource random;
+    private @Nullable SimHost victim;
+    private boolean isBegun;
+    private boolean isEnded;
+
+    TreeFaults(World world, RandomSource random) {
+        this.world = world;
+        this.random = random;
+    }
+
+    /** The faults of this class that the run cannot have. */
+    Set<Fault> unsupported() {
+        return isPossible() ? Set.of() : Set.of(Fault.CHANGED_TREE);
+    }
+
+    void end() {
+        isEnded = true;
+    }
+
+    private boolean isPossible() {
+        WorldPlan plan = world.plan();
+        return plan.course() == WorldPlan.Course.USUAL
+                && Collections.disjoint(plan.faults(), OF_STORAGE)
+                && world.parts().algorithm() == ElectionAlgorithm.FAST
+                && plan.voters() >= 3
+                && plan.weights().isEmpty()
+                && !plan.isReconfigurable()
+                // An observer behind a ZooKeeper observer master does not know who wrote a digest.
+                && (plan.apache().isEmpty() || !plan.observing().isServed());
+    }
+
+    /** Changes a tree, once per run. */
+    void inject() {
+        if (isBegun) {
+            return;
+        }
+        isBegun = true;
+        List<SimHost> serving = world.hosts().stream()
+                .filter(host ->
+                        host.isMatriarch() && host.isUp() && host.server().isServing())
+                .toList();
+        if (!serving.isEmpty() && random.hits(0.5)) {
+            change(random.pick(serving));
+            return;
+        }
+        // A tree that changes before its server leads yields wrong digests that are consistent with it.
+        SimHost leader = world.leader();
+        if (leader != null) {
+            leader.killFor(random.between(5, 6_000) * MILLI);
+        }
+        changeNextLeader();
+    }
+
+    private void changeNextLeader() {
+        SimHost leader = world.leader();
+        if (leader != null && !leader.isMatriarch()) {
+            isBegun = false; // try again with the next fault
+            return;
+        }
+        for (SimHost host : world.hosts()) {
+            if (!isEnded && host.isMatriarch() && host.isUp() && host.server().isNearlyLeader()) {
+                change(host);
+                return;
+            }
+        }
+        if (!isEnded) {
+            world.heap().after(POLL_NANOS, this::changeNextLeader);
+        }
+    }
+
+    private void change(SimHost host) {
+        victim = host;
+        world.trace().note(world.heap().nowNanos(), "world", "the tree of server " + host.sid() + " changes");
+        world.tally().injected(Fault.CHANGED_TREE);
+        for (SimHost each : world.hosts()) {
+            each.serverChecks().digests().treesMayDiffer(epoch -> each.isMatriarch() && isLedByMatriarch(epoch));
+        }
+        // Its files cannot reproduce a tree that it has verified against its own wrong digests.
+        host.serverChecks().filesDamaged();
+        DigestChecks.change(host.server().tree());
+    }
+
+    private boolean isLedByMatriarch(long epoch) {
+        Integer leader = world.hosts().get(0).serverChecks().leaderOf(epoch);
+        return leader != null && world.hosts().get(leader - 1).isMatriarch();
+    }
+
+    /**
+     * Checks the outcome once the ensemble is at rest. The changed tree can win only with votes that say nothing about it: those of
+     * ZooKeeper servers, and of servers that received it as a snapshot.
+     */
+    void checkOutcome() {
+        SimHost changed = victim;
+        SimHost leader = world.leader();
+        if (changed == null || leader == null || !leader.isMatriarch()) {
+            return;
+        }
+        boolean hasSpread = world.hosts().stream()
+                .anyMatch(
+                        host -> host != changed && host.serverChecks().digests().hasHeldChange());
+        boolean mayWin = hasSpread || !world.plan().apache().isEmpty();
+        boolean hasWon = DigestChecks.isChanged(leader.server().tree());
+        for (SimHost host : world.hosts()) {
+            if (host.isMatriarch() && DigestChecks.isChanged(host.server().tree()) != (hasWon && mayWin)) {
+                throw new InvariantViolation(
+                        Invariant.RIGHT_TREE_WINS,
+                        "server " + host.sid() + " has the wrong tree after that of server " + changed.sid()
+                                + " changed");
+            }
+        }
+    }
+}
