@@ -31,10 +31,11 @@ class EnsembleVerifyTest {
             create(ensemble, path);
         }
         try (Writer writer = new Writer(servers, "/writer")) {
-            CommandRun byDigest = CommandRun.of("ensemble", "verify", "--servers", servers);
+            CommandRun byDigest = CommandRun.of("ensemble", "verify", "--servers", servers, "--leader-only");
             assertThat(byDigest.exit()).as(byDigest.text()).isZero();
             assertThat(byDigest.text())
-                    .contains("server 3, in epoch", "digest equal after each of the ", "\nequal at zxid 0x");
+                    .contains(
+                            "server 3, in epoch", "digest equal after each of the ", "\nleader consistent at zxid 0x");
             assertEqualInFull(ensemble);
             writer.stopWriting();
             assertThat(writer.hasKeptSession()).isTrue();
@@ -48,7 +49,7 @@ class EnsembleVerifyTest {
         victim.start();
         ensemble.awaitServing(Clients.SERVING_BOUND);
 
-        CommandRun differing = CommandRun.of("ensemble", "verify", "--servers", servers, "--full");
+        CommandRun differing = CommandRun.of("ensemble", "verify", "--servers", servers);
         assertThat(differing.exit()).as(differing.text()).isEqualTo(1);
         assertThat(differing.text())
                 .contains("127.0.0.1:" + victim.clientAddress().getPort() + " DIFFERS (3) at 0x")

@@ -1,6 +1,7 @@
 package io.matriarch.cli.ensemble.verify;
 
 import io.matriarch.core.tree.DataTree;
+import io.matriarch.core.tree.DigestCheck;
 import io.matriarch.core.tree.TreeListener;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.txn.Txn;
@@ -13,6 +14,7 @@ final class ShadowTree {
     private boolean isExact;
     private int appliedBefore;
     private long comparedCount;
+    private long matchedCount;
     private long withoutDigestCount;
     private @Nullable Zxid lastEqual;
     private @Nullable Mismatch mismatch;
@@ -59,13 +61,16 @@ final class ShadowTree {
 
     private void compare(Txn txn) {
         TxnDigest digest = txn.digest();
-        if (digest == null || digest.version() != TxnDigest.VERSION) {
+        DigestCheck.Result result = DigestCheck.Result.of(tree.digest(), digest);
+        if (digest == null || result == DigestCheck.Result.NO_DIGEST) {
             withoutDigestCount++;
             return;
         }
         comparedCount++;
-        if (digest.value() == tree.digest()) {
+        if (result == DigestCheck.Result.MATCHES) {
             lastEqual = txn.header().zxid();
+            matchedCount++;
+            mismatch = null;
         } else if (mismatch == null) {
             mismatch = new Mismatch(txn.header().zxid(), tree.digest(), digest.value());
         }
@@ -74,6 +79,11 @@ final class ShadowTree {
     /** Returns the number of digests compared. */
     long comparedCount() {
         return comparedCount;
+    }
+
+    /** Returns the number of digests that matched. */
+    long matchedCount() {
+        return matchedCount;
     }
 
     /** Returns the number of transactions that had no usable digest. */
@@ -87,7 +97,7 @@ final class ShadowTree {
         return lastEqual;
     }
 
-    /** Returns the first mismatch, or null. */
+    /** Returns the first mismatch since the last match, or null. */
     @Nullable
     Mismatch mismatch() {
         return mismatch;

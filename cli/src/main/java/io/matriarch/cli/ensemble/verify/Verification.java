@@ -52,7 +52,6 @@ final class Verification {
             progress.show(() -> "followed to %s, %,d digests compared"
                     .formatted(shadow.tree().lastApplied(), shadow.comparedCount()));
         }
-        isDifferent |= shadow.mismatch() != null;
     }
 
     private void openAndCloseSession() {
@@ -66,8 +65,13 @@ final class Verification {
         }
     }
 
-    /** Compares the full tree of every server with the leader's. */
-    void compareServers() throws CannotVerifyException, InterruptedException {
+    /**
+     * Compares the full tree of every server with the leader's. Digests cannot replace this: a server updates its digest with each change
+     * and never recomputes it, and ZooKeeper logs wrong ones for correct data.
+     *
+     * @param memberCount the number of servers in the ensemble
+     */
+    void compareServers(int memberCount) throws CannotVerifyException, InterruptedException {
         for (Address address : clientAddresses) {
             ReadingSession session;
             try {
@@ -88,8 +92,11 @@ final class Verification {
         }
         if (clientAddresses.isEmpty()) {
             report.notCompared("no client address is known: list the servers with --servers");
+        } else if (serversCompared < memberCount && !isIncomplete) {
+            report.notCompared((memberCount - serversCompared) + " of the " + memberCount
+                    + " members are not serving or have no known client address: list all servers with --servers");
         }
-        isDifferent |= observer.shadow().mismatch() != null;
+        isIncomplete |= serversCompared < memberCount;
     }
 
     /** Returns whether everything compared was equal, or null if the comparison was incomplete. */
@@ -98,8 +105,7 @@ final class Verification {
         if (isDifferent) {
             return false;
         }
-        boolean isAnythingCompared = observer.shadow().comparedCount() > 0 || serversCompared > 0;
-        if (isIncomplete || !isAnythingCompared) {
+        if (isIncomplete) {
             return null;
         }
         return true;

@@ -30,9 +30,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Verify that all servers of a running ensemble have the same data tree.%n",
             "The command joins the ensemble as an in-memory observer and receives the leader's tree and transactions."
-                    + " After each transaction, it compares its own digest with the leader's. With --full, or if the"
-                    + " leader sends no digests (before ZooKeeper 3.6), it also reads every znode from every server"
-                    + " and compares it with the leader's tree. Clients can keep writing during the check.%n",
+                    + " It then reads every znode from every server and compares it with the leader's tree. Clients can"
+                    + " keep writing during the check.%n",
             "The observer does not vote, does not count toward a quorum and writes nothing to disk. The command opens"
                     + " and closes client sessions but does not write any znode.%n",
             "Exit code: 0 if equal, 1 if not equal, 2 if verification was not possible."
@@ -41,7 +40,7 @@ import picocli.CommandLine.Spec;
         footerHeading = "%nExamples:%n",
         footer = {
             "  matriarch ensemble verify --servers zk1:2181,zk2:2181,zk3:2181",
-            "  matriarch ensemble verify --config conf/zoo.cfg --full",
+            "  matriarch ensemble verify --config conf/zoo.cfg",
             "  matriarch ensemble verify --servers zk1:2181 --for 60      follow the leader for a minute",
         })
 public final class VerifyCommand implements Callable<Integer> {
@@ -72,10 +71,14 @@ public final class VerifyCommand implements Callable<Integer> {
                     + " Required if the servers use TLS or SASL on their quorum ports.")
     private @Nullable Path configFile;
 
-    @Option(
-            names = "--full",
-            description = "Also read every znode from every server, even if the leader sends" + " digests.")
+    @Option(names = "--full", description = "Read every znode from every server. This is the default.")
     private boolean isFull;
+
+    @Option(
+            names = "--leader-only",
+            description = "Only check that the leader's tree matches its digests, which is fast and says nothing about"
+                    + " the other servers. If there are no digests or they differ, all servers are read.")
+    private boolean isLeaderOnly;
 
     @Option(
             names = "--for",
@@ -121,6 +124,9 @@ public final class VerifyCommand implements Callable<Integer> {
         if (!servers.isGiven() && configFile == null) {
             throw new ParameterException(spec.commandLine(), "--servers or --config is missing");
         }
+        if (isFull && isLeaderOnly) {
+            throw new ParameterException(spec.commandLine(), "--full and --leader-only cannot be combined.");
+        }
         if (followSeconds < 0) {
             throw new ParameterException(
                     spec.commandLine(), "Invalid --for " + followSeconds + ": expected 0 or" + " more.");
@@ -150,18 +156,24 @@ public final class VerifyCommand implements Callable<Integer> {
                 if (observer.shadow().isDoubtful() && joins < MAX_JOINS) {
                     report.doubtful(observer.shadow());
                 } else {
-                    return verdict(observer.shadow(), verification, report);
+                    return verdict(
+                            observer.shadow(),
+                            verification,
+                            report,
+                            members.quorumAddresses().size());
                 }
             }
         }
     }
 
-    private int verdict(ShadowTree shadow, Verification verification, VerifyReport report)
+    private int verdict(ShadowTree shadow, Verification verification, VerifyReport report, int memberCount)
             throws CannotVerifyException, InterruptedException {
         report.digest(shadow);
-        if (isFull || shadow.comparedCount() == 0) {
-            verification.compareServers();
+        if (isLeaderOnly && shadow.comparedCount() > 0 && shadow.mismatch() == null) {
+            report.leaderConsistent(shadow);
+            return ExitCode.OK;
         }
+        verification.compareServers(memberCount);
         Boolean isEqual = verification.isEqual();
         report.result(isEqual, shadow);
         if (isEqual == null) {

@@ -64,7 +64,7 @@ final class VerifyReport {
         ShadowTree.Mismatch mismatch = shadow.mismatch();
         if (mismatch != null) {
             print(
-                    "digest DIFFERS after %s: the leader reports %s, the observer computes %s"
+                    "digest DIFFERS after %s: the leader reports %s, the observer computes %s; the znodes decide"
                             .formatted(
                                     mismatch.zxid(),
                                     ValueFormat.hex(mismatch.leaders()),
@@ -76,9 +76,11 @@ final class VerifyReport {
                             "leaderDigest", ValueFormat.hex(mismatch.leaders()),
                             "digest", ValueFormat.hex(mismatch.local())));
         } else if (shadow.lastEqual() != null) {
+            String share =
+                    shadow.matchedCount() == shadow.comparedCount() ? "each" : "%,d".formatted(shadow.matchedCount());
             print(
-                    "digest equal after each of the %,d transactions compared, the last %s"
-                            .formatted(shadow.comparedCount(), shadow.lastEqual()),
+                    "digest equal after %s of the %,d transactions compared, the last %s"
+                            .formatted(share, shadow.comparedCount(), shadow.lastEqual()),
                     fields(
                             "kind",
                             "digest",
@@ -139,9 +141,17 @@ final class VerifyReport {
     }
 
     void result(@Nullable Boolean isEqual, ShadowTree shadow) {
+        result(isEqual == null ? "not verified" : isEqual ? "equal" : "NOT EQUAL", isEqual, shadow);
+    }
+
+    /** Reports the result of {@code --leader-only}, which says nothing about equality. */
+    void leaderConsistent(ShadowTree shadow) {
+        result("leader consistent", null, shadow);
+    }
+
+    private void result(String word, @Nullable Boolean isEqual, ShadowTree shadow) {
         String zxid = shadow.tree().lastApplied().toString();
         String digest = ValueFormat.hex(shadow.tree().digest());
-        String word = isEqual == null ? "not verified" : isEqual ? "equal" : "NOT EQUAL";
         print(
                 "%s at zxid %s, %,d znodes, digest %s"
                         .formatted(word, zxid, shadow.tree().nodeCount(), digest),

@@ -36,13 +36,22 @@ class VerifyCommandTest {
     private final StringWriter out = new StringWriter();
 
     @Test
-    void equalDigestsAreEqual() throws Exception {
+    void equalDigestsShowThatTheLeaderIsConsistent() throws Exception {
         DataTree leaders = new DataTree();
         QuorumPacket first = told(leaders, 1, "/a", 0);
         QuorumPacket second = told(leaders, 2, "/b", 0);
         try (FakeLeader leader = FakeLeader.of(history(first), List.of(second))) {
-            assertThat(verify("--config", leader.config(directory), "--for", 1)).isZero();
-            assertThat(out.toString()).contains("equal at zxid 0x200000002, 6 znodes");
+            assertThat(verify("--config", leader.config(directory), "--for", 1, "--leader-only"))
+                    .isZero();
+            assertThat(out.toString()).contains("leader consistent at zxid 0x200000002, 6 znodes");
+        }
+    }
+
+    @Test
+    void theLeadersDigestsAloneAreNotEqual() throws Exception {
+        try (FakeLeader leader = FakeLeader.of(history(), List.of(told(new DataTree(), 1, "/a", 0)))) {
+            assertThat(verify("--config", leader.config(directory), "--for", 1)).isEqualTo(2);
+            assertThat(out.toString()).contains("no client address is known", "not verified");
         }
     }
 
@@ -52,8 +61,10 @@ class VerifyCommandTest {
         QuorumPacket first = told(leaders, 1, "/a", 0);
         QuorumPacket second = told(leaders, 2, "/b", 1);
         try (FakeLeader leader = FakeLeader.of(history(), List.of(first, second))) {
-            assertThat(verify("--config", leader.config(directory), "--for", 1)).isEqualTo(1);
-            assertThat(out.toString()).contains("digest DIFFERS after 0x200000002: the leader reports 0x", "NOT EQUAL");
+            assertThat(verify("--config", leader.config(directory), "--for", 1, "--leader-only"))
+                    .isEqualTo(2);
+            assertThat(out.toString())
+                    .contains("digest DIFFERS after 0x200000002: the leader reports 0x", "not verified");
             assertThat(joins(leader)).isEqualTo(1);
         }
     }
@@ -65,8 +76,9 @@ class VerifyCommandTest {
         QuorumPacket first = told(leaders, 1, "/a", 0);
         QuorumPacket second = told(leaders, 2, "/b", 1);
         try (FakeLeader leader = FakeLeader.of(history(first), List.of(second))) {
-            assertThat(verify("--config", leader.config(directory), "--for", 1)).isEqualTo(1);
-            assertThat(out.toString()).contains("requesting a new snapshot", "NOT EQUAL");
+            assertThat(verify("--config", leader.config(directory), "--for", 1, "--leader-only"))
+                    .isEqualTo(2);
+            assertThat(out.toString()).contains("requesting a new snapshot", "not verified");
             assertThat(joins(leader)).isEqualTo(3);
         }
     }
@@ -84,7 +96,8 @@ class VerifyCommandTest {
         QuorumPacket first = told(leaders, 1, "/a", 1);
         QuorumPacket second = told(leaders, 2, "/b", 0);
         try (FakeLeader leader = FakeLeader.of(history(first), List.of(second))) {
-            assertThat(verify("--config", leader.config(directory), "--for", 1)).isZero();
+            assertThat(verify("--config", leader.config(directory), "--for", 1, "--leader-only"))
+                    .isZero();
         }
     }
 
@@ -102,7 +115,8 @@ class VerifyCommandTest {
         DataTree leaders = new DataTree();
         QuorumPacket ping = QuorumPacket.of(PacketType.PING, 5);
         try (FakeLeader leader = FakeLeader.of(history(), List.of(ping, told(leaders, 1, "/a", 0)))) {
-            assertThat(verify("--config", leader.config(directory), "--for", 1)).isZero();
+            assertThat(verify("--config", leader.config(directory), "--for", 1, "--leader-only"))
+                    .isZero();
             assertThat(leader.heard())
                     .extracting(QuorumPacket::type)
                     .containsExactly(
