@@ -218,7 +218,10 @@ public final class ServerConfig {
         return values.get(ConfigKeys.CONNECT_TIMEOUT);
     }
 
-    /** Returns the timeout for a peer to identify itself on a new connection, in milliseconds. The default is syncLimit ticks. */
+    /**
+     * Returns the timeout for a peer to identify itself on a new connection, in milliseconds. The default is initLimit or syncLimit ticks,
+     * whichever is longer.
+     */
     public int openingTimeoutMillis() {
         return values.openingMillis();
     }

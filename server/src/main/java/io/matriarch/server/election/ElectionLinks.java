@@ -26,7 +26,10 @@ final class ElectionLinks {
     static final int MAX_UNOPENED = 64;
     /** The same limit for a single remote address. */
     static final int MAX_UNOPENED_PER_ORIGIN = 32;
-    /** The time that the server with the smaller id waits for a callback before it repeats the request. */
+    /**
+     * The time that the server with the smaller id waits for a callback before it repeats the request. It doubles up to the opening timeout,
+     * because a request that arrives late closes the connection that an earlier one has brought about.
+     */
     static final int CALL_BACK_WAIT_MILLIS = 500;
     /** The backoff after the first failed connection attempt. It doubles up to {@link #MAX_BACK_OFF_MILLIS}, with jitter. */
     static final int MIN_BACK_OFF_MILLIS = 20;
@@ -41,6 +44,9 @@ final class ElectionLinks {
     static final int MIN_IDLE_TIMEOUT_MILLIS = 3000;
 
     static final int MAX_IDLE_TIMEOUT_MILLIS = 30_000;
+    /** The first idle timeout for a Matriarch peer after this server has lost its leader (1.8). */
+    static final int FAILOVER_IDLE_TIMEOUT_MILLIS = 1000;
+
     /** The idle timeout for a server that is not in the configuration. */
     static final int NON_MEMBER_TIMEOUT_MILLIS = 120_000;
 
@@ -127,6 +133,8 @@ final class ElectionLinks {
             lookingSinceNanos = now;
             for (PeerLink peer : peers.all()) {
                 peer.failures = 0;
+                peer.isInFailover = peer.isMatriarch;
+                peer.callBackWaitMillis = CALL_BACK_WAIT_MILLIS;
                 peer.nextDialNanos = Math.min(peer.nextDialNanos, now);
             }
         }
@@ -154,9 +162,10 @@ final class ElectionLinks {
                 continue;
             }
             if (isAwaitingNotification(peer) && now - idleDeadlineNanos(peer) >= 0) {
-                drop(required(peer.live), "silent for " + peer.timeoutMillis + " ms during an election");
+                drop(required(peer.live), "silent for " + peer.idleTimeoutMillis() + " ms during an election");
                 endUse(peer);
                 peer.timeoutMillis = Math.min(2 * peer.timeoutMillis, MAX_IDLE_TIMEOUT_MILLIS);
+                peer.isInFailover = false;
                 peer.nextDialNanos = now;
             }
             dialIfDue(now, peer);
@@ -173,7 +182,7 @@ final class ElectionLinks {
 
     private long idleDeadlineNanos(PeerLink peer) {
         long since = peer.heardNanos - lookingSinceNanos > 0 ? peer.heardNanos : lookingSinceNanos;
-        return since + peer.timeoutMillis * NANOS_PER_MILLI;
+        return since + peer.idleTimeoutMillis() * NANOS_PER_MILLI;
     }
 
     /**
@@ -217,6 +226,14 @@ final class ElectionLinks {
         }
     }
 
+    /** Handles an outbound connection whose TCP handshake is complete. */
+    void reached(long id) {
+        Connection connection = connections.get(id);
+        if (connection != null && connection.peer != null) {
+            connection.peer.isReached = true;
+        }
+    }
+
     /** Handles an outbound connection that is established and has sent its handshake. */
     void connected(long now, long id) {
         Connection connection = connections.get(id);
@@ -226,10 +243,13 @@ final class ElectionLinks {
         PeerLink peer = connection.peer;
         peer.dialling = PeerLink.NONE;
         peer.owesCall = false;
+        peer.handshakeNanos = now - peer.dialledNanos;
         if (self.compareTo(peer.sid) > 0) {
             beginUse(now, connection, peer);
         } else {
-            peer.nextDialNanos = now + CALL_BACK_WAIT_MILLIS * NANOS_PER_MILLI;
+            peer.nextDialNanos = now + peer.callBackWaitMillis * NANOS_PER_MILLI;
+            long maxMillis = Math.max(CALL_BACK_WAIT_MILLIS, openingTimeoutNanos / NANOS_PER_MILLI);
+            peer.callBackWaitMillis = Math.min(2 * peer.callBackWaitMillis, maxMillis);
             drop(connection, "asked to be called back");
         }
     }
@@ -245,6 +265,7 @@ final class ElectionLinks {
         peer.owesCall = false;
         backOff(now, peer);
         if (isRefused && peer.isMember()) {
+            peer.callBackWaitMillis = CALL_BACK_WAIT_MILLIS;
             commands.add(new LinkCommand.Report(new Event.PeerRefused(peer.sid)));
         }
         peers.removeIfIdleNonMember(peer);
@@ -257,6 +278,8 @@ final class ElectionLinks {
             connection.hasSpoken = true;
             connection.peer.heardNanos = now;
             connection.peer.timeoutMillis = MIN_IDLE_TIMEOUT_MILLIS;
+            connection.peer.callBackWaitMillis = CALL_BACK_WAIT_MILLIS;
+            connection.peer.isMatriarch = notification.claim() != null;
             commands.add(new LinkCommand.Report(new Event.NotificationReceived(connection.peer.sid, notification)));
         }
     }
@@ -320,16 +343,25 @@ final class ElectionLinks {
             drop(required(peer.live), "replaced by a newer connection");
         }
         unopened--;
+        peer.handshakeNanos = now - (connection.openingDeadlineNanos - openingTimeoutNanos);
         connection.peer = peer;
         beginUse(now, connection, peer);
     }
 
-    /** Handles a callback request. A connection attempt that is already in progress counts as the callback (1.3). */
+    /**
+     * Handles a callback request. A connection attempt that is already in progress counts as the callback (1.3), unless it started while the
+     * peer's host was down and is waiting for TCP to retransmit.
+     */
     private void callBack(long now, Connection request, PeerLink peer, List<HostPort> addresses) {
         drop(request, "will be called back");
         if (peer.live != PeerLink.NONE) {
             drop(required(peer.live), "the peer asked for a new connection");
             endUse(peer);
+        }
+        boolean isStalled = !peer.isReached && now - peer.dialledNanos > MAX_BACK_OFF_MILLIS * NANOS_PER_MILLI;
+        if (peer.dialling != PeerLink.NONE && !peer.owesCall && isStalled) {
+            drop(required(peer.dialling), "the peer is up again");
+            peer.dialling = PeerLink.NONE;
         }
         peer.callBackAddresses = addresses;
         peer.owesCall = !addresses.isEmpty() || peer.isMember();
@@ -378,6 +410,8 @@ final class ElectionLinks {
         Connection connection = new Connection(++lastConnection, "", peer, Long.MAX_VALUE);
         connections.put(connection.id, connection);
         peer.dialling = connection.id;
+        peer.dialledNanos = now;
+        peer.isReached = false;
         commands.add(new LinkCommand.Dial(connection.id, peer.sid, peer.dialAddresses()));
     }
 

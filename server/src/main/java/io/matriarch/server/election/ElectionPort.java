@@ -384,6 +384,7 @@ public final class ElectionPort implements ElectionTransport {
             public void connected(Channel channel, HostPort address) {
                 dials.remove(id);
                 contact.connected(System.nanoTime(), address, hostOf(channel));
+                links.reached(id);
                 enter(id, channel, address, contact);
             }
 

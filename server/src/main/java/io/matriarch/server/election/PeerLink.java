@@ -40,6 +40,24 @@ final class PeerLink {
     long heardNanos;
     /** The idle timeout of the live connection while this server is looking. It doubles after each timeout. */
     int timeoutMillis = ElectionLinks.MIN_IDLE_TIMEOUT_MILLIS;
+    /** Whether the shorter idle timeout at the start of a failover applies. */
+    boolean isInFailover;
+
+    /** Whether the last notification came from a Matriarch server. */
+    boolean isMatriarch;
+
+    /** The wait after the next callback request. It doubles until the peer sends a notification or refuses a connection. */
+    long callBackWaitMillis = ElectionLinks.CALL_BACK_WAIT_MILLIS;
+
+    /** When the last connection attempt started. */
+    long dialledNanos;
+
+    /** Whether the connection attempt in progress has completed its TCP handshake. */
+    boolean isReached;
+
+    /** How long the last connection took to open. */
+    long handshakeNanos;
+
     /** The earliest time for the next connection attempt. */
     long nextDialNanos;
 
@@ -51,6 +69,12 @@ final class PeerLink {
 
     boolean isMember() {
         return !configured.isEmpty();
+    }
+
+    /** The current idle timeout. A connection that is slow to replace does not get the shorter one. */
+    int idleTimeoutMillis() {
+        boolean isCheap = handshakeNanos < ElectionLinks.FAILOVER_IDLE_TIMEOUT_MILLIS * 1_000_000L / 4;
+        return isInFailover && isCheap ? ElectionLinks.FAILOVER_IDLE_TIMEOUT_MILLIS : timeoutMillis;
     }
 
     boolean isConnectedOrDialling() {

@@ -241,11 +241,11 @@ class ServerConfigTest {
     }
 
     @Test
-    void openingTimeoutIsSyncLimitTicksUnlessSet() throws IOException {
+    void openingTimeoutIsInitLimitTicksUnlessSet() throws IOException {
         String text = "dataDir=%s\nclientPort=1\ntickTime=2000\n";
-        assertThat(read(text).openingTimeoutMillis()).isEqualTo(10_000);
+        assertThat(read(text).openingTimeoutMillis()).isEqualTo(20_000);
         assertThat(read(text + "quorumCnxnTimeoutMs=0\n").openingTimeoutMillis())
-                .isEqualTo(10_000);
+                .isEqualTo(20_000);
         assertThat(read(text + "quorumCnxnTimeoutMs=700\n").openingTimeoutMillis())
                 .isEqualTo(700);
     }

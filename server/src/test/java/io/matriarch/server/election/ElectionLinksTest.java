@@ -3,8 +3,10 @@ package io.matriarch.server.election;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.Event;
+import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.election.HistoryClaim;
 import io.matriarch.wire.election.HostPort;
 import io.matriarch.wire.election.InitialMessage;
 import io.matriarch.wire.election.Notification;
@@ -26,6 +28,8 @@ class ElectionLinksTest {
     private static final String ORIGIN = "192.0.2.7";
     private static final Map<ServerId, List<HostPort>> MEMBERS =
             Map.of(ONE, List.of(AT_ONE), TWO, List.of(new HostPort("b", 1002)), THREE, List.of(AT_THREE));
+
+    private static final HistoryClaim CLAIM = new HistoryClaim(EnsembleId.NONE, true, Zxid.ZERO, null);
 
     private long now = -5_000_000_000L;
     private final ElectionLinks links = new ElectionLinks(now, TWO, MEMBERS, 1000, 7);
@@ -460,6 +464,81 @@ class ElectionLinksTest {
         now += MILLI;
         links.timePassed(now);
         assertThat(links.commands()).contains(new LinkCommand.Close(fresh, "silent for 6000 ms during an election"));
+    }
+
+    @Test
+    void theWaitForACallbackDoublesUpToTheOpeningTimeoutAndIsResetByANotification() {
+        links.send(now, THREE, vote(1));
+        assertThat(List.of(callBackWaitMillis(), callBackWaitMillis(), callBackWaitMillis()))
+                .containsExactly(500L, 1000L, 1000L);
+
+        long live = accept(THREE);
+        links.received(now, live, vote(1));
+        links.lost(now, live);
+        links.commands();
+        links.send(now, THREE, vote(2));
+        assertThat(callBackWaitMillis()).isEqualTo(500);
+    }
+
+    private long callBackWaitMillis() {
+        links.connected(now, onlyDial(THREE));
+        links.commands();
+        long waitNanos = links.deadlineNanos() - now;
+        now += waitNanos;
+        links.timePassed(now);
+        return waitNanos / MILLI;
+    }
+
+    @Test
+    void aCallbackRequestReplacesAnUnansweredConnectOnce() {
+        links.send(now, ONE, vote(1));
+        long unanswered = onlyDial(ONE);
+        now += 1_500 * MILLI;
+        links.opened(now, links.accepted(now, ORIGIN), opening(ONE, AT_ONE));
+        assertThat(links.commands())
+                .contains(new LinkCommand.Close(unanswered, "the peer is up again"))
+                .anyMatch(command -> isDialTo(command, ONE));
+
+        now += 1_500 * MILLI;
+        links.opened(now, links.accepted(now, ORIGIN), opening(ONE, AT_ONE));
+        assertThat(links.commands()).noneMatch(command -> isDialTo(command, ONE));
+    }
+
+    @Test
+    void aCallbackRequestLeavesASlowHandshakeAlone() {
+        links.send(now, ONE, vote(1));
+        links.reached(onlyDial(ONE));
+        now += 1_500 * MILLI;
+        links.opened(now, links.accepted(now, ORIGIN), opening(ONE, AT_ONE));
+        assertThat(links.commands()).noneMatch(command -> isDialTo(command, ONE));
+    }
+
+    @Test
+    void inAFailoverASilentConnectionToMatriarchIsReplacedAfterASecond() {
+        assertThat(isReplacedAfterASecond(0, CLAIM)).isTrue();
+    }
+
+    @Test
+    void aConnectionThatWasSlowToOpenIsNotReplacedEarly() {
+        assertThat(isReplacedAfterASecond(300, CLAIM)).isFalse();
+    }
+
+    @Test
+    void aConnectionToZooKeeperIsNotReplacedEarly() {
+        assertThat(isReplacedAfterASecond(0, null)).isFalse();
+    }
+
+    private boolean isReplacedAfterASecond(long handshakeMillis, HistoryClaim claim) {
+        long live = links.accepted(now, ORIGIN);
+        now += handshakeMillis * MILLI;
+        links.opened(now, live, opening(THREE, AT_THREE));
+        links.received(now, live, vote(1).with(claim));
+        links.looking(now, true);
+        links.send(now, THREE, vote(2));
+        links.commands();
+        now += 1_000 * MILLI;
+        links.timePassed(now);
+        return links.commands().contains(new LinkCommand.Report(new Event.ElectionLinkDown(THREE)));
     }
 
     @Test

@@ -441,9 +441,9 @@ public final class ConfigKeys {
             .doc("An attempt to connect to another server times out after this time.")
             .explain("{time} to connect to another server");
     public static final Key<Integer> OPENING_TIMEOUT = NETWORK.integer("quorumCnxnTimeoutMs", -1, "ms")
-            .shownDefault("`syncLimit` ticks")
-            .doc("A new election connection times out if the other server does not identify itself within this"
-                    + " many milliseconds.");
+            .shownDefault("`initLimit` or `syncLimit` ticks, whichever is longer")
+            .doc("A new connection between servers times out if the other server does not identify itself, or"
+                    + " complete a TLS or SASL handshake, within this many milliseconds.");
     public static final Key<String> ELECTION_ALGORITHM = NETWORK.text("electionAlg", "3")
             .from(FILE)
             .doc("3 selects FastLeaderElection. 0 to 2 select the [legacy"
