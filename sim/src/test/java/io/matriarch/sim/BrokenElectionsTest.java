@@ -122,7 +122,7 @@ class BrokenElectionsTest {
     void anApproachThatLastsForLongIsCaught() {
         DefectAssertions.in(Focus.UNREACHABLE_LEADERS)
                 .by(Invariant.APPROACH_GIVEN_UP)
-                .isCaught(Defect.changes("peer.LeaderConnector.budgetMillis", PeerDefects.Stubborn.class));
+                .isCaught(Defect.changes("zab.role.JoinTimeout.standardMillis", PeerDefects.Stubborn.class));
     }
 
     /** It is elected for its id again and again, while others could lead. */

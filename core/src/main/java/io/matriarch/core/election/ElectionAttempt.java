@@ -71,6 +71,16 @@ public interface ElectionAttempt {
     /** Reports the decision to the servers whose votes were deferred, now that this server enters {@code state}. */
     default void answerDeferredVotes(PeerState state, Decision decided) {}
 
+    /** Whether this server is a voter and has heard only from Matriarch servers, which connect and respond without delays of their own. */
+    default boolean isAmongMatriarchVoters() {
+        return false;
+    }
+
+    /** The voters that have not taken part in this round, and may be down. */
+    default List<ServerId> unheardVoters() {
+        return List.of();
+    }
+
     /** The voters that will not follow this server: their last notification says that they lead or follow another server. */
     default List<ServerId> settledElsewhere() {
         return List.of();

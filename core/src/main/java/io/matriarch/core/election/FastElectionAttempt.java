@@ -405,6 +405,7 @@ public final class FastElectionAttempt implements ElectionAttempt {
             roundVotes.remove(from); // it has left this round since it voted
         }
         settledVotes.put(from, received);
+        
         if (from.equals(preferred.leader()) && received.state() == PeerState.FOLLOWING) {
             agreement.end(); // the candidate has given up
         }
@@ -499,5 +500,19 @@ public final class FastElectionAttempt implements ElectionAttempt {
     @Override
     public List<ServerId> settledElsewhere() {
         return settledVotes.elsewhere();
+    }
+
+    @Override
+    public boolean isAmongMatriarchVoters() {
+        return countsVotes()
+                && verifier.voters().stream().noneMatch(roundVotes::isOfZooKeeper)
+                && settledVotes.all().stream().noneMatch(ReceivedVote::isOfZooKeeper);
+    }
+
+    @Override
+    public List<ServerId> unheardVoters() {
+        return verifier.voters().stream()
+                .filter(voter -> !voter.equals(self) && !roundVotes.contains(voter) && settledVotes.get(voter) == null)
+                .toList();
     }
 }

@@ -93,7 +93,7 @@ final class DesignatedLeader implements Role {
     public void timePassed(Now now) {
         LeaderConnector current = connector;
         if (current != null && current.isOverdue(now)) {
-            election.reachability().triedToJoin(now, leader, current.triedMillis(), 0, current.lastFailure());
+            current.giveUp(election, "could not be joined in time");
             next = new Next.Look("server " + leader + " was designated as leader but could not be joined");
         } else if (current != null) {
             current.timePassed(now);

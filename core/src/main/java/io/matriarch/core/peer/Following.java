@@ -25,6 +25,7 @@ final class Following implements Role {
     private final Learner learner;
     private final QuorumPacket leaderInfo;
     private final PeerState state;
+    private final EarlyVotes earlyVotes = new EarlyVotes();
 
     Following(
             ZabContext zab,
@@ -65,6 +66,9 @@ final class Following implements Role {
 
     @Override
     public void leave(String reason) {
+        if (learner.isServing()) {
+            zab.joinTimeout().served();
+        }
         zab.gate().forgetPromises();
         learner.leave(reason);
         if (learner.isHandedOver()) {
@@ -85,6 +89,11 @@ final class Following implements Role {
      */
     @Override
     public void notified(Now now, ServerId from, Notification n) {
+        if (state == PeerState.FOLLOWING && n.state() == PeerState.LOOKING && n.round() > election.round()) {
+            earlyVotes.add(now, from, n);
+        } else {
+            earlyVotes.remove(from);
+        }
         if (state != PeerState.OBSERVING || NotifiedConfiguration.isOutdated(zab, n)) {
             election.answer(from, n, state, learner.isServing() ? decision.servingIn(learner.epoch()) : decision);
         }
@@ -98,6 +107,11 @@ final class Following implements Role {
     @Override
     public void learnerLinkUp(LinkId link, String address) {
         zab.out().emit(new Effect.CloseLink(link, "this server is not the leader"));
+    }
+
+    /** The votes of servers that may have noticed the loss of the leader first. */
+    EarlyVotes earlyVotes() {
+        return earlyVotes;
     }
 
     /** Handles a new connection on the observer master port. */

@@ -5,7 +5,6 @@ import io.matriarch.core.election.Election;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.Now;
-import io.matriarch.core.zab.Limits;
 import io.matriarch.core.zab.learner.Learner;
 import io.matriarch.core.zab.role.LinkOwner;
 import io.matriarch.core.zab.role.ZabContext;
@@ -22,8 +21,7 @@ final class LeaderConnector implements LinkOwner {
     private static final int FIRST_RETRY_MILLIS = 1;
 
     private static final int MAX_RETRY_MILLIS = 16;
-    /** The timeout for joining a leader is this value or two ticks, whichever is longer. */
-    private static final int CONNECT_BUDGET_MILLIS = 2_000;
+    
 
     private final ZabContext zab;
     private final LearnerMasters masters;
@@ -43,6 +41,11 @@ final class LeaderConnector implements LinkOwner {
     private boolean isSilent;
 
     private boolean hasDialed;
+    private long dialedNanos;
+
+    /** The longest time that one of the finished attempts took. */
+    private long longestAttemptMillis;
+
     private long retryNanos = Long.MAX_VALUE;
     private int retryMillis = FIRST_RETRY_MILLIS;
 
@@ -74,23 +77,40 @@ final class LeaderConnector implements LinkOwner {
 
     /** Restarts the timeout, beginning {@code delayMillis} from now. */
     private void restartTimeout(long delayMillis) {
-        long budgetMillis = budgetMillis(zab.limits());
+        long budgetMillis = zab.joinTimeout().standardMillis();
         sinceNanos = zab.now().plusMillis(delayMillis);
         giveUpNanos = zab.now().plusMillis(delayMillis + budgetMillis);
         withLeaderNanos = zab.now().plusMillis(delayMillis + budgetMillis / 2);
     }
 
-    static long budgetMillis(Limits limits) {
-        return Math.max(CONNECT_BUDGET_MILLIS, 2L * limits.tickMillis());
+    /** Shortens the timeout, because only Matriarch servers take part in the election (ELECTION-F14). */
+    void expectPromptResponse() {
+        giveUpNanos = sinceNanos + zab.joinTimeout().failoverMillis() * 1_000_000;
+    }
+
+    /**
+     * Closes the connection and records the failure, so that the next timeout is longer. The leader is passed over once the failures add up
+     * to half of the standard timeout.
+     */
+    void giveUp(Election election, String reason) {
+        long limitMillis = zab.joinTimeout().initialStandardMillis() / 2;
+        election.reachability().triedToJoin(zab.now(), leader, triedMillis(), limitMillis, lastFailure());
+        zab.joinTimeout().failed(Math.min(triedMillis(), Math.max(longestAttemptMillis, attemptMillis())));
+        zab.joinTimeout().refused(triedMillis());
+        abandon(reason);
+    }
+
+    private long attemptMillis() {
+        return link == null ? 0 : zab.now().millisSince(dialedNanos);
     }
 
     /** The time spent on connection attempts so far. */
-    long triedMillis() {
+    private long triedMillis() {
         return Math.max(0, zab.now().millisSince(sinceNanos));
     }
 
     /** The reason why the last attempt failed, for logs. */
-    String lastFailure() {
+    private String lastFailure() {
         return isConnected ? "its quorum port accepts connections but does not respond" : lastFailure;
     }
 
@@ -164,6 +184,7 @@ final class LeaderConnector implements LinkOwner {
         LinkId dialed = zab.packets().nextDialed();
         link = dialed;
         hasDialed = true;
+        dialedNanos = zab.now().nanos();
         retryNanos = Long.MAX_VALUE;
         zab.out()
                 .emit(
@@ -174,6 +195,7 @@ final class LeaderConnector implements LinkOwner {
 
     /** Tries the next target immediately, or schedules a retry if all targets have been tried. */
     private void failed() {
+        longestAttemptMillis = Math.max(longestAttemptMillis, attemptMillis());
         link = null;
         isConnected = false;
         if (round.isEmpty()) {

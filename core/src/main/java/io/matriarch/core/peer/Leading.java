@@ -12,6 +12,7 @@ import io.matriarch.core.zab.leader.Leader;
 import io.matriarch.core.zab.role.LinkOwner;
 import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.wire.ServerId;
+import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.Notification;
 import io.matriarch.wire.election.PeerState;
 import java.util.List;
@@ -85,8 +86,10 @@ final class Leading implements Role {
         long waitedMillis = zab.now().millisSince(sinceNanos);
         if (leader.isServing()) {
             election.reachability().joined(zab.self());
+            zab.joinTimeout().served();
         } else if (!leader.isJoined() && waitedMillis >= UNREACHED_MILLIS) {
             election.reachability().wasNotJoined(zab.now(), waitedMillis);
+            zab.joinTimeout().failed(waitedMillis);
         }
         zab.gate().forgetPromises();
         zab.out().emit(new Effect.StopListening());
@@ -112,7 +115,7 @@ final class Leading implements Role {
         long initMillis = zab.limits().initMillis();
         return election.isJoinedLate()
                 ? initMillis
-                : Math.min(LeaderConnector.budgetMillis(zab.limits()) * 5 / 4, initMillis);
+                : Math.min(zab.joinTimeout().standardMillis() * 5 / 4, initMillis);
     }
 
     /** Whether that timeout applies. With two voters it does not, because no other leader can be elected without this server. */
@@ -134,11 +137,17 @@ final class Leading implements Role {
         if (!zab.verifier().isVoter(from)) {
             return;
         }
+        if (decision.rule() == DecisionRule.DESIGNATED && leader.isJoined()) {
+            leader.expectOnlyConnected(); // no election has shown which of the others are running
+        }
         boolean isForUs = n.leader().equals(zab.self());
         switch (n.state()) {
             case LOOKING -> {
                 if (isForUs) {
                     leader.votedForUs(from);
+                    // A server without a trusted history cannot vote, but its ACK of NEWLEADER counts.
+                } else if (n.zxid().equals(Zxid.NONE) && leader.isPastDiscovery()) {
+                    return;
                     // A non-participant's vote for nobody means that it knows no candidate yet. It is not a vote
                     // against this server.
                 } else if (zab.membership().committed().isParticipant(from)

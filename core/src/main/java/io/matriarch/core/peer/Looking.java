@@ -33,6 +33,7 @@ final class Looking implements Role {
     private long startNanos;
     private final EarlyLearners earlyLearners;
     private final EarlyConnection earlyConnection;
+    private final EarlyVotes earlyVotes;
 
     private boolean isDue;
     /** The running attempt. It is null until the history that this server's vote claims is durable. */
@@ -51,7 +52,7 @@ final class Looking implements Role {
             IntegrityChecks integrity,
             String trigger,
             long delayMillis,
-            @Nullable ServerId lostLeader) {
+            @Nullable Following before) {
         this.integrity = integrity;
         this.zab = zab;
         this.delayMillis = delayMillis;
@@ -59,7 +60,8 @@ final class Looking implements Role {
         this.trigger = trigger;
         this.startNanos = zab.now().nanos();
         this.earlyLearners = new EarlyLearners(zab.out());
-        this.earlyConnection = new EarlyConnection(zab, masters, lostLeader);
+        this.earlyConnection = new EarlyConnection(zab, masters, before == null ? null : before.leader());
+        this.earlyVotes = before == null ? new EarlyVotes() : before.earlyVotes().recent(zab.now());
     }
 
     @Override
@@ -98,6 +100,13 @@ final class Looking implements Role {
         }
         attempt = election.start(zab.now(), ownVote(), trigger);
         actOnDecision(attempt);
+        earlyVotes.take().forEach((from, n) -> {
+            // Non-voters poll. A notification with another configuration may come from a server that is no voter anymore.
+            String members = zab.membership().committed().text();
+            if (zab.verifier().isVoter(from) && (!zab.configurations().mayChange() || members.equals(n.config()))) {
+                notified(zab.now(), from, n);
+            }
+        });
     }
 
     @Override
@@ -166,7 +175,9 @@ final class Looking implements Role {
             withdraw("the digest dispute is decided");
             begin();
         }
-        if (attempt != null && !integrity.dispute().excludes(n)) {
+        if (attempt == null && isDue && !integrity.dispute().isOpen()) {
+            earlyVotes.add(now, from, n);
+        } else if (attempt != null && next == Next.STAY && !integrity.dispute().excludes(n)) {
             adoptConfiguration(n);
             attempt.received(now, from, n);
             actOnDecision(attempt);
@@ -220,6 +231,7 @@ final class Looking implements Role {
 
     @Override
     public void refused(Now now, ServerId peer) {
+        earlyVotes.remove(peer);
         if (attempt != null) {
             attempt.refused(now, peer);
             actOnDecision(attempt);
@@ -260,9 +272,7 @@ final class Looking implements Role {
         }
         LeaderConnector current = connector;
         if (current != null && current.isOverdue(now)) {
-            current.abandon("could not be joined in time");
-            connector = null;
-            election.reachability().triedToJoin(now, current.leader(), current.triedMillis(), 0, current.lastFailure());
+            abandonConnector("could not be joined in time");
             attempt.abandon(now, "server " + current.leader() + " could not be joined in time");
         } else if (current != null) {
             current.timePassed(now);
@@ -318,10 +328,14 @@ final class Looking implements Role {
         } else if (decision.leader().equals(zab.self())) {
             Leading leading = new Leading(
                     zab, election, decision, attempt.settledElsewhere(), earlyLearners, attempt.agreedNanos(zab.now()));
+            attempt.unheardVoters().forEach(leading.zabRole()::unheard);
             next = new Next.Become(leading, "elected in round " + decision.round());
         } else if (connector == null || !connector.leader().equals(decision.leader())) {
             abandonConnector("the vote changed");
             connector = earlyConnection.connectTo(decision.leader());
+            if (attempt.isAmongMatriarchVoters()) {
+                connector.expectPromptResponse();
+            }
         }
     }
 
@@ -335,11 +349,7 @@ final class Looking implements Role {
         LeaderConnector current = connector;
         if (current != null) {
             connector = null;
-            current.abandon(reason);
-            long limitMillis = LeaderConnector.budgetMillis(zab.limits()) / 2;
-            election.reachability()
-                    .triedToJoin(
-                            zab.now(), current.leader(), current.triedMillis(), limitMillis, current.lastFailure());
+            current.giveUp(election, reason);
         }
     }
 

@@ -73,8 +73,8 @@ final class RoleChanges {
             } else if (isStopping) {
                 return false;
             } else if (next instanceof Role.Next.Look look) {
-                ServerId lostLeader = role instanceof Following ? role.leader() : null;
-                become(looking(look.reason(), masters.electionDelayMillis(), lostLeader), look.reason());
+                Following before = role instanceof Following following ? following : null;
+                become(looking(look.reason(), masters.electionDelayMillis(), before), look.reason());
             } else if (next instanceof Role.Next.Succeed succeed) {
                 become(
                         new DesignatedLeader(zab, election, preparation, succeed.leader(), succeed.reason()),
@@ -86,8 +86,8 @@ final class RoleChanges {
         throw new IllegalStateException("server " + zab.self() + " keeps changing roles: " + role.endStep());
     }
 
-    private Looking looking(String trigger, long delayMillis, @Nullable ServerId lostLeader) {
-        return new Looking(zab, election, masters, integrity, trigger, delayMillis, lostLeader);
+    private Looking looking(String trigger, long delayMillis, @Nullable Following before) {
+        return new Looking(zab, election, masters, integrity, trigger, delayMillis, before);
     }
 
     void become(Role next, String reason) {

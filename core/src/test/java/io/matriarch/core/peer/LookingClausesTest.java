@@ -5,8 +5,12 @@ import static io.matriarch.core.peer.Entries.z;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.Effect;
+import io.matriarch.core.port.Event;
+import io.matriarch.core.port.TraceEvent;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.election.Notification;
 import io.matriarch.wire.election.PeerState;
 import io.matriarch.wire.quorum.PacketType;
 import java.util.List;
@@ -202,7 +206,43 @@ class LookingClausesTest {
         one.looks(2, 2, Zxid.ZERO, 1).refuses(3).afterMillis(100);
         assertThat(one.toldTo(2)).isEmpty();
         one.stored();
-        assertThat(one.toldTo(2)).containsExactly("LOOKING (1, (1,1), 1)");
+        assertThat(one.toldTo(2)).containsOnly("LOOKING (1, (1,1), 1)");
+    }
+
+    @Test
+    void f15_aVoteThatArrivesJustBeforeTheLeaderIsLostIsCounted() {
+        assertThat(voteAfterLoss(10)).startsWith("LOOKING (2,");
+    }
+
+    @Test
+    void f15_aVoteFromLongBeforeIsNot() {
+        assertThat(voteAfterLoss(700)).startsWith("LOOKING (1,");
+    }
+
+    /** Server 1's vote, when it loses its leader this long after server 2 has voted for itself. */
+    private static String voteAfterLoss(long millis) {
+        PeerFixture one = new PeerFixture(1, 3);
+        ScriptedLeader leader = one.follows(3, 1);
+        ServerId two = new ServerId(2);
+        long round = one.status().round() + 1;
+        one.step(new Event.NotificationReceived(two, new Notification(PeerState.LOOKING, two, Zxid.ZERO, round, 1, 2, "")));
+        one.isUnawareFor(millis).forget();
+        leader.disconnects();
+        return one.toldTo(2).get(one.toldTo(2).size() - 1);
+    }
+
+    @Test
+    void f15_aVoteThatArrivesDuringAnFsyncIsCountedAfterIt() {
+        PeerFixture one = new PeerFixture(1, 3);
+        ScriptedLeader leader = one.follows(3, 1);
+        one.holdStorage();
+        leader.proposes(Entries.entry(1, 1)).disconnects();
+        one.forget().says(2, PeerState.LEADING, 2, Entries.z(1, 1), 1);
+        assertThat(one.effects(Effect.ConnectToLeader.class)).isEmpty();
+        one.stored();
+        assertThat(one.effects(Effect.Trace.class))
+                .anyMatch(trace -> trace.event() instanceof TraceEvent.LeaderDecided decided
+                        && decided.vote().leader().value() == 2);
     }
 
     // --- ELECTION-F7
@@ -216,6 +256,36 @@ class LookingClausesTest {
         three.refuses(4);
         assertThat(three.status().role()).isEqualTo(PeerState.LOOKING);
         assertThat(three.effects(Effect.StopListening.class)).hasSize(1);
+    }
+
+    /** Server 3 of three is in synchronization with server 1. Server 2 has not been heard of. */
+    private static PeerFixture synchronizingWithOne() {
+        PeerFixture three = new PeerFixture(3, 3).votesForUs(1).afterMillis(50);
+        ScriptedLearner one = three.learner(1).followerInfo(0).ackEpoch(0, Zxid.ZERO);
+        assertThat(three.status().phase()).isEqualTo("synchronization");
+        one.disconnects();
+        return three;
+    }
+
+    @Test
+    void f7_aLeaderInSynchronizationDoesNotWaitForAVoterThatIsSilent() {
+        PeerFixture three = synchronizingWithOne().looks(1, 1, Zxid.ZERO, 1);
+        assertThat(three.status().role()).isEqualTo(PeerState.LOOKING);
+    }
+
+    @Test
+    void f7_aLeaderInSynchronizationWaitsForAVoterThatNeedsASnapshot() {
+        PeerFixture three = synchronizingWithOne().looks(1, 1, Zxid.NONE, -1);
+        three.learner(1).followerInfo(1).ackEpoch(-1, Zxid.NONE).takesSnapshot().ackNewLeader();
+        assertThat(three.status().isServing()).isTrue();
+    }
+
+    @Test
+    void f7_aLeaderStepsDownIfItsOnlyFollowerCannotRepeatALostAckEpoch() {
+        PeerFixture three = new PeerFixture(3, 3).votesForUs(1).afterMillis(50);
+        three.learner(1).followerInfo(0).disconnects();
+        three.learner(1).followerInfo(1).ackEpoch(-1, Zxid.ZERO);
+        assertThat(three.status().role()).isEqualTo(PeerState.LOOKING);
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.tree.DataTree;
+import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.SnapshotPiece;
@@ -46,6 +47,11 @@ public final class ScriptedLeader {
     /** One of ours that names another leader. */
     public ScriptedLeader ofOursThatTransfers() {
         capabilities = ScriptedLearner.OURS | 16;
+        return this;
+    }
+
+    public ScriptedLeader ofOursThatEchoes() {
+        capabilities = ScriptedLearner.OURS | Capabilities.HEARTBEATS | Capabilities.KEEPS_ALIVE;
         return this;
     }
 

@@ -3,6 +3,7 @@ package io.matriarch.core.peer;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
+import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.ServerId;
@@ -50,6 +51,11 @@ public final class ScriptedLearner {
     }
 
     /** One of ours that knows short heartbeats. */
+    public ScriptedLearner ofOursThatKeepsAlive() {
+        capabilities = OURS | Capabilities.HEARTBEATS | Capabilities.KEEPS_ALIVE;
+        return this;
+    }
+
     public ScriptedLearner ofOursWithHeartbeats() {
         capabilities = OURS | 8;
         return this;

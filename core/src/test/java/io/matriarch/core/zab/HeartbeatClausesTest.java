@@ -128,6 +128,19 @@ class HeartbeatClausesTest {
         ScriptedLearner alone = joins(leader.learner(1).ofOursWithHeartbeats());
         joins(leader.learner(2));
         leader.forget().afterMillis(2 * INTERVAL);
+        assertThat(patienceOf(alone)).as("at the end of the failover").isEqualTo(HEARTBEAT.maxMillis());
+        alone.echoesLast();
+        leader.afterMillis(HEARTBEAT.minMillis()).forget().afterMillis(INTERVAL);
+        assertThat(patienceOf(alone)).isEqualTo(PeerFixture.TICK * PeerFixture.SYNC_LIMIT);
+    }
+
+    /** Slow disks delay the heartbeats too, so short timeouts could end every new leadership. */
+    @Test
+    void afterASlowSynchronizationTheFirstTimeoutIsSyncLimit() {
+        leader.elected();
+        ScriptedLearner alone = leader.learner(1).ofOursWithHeartbeats().followerInfo(0);
+        leader.afterMillis(INTERVAL);
+        alone.ackEpoch(0, Zxid.ZERO).ackNewLeader();
         assertThat(patienceOf(alone)).isEqualTo(PeerFixture.TICK * PeerFixture.SYNC_LIMIT);
     }
 

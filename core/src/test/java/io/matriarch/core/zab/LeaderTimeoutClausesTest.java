@@ -9,6 +9,7 @@ import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.zab.learner.LeaderTimeout;
+import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.wire.election.PeerState;
 import io.matriarch.wire.quorum.LearnerInfo;
 import io.matriarch.wire.quorum.PacketType;
@@ -41,7 +42,7 @@ class LeaderTimeoutClausesTest {
 
     @Test
     void weAskForThemIfWeKnowThem() {
-        assertThat(capabilitiesAsked(follower)).isEqualTo(191);
+        assertThat(capabilitiesAsked(follower)).isEqualTo(191 | Capabilities.KEEPS_ALIVE);
         assertThat(capabilitiesAsked(new PeerFixture(1, 3))).isEqualTo(183);
     }
 

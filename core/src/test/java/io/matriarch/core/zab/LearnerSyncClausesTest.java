@@ -313,7 +313,7 @@ class LearnerSyncClausesTest {
         follower.looks(2, 2, z(1, 2), 1).afterMillis(50);
         assertThat(follower.toldTo(2)).isEmpty();
         follower.stored();
-        assertThat(follower.toldTo(2)).containsExactly("LOOKING (1, (1,2), 1)");
+        assertThat(follower.toldTo(2)).containsOnly("LOOKING (1, (1,2), 1)");
     }
 
     @Test

@@ -78,13 +78,14 @@ public enum Invariant {
     NEWLEADER_ACK_FIRST("ZAB-R19: nothing is acknowledged on a connection before NEWLEADER is"),
     NEWLEADER_ACK_COUNTED("ZAB-R5: a leader is established once a quorum acknowledges NEWLEADER"),
     HOPELESS_LEADER("ELECTION-F7, ELECTION-8.15: a leader that can no longer get a quorum steps down before initLimit"),
+    EARLY_VOTES_COUNTED("ELECTION-F15: a vote that arrives while its receiver waits for an fsync is counted"),
     FORSAKEN_TOLD("ELECTION-F9: a server that follows another leader notifies the candidates it voted for"),
     OWN_CONFIGURATION("ZAB-14, ZAB-D22: /zookeeper/config shows the server's own configuration"),
     LEADER_KEPT("ZAB-18.47: short pauses and delays do not make a server leave an established leader"),
     HANGING_DISK_NOTICED(
             "docs/elections.md: a leader whose disk hangs steps down within the heartbeat timeout, if others can lead"),
     SESSION_KEPT("CLIENT-10.1: a hanging disk alone does not expire the session of an active client"),
-    PROGRESS("ZAB-18.44 to ZAB-18.46, ELECTION-8.15: once faults end, the ensemble elects a leader and commits"),
+    PROGRESS("ZAB-18.44 to ZAB-18.46, ELECTION-8.15: a healthy, connected quorum commits within a bounded time"),
     NO_HALT("a server halts only after a disk failure"),
     NO_CRASH("no event makes the core throw");
 

@@ -17,14 +17,19 @@ final class LeaderConnectChecks {
     private static final long PASSED_OVER_MILLIS = 1_000;
 
     private static final long PASSED_OVER_ROUNDS = 3;
+    private static final long GROWTH = 4;
 
     private static final long NONE = Long.MAX_VALUE;
 
     private final int sid;
-    private long boundMillis = USUAL_MILLIS + PAUSE_MILLIS;
+    
     private long sinceNanos = NONE;
     private boolean hasTimePassed;
+    private long initMillis;
     private long usualMillis = USUAL_MILLIS;
+
+    /** The first step since the server last served. No failed attempt, with which the timeout grows, is older (ELECTION-F14). */
+    private long outageSinceNanos = NONE;
     private TraceEvent.@Nullable Vote decided;
     /** The last elected leader that the server could not reach before the timeout. */
     private TraceEvent.@Nullable Vote failed;
@@ -35,10 +40,11 @@ final class LeaderConnectChecks {
         this.sid = sid;
     }
 
-    /** Sets the connect timeout to two seconds or two ticks, whichever is longer. */
-    void hasTick(int tickMillis) {
+    /** Sets the initial timeout to two seconds or two ticks, whichever is longer. It can grow to initLimit. */
+    void hasTick(int tickMillis, int initLimit) {
+        initMillis = (long) tickMillis * initLimit;
         usualMillis = Math.max(USUAL_MILLIS, 2L * tickMillis);
-        boundMillis = usualMillis + PAUSE_MILLIS;
+        
     }
 
     void ended() {
@@ -49,6 +55,12 @@ final class LeaderConnectChecks {
     void restarted() {
         ended();
         failed = null;
+        served();
+    }
+
+    /** Records that the server serves clients, after which the timeout must be short again. */
+    void served() {
+        outageSinceNanos = NONE;
     }
 
     void aboutTo(Event event) {
@@ -56,9 +68,11 @@ final class LeaderConnectChecks {
     }
 
     void traced(TraceEvent event, long localNanos) {
+        outageSinceNanos = outageSinceNanos == NONE ? localNanos : outageSinceNanos;
         if (event instanceof TraceEvent.LeaderDecided decision) {
             decidesForAnother(decision, localNanos);
             decided = decision.vote();
+            
             sinceNanos = decision.vote().leader().value() == sid ? NONE : localNanos;
         } else if (event instanceof TraceEvent.DecisionDropped
                 || event instanceof TraceEvent.RoleChanged
@@ -97,8 +111,9 @@ final class LeaderConnectChecks {
     void stepped(long localNanos) {
         if (hasTimePassed && sinceNanos != NONE) {
             long millis = (localNanos - sinceNanos) / 1_000_000;
+            long grownMillis = Math.min(initMillis, GROWTH * (sinceNanos - outageSinceNanos) / 1_000_000);
             require(
-                    millis < boundMillis,
+                    millis < Math.max(usualMillis, grownMillis) + PAUSE_MILLIS,
                     Invariant.APPROACH_GIVEN_UP,
                     () -> "server " + sid + " has tried for " + millis + " ms to reach the elected leader");
         }

@@ -62,13 +62,9 @@ public final class ServerChecks {
 
     private boolean isLeading;
     private boolean isClientSpeaking;
-    /**
-     * Whether the server was elected and has no epoch yet. The next field is the time since which it cannot get a quorum, or {@code
-     * Long.MIN_VALUE}.
-     */
-    private boolean isInDiscovery;
-
+    /** The time since which this server leads without a chance of being established, or {@code Long.MIN_VALUE}. */
     private long hopelessSinceNanos = Long.MIN_VALUE;
+    
     private long verified;
     /** The last proposal of a leader that has handed over in the current step; otherwise 0. */
     private long handedOverAt;
@@ -123,8 +119,8 @@ public final class ServerChecks {
     }
 
     /** Sets the tick time, on which some timeouts depend. */
-    public void hasTick(int tickMillis) {
-        approach.hasTick(tickMillis);
+    public void hasTick(int tickMillis, int initLimit) {
+        approach.hasTick(tickMillis, initLimit);
     }
 
     /** Marks the server as an observer that stops logging transactions once it is synchronized. */
@@ -365,8 +361,7 @@ public final class ServerChecks {
         } else if (event instanceof TraceEvent.ReadOnlyChanged) {
             readOnly.ended();
         } else if (event instanceof TraceEvent.PhaseEntered entered) {
-            isInDiscovery = entered.phase().equals("discovery");
-            if (!isInDiscovery) {
+            if (!entered.phase().equals("discovery")) {
                 wire.historyFinal();
             }
         } else if (event instanceof TraceEvent.ConfigurationAgreed) {
@@ -384,7 +379,7 @@ public final class ServerChecks {
             } else if (changed.from() == PeerState.FOLLOWING && !isOfSilence(changed.reason())) {
                 leftLeader();
             }
-            isInDiscovery = false;
+            
             votes.roleChanged(changed.to());
             if (changed.to() == PeerState.LEADING) {
                 votes.leads();
@@ -419,13 +414,14 @@ public final class ServerChecks {
                 () -> "server " + sid + ", an observer, is " + role);
         requireCommittedAtHandOver(tree);
         digests.stepped(tree);
-        leaderMayHope(role, localNanos);
+        leaderMayHope(role == PeerState.LEADING && !isNowServing, localNanos);
         approach.stepped(localNanos);
         attempt.stepped();
         if (!isNowServing) {
             isServing = false;
             return;
         }
+        approach.served();
         long applied = tree.lastApplied().value();
         mayHaveAnswered = true;
         if (!isServing) {
@@ -492,8 +488,8 @@ public final class ServerChecks {
                 () -> "server " + sid + " hands over before it has committed " + Zxids.show(proposed));
     }
 
-    private void leaderMayHope(PeerState role, long localNanos) {
-        if (!isInDiscovery || role != PeerState.LEADING || !votes.isHopeless()) {
+    private void leaderMayHope(boolean awaitsQuorum, long localNanos) {
+        if (!awaitsQuorum || !votes.isHopeless()) {
             hopelessSinceNanos = Long.MIN_VALUE;
         } else if (hopelessSinceNanos == Long.MIN_VALUE) {
             hopelessSinceNanos = localNanos;

@@ -47,6 +47,9 @@ public final class VoteChecks {
     /** The round in which this server was elected. {@code Long.MAX_VALUE} if it is not leading or was designated by a reconfiguration. */
     private long decidedRound = Long.MAX_VALUE;
 
+    /** The peers that sent a notification after this server started looking. The others may be down. */
+    private final Set<Integer> heardSinceLooking = new HashSet<>();
+
     private final PromisedVotes promised;
     private final NonVoterChecks suffrage;
     private @Nullable Notification last;
@@ -66,6 +69,8 @@ public final class VoteChecks {
         heard.clear();
         counted.clear();
         followers.clear();
+        heardSinceLooking.clear();
+        leadershipEnded();
         promised.ended();
         suffrage.restarted();
         stayEnded();
@@ -165,6 +170,7 @@ public final class VoteChecks {
             followers.remove(from);
         }
         heardSinceDecided.add(from);
+        heardSinceLooking.add(from);
         heard.put(from, vote);
         suffrage.heard(from, vote);
     }
@@ -183,6 +189,8 @@ public final class VoteChecks {
     void roleChanged(PeerState to) {
         if (to == PeerState.FOLLOWING) {
             promised.follows();
+        } else if (to == PeerState.LOOKING) {
+            heardSinceLooking.clear();
         }
         promised.ended();
     }
@@ -207,18 +215,27 @@ public final class VoteChecks {
         heardSinceDecided.clear();
     }
 
-    /** Returns whether so many voters have chosen another leader since this server's decision that it cannot get a quorum. */
+    /** Returns whether a voter has chosen another leader since this server's decision, and the remaining active voters are no quorum. */
     boolean isHopeless() {
-        return !quorums.isQuorum(voter -> {
-            Notification word = heard.get(voter);
-            boolean isElsewhere = word != null
-                    && heardSinceDecided.contains(voter)
-                    && !followers.contains(voter)
-                    && (word.state() == PeerState.LOOKING ? word.round() >= decidedRound : isSettled(word))
-                    && word.leader().value() != sid
-                    && (quorums.isVoter(voter) || !isAbstention(word));
-            return !isElsewhere;
-        });
+        return heardSinceDecided.stream().anyMatch(voter -> quorums.isVoter(voter) && isElsewhere(voter))
+                && !quorums.isQuorum(voter -> !isElsewhere(voter) && !isAbsent(voter));
+    }
+
+    private boolean isAbsent(int voter) {
+        boolean isElected = decidedRound != Long.MAX_VALUE;
+        return isElected && voter != sid && !heardSinceLooking.contains(voter) && !followers.contains(voter);
+    }
+
+    /** A server without a trusted history votes for itself, but can only join. */
+    private boolean isElsewhere(int voter) {
+        Notification word = heard.get(voter);
+        return word != null
+                && heardSinceDecided.contains(voter)
+                && !followers.contains(voter)
+                && (word.state() == PeerState.LOOKING ? word.round() >= decidedRound : isSettled(word))
+                && word.leader().value() != sid
+                && word.zxid().value() != -1
+                && (quorums.isVoter(voter) || !isAbstention(word));
     }
 
     private static boolean isSettled(Notification word) {

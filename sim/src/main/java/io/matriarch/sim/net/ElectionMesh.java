@@ -6,6 +6,7 @@ import io.matriarch.sim.time.RandomSource;
 import io.matriarch.wire.election.Notification;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,8 @@ public final class ElectionMesh {
     private static final long BEGINNING_NANOS = 1_000_000L;
 
     private static final long MOST_PICKUP_NANOS = 50_000;
+    private static final long IDLE_TIMEOUT_NANOS = 1_000_000_000L;
+    private static final long STALL_WATCH_NANOS = 10_000_000L;
 
     /** The election port of one server. */
     public interface Port {
@@ -30,6 +33,11 @@ public final class ElectionMesh {
         void linkDown(int peer);
 
         void refused(int peer);
+
+        /** Whether the server is a looking Matriarch server, which replaces a broken or silent connection. */
+        default boolean isLooking() {
+            return false;
+        }
 
         void received(int from, Notification notification);
     }
@@ -52,6 +60,9 @@ public final class ElectionMesh {
         /** The last notification from each side. It is resent on a new connection if none is queued. */
         @Nullable
         final Notification[] last = new Notification[2];
+
+        /** The server whose connection attempt is getting no response; 0 if there is none. The other server can still connect. */
+        int stalledDialler;
 
         final boolean[] isPickupDue = new boolean[2];
         final long[] lastArrival = new long[2];
@@ -106,7 +117,7 @@ public final class ElectionMesh {
         }
         pair.waiting[from < to ? 0 : 1] = notification;
         lastWords.said(from, to, notification);
-        if (pair.state == State.DOWN) {
+        if (pair.state == State.DOWN || (pair.state == State.DIALLING && pair.stalledDialler == to)) {
             dial(from, to, pair);
         } else if (pair.state == State.UP) {
             schedulePickup(from, to, pair);
@@ -120,7 +131,7 @@ public final class ElectionMesh {
             return;
         }
         int generation = pair.generation;
-        heap.after(conditions.delayNanos(), () -> {
+        heap.after(delayNanos(), () -> {
             if (pair.generation == generation) {
                 arrival.run();
             }
@@ -151,10 +162,15 @@ public final class ElectionMesh {
         int high = 1 + randomSource.below(ports.size());
         Pair pair = pair(low, high);
         if (pair != null && pair.state == State.UP) {
-            down(pair);
-            tellDown(low, high);
-            tellDown(high, low);
+            reset(low, high, pair);
         }
+    }
+
+    
+    private void reset(int from, int to, Pair pair) {
+        down(pair);
+        tellDown(from, to);
+        tellDown(to, from);
     }
 
     private @Nullable Pair pair(int a, int b) {
@@ -166,10 +182,18 @@ public final class ElectionMesh {
         pair.generation++;
         pair.isPickupDue[0] = false;
         pair.isPickupDue[1] = false;
+        pair.lastArrival[0] = 0;
+        pair.lastArrival[1] = 0;
     }
 
     private void tellDown(int sid, int peer) {
-        heap.after(conditions.delayNanos(), () -> port(sid).linkDown(peer));
+        heap.after(delayNanos(), () -> {
+            port(sid).linkDown(peer);
+            Pair pair = Objects.requireNonNull(pair(sid, peer));
+            if (pair.state == State.DOWN && port(sid).isLooking()) {
+                dial(sid, peer, pair);
+            }
+        });
     }
 
     private Port port(int sid) {
@@ -181,7 +205,9 @@ public final class ElectionMesh {
         int generation = ++pair.generation;
         // A callback takes a second round trip. A refusal does not.
         int trips = from > to || port(to).answer() == VirtualNetwork.Answer.REFUSE ? 1 : 2;
-        heap.after(2L * trips * conditions.delayNanos(), () -> {
+        MessageFate fate = conditions.fateOf(from, to, MessageFate.Opening.ELECTION_CONNECT);
+        pair.stalledDialler = fate.openingDelayNanos() > 0 ? from : 0;
+        heap.after(2L * trips * delayNanos() + fate.openingDelayNanos(), () -> {
             if (pair.generation != generation) {
                 return;
             }
@@ -192,12 +218,14 @@ public final class ElectionMesh {
                     down(pair);
                     port(from).refused(to);
                 }
-                case SILENCE ->
+                case SILENCE -> {
+                    pair.stalledDialler = from;
                     heap.after(DIAL_TIMEOUT_NANOS, () -> {
                         if (pair.generation == generation) {
                             down(pair);
                         }
                     });
+                }
             }
         });
     }
@@ -253,17 +281,39 @@ public final class ElectionMesh {
         pair.waiting[side] = null;
         pair.last[side] = notification;
         lastWords.written(from, to, notification);
-        if (conditions.losesNotification()) {
+        MessageFate fate = conditions.fateOf(from, to, notification);
+        if (fate.kind() == MessageFate.Kind.RESET) {
+            reset(from, to, pair);
             return;
         }
-        long arrival = Math.max(pair.lastArrival[side], heap.nowNanos() + conditions.delayNanos());
+        if (conditions.losesNotification() || fate.kind() == MessageFate.Kind.LOST) {
+            return;
+        }
+        long arrival = Math.max(pair.lastArrival[side], heap.nowNanos() + delayNanos() + fate.delayNanos());
         pair.lastArrival[side] = arrival;
         int generation = pair.generation;
+        if (fate.delayNanos() > IDLE_TIMEOUT_NANOS) {
+            watchStall(from, to, generation, arrival, 0);
+        }
         heap.at(arrival, () -> {
             if (pair.generation == generation) {
                 port(to).received(from, notification);
             }
         });
+    }
+
+    /** Replaces a stalled connection once one of its servers has been looking for the idle timeout (ELECTION-1.8). */
+    private void watchStall(int from, int to, int generation, long endNanos, long lookedNanos) {
+        Pair pair = Objects.requireNonNull(pair(from, to));
+        if (pair.generation != generation || heap.nowNanos() >= endNanos) {
+            return;
+        }
+        if (lookedNanos >= IDLE_TIMEOUT_NANOS) {
+            reset(from, to, pair);
+        } else {
+            long next = port(from).isLooking() || port(to).isLooking() ? lookedNanos + STALL_WATCH_NANOS : 0;
+            heap.after(STALL_WATCH_NANOS, () -> watchStall(from, to, generation, endNanos, next));
+        }
     }
 
     private boolean isHeldUp(int from, int to) {
@@ -284,5 +334,9 @@ public final class ElectionMesh {
                 }
             }
         }
+    }
+
+    private long delayNanos() {
+        return conditions.delayNanos(heap.nowNanos());
     }
 }

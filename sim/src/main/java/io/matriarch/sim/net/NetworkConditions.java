@@ -1,5 +1,6 @@
 package io.matriarch.sim.net;
 
+import io.matriarch.sim.time.PeakLatency;
 import io.matriarch.sim.time.RandomSource;
 
 /** The current latency and loss of the network. They are generated per run and changed by faults. */
@@ -13,6 +14,9 @@ public final class NetworkConditions {
     private double spikeProbability;
     private long spikeNanos;
     private double notificationLoss;
+    private long handshakeNanos;
+    private final PeakLatency latency = new PeakLatency();
+    private MessageFate.Interceptor interceptor = (from, to, message) -> MessageFate.DELIVERED;
 
     /** Generates the conditions of a healthy network: a latency of 20 to 500 microseconds, and similar jitter. */
     public NetworkConditions(RandomSource random) {
@@ -44,12 +48,40 @@ public final class NetworkConditions {
         notificationLoss(0);
     }
 
-    long delayNanos() {
+    /** Makes every new quorum connection take this long before it carries data, as with a slow TLS or SASL handshake. */
+    public void slowHandshakes(long nanos) {
+        handshakeNanos = nanos;
+    }
+
+    public long handshakeNanos() {
+        return handshakeNanos;
+    }
+
+    /** Lets {@code next} decide the fate of every message. */
+    public void intercept(MessageFate.Interceptor next) {
+        interceptor = next;
+    }
+
+    /** Whether election notifications are being lost. */
+    public boolean isLossy() {
+        return notificationLoss > 0;
+    }
+
+    /** The longest one-way latency, without the delays of an interceptor. */
+    public PeakLatency latency() {
+        return latency;
+    }
+
+    MessageFate fateOf(int from, int to, Object message) {
+        return interceptor.sent(from, to, message);
+    }
+
+    long delayNanos(long nowNanos) {
         long delay = baseNanos + randomSource.exponential(jitterNanos);
         if (spikeProbability > 0 && randomSource.hits(spikeProbability)) {
             delay += randomSource.between(MILLI, Math.max(MILLI, spikeNanos));
         }
-        return delay;
+        return latency.record(nowNanos, delay);
     }
 
     boolean losesNotification() {

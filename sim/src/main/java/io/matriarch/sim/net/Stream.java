@@ -45,14 +45,30 @@ public final class Stream {
     /** The side whose machine went down silently, or -1. */
     private int silentSide = -1;
 
+    private long handshakeEndNanos;
+
+    /** Whether the network drops everything that is sent from now on. */
+    private boolean isLost;
+
+    
+
     Stream(VirtualNetwork network, int from, int to, VirtualNetwork.Dialler dialler) {
         this.network = network;
         this.dialler = dialler;
         this.sides = new Side[] {new Side(from), new Side(to)};
     }
 
-    void establish(VirtualNetwork.Acceptor acceptor) {
-        enqueue(0, new Up(dialler));
+    void establish(VirtualNetwork.Acceptor acceptor, long handshakeNanos) {
+        // The connecting side waits for its own TLS or SASL handshake, but does not see one that a proxy performs.
+        boolean isVisible = handshakeNanos > 0 && network.chance().hits(0.5);
+        long endNanos = network.heap().nowNanos() + handshakeNanos;
+        handshakeEndNanos = isVisible ? endNanos : 0;
+        MessageFate fate = network.conditions().fateOf(node(1), node(0), MessageFate.Opening.SYN_ACK);
+        enqueue(0, new Up(dialler), fate.openingDelayNanos());
+        handshakeEndNanos = endNanos;
+        if (fate.kind() == MessageFate.Kind.RESET) {
+            reset("connection reset");
+        }
         sides[1].end = acceptor.accept(this);
     }
 
@@ -68,8 +84,16 @@ public final class Stream {
 
     /** Sends from {@code side} to the other one; silently dropped once this side is closed. */
     public void send(int side, Object message) {
-        if (sides[side].isOpen) {
-            enqueue(1 - side, message);
+        if (!sides[side].isOpen || isLost ) {
+            return;
+        }
+        MessageFate fate = network.conditions().fateOf(node(side), node(1 - side), message);
+        switch (fate.kind()) {
+            case DELIVERED -> enqueue(1 - side, message, fate.delayNanos());
+            case LOST -> isLost = true;
+            case RESET -> {
+                reset("connection reset");
+            }
         }
     }
 
@@ -149,11 +173,15 @@ public final class Stream {
     }
 
     private void enqueue(int side, Object message) {
+        enqueue(side, message, 0);
+    }
+
+    private void enqueue(int side, Object message, long extraNanos) {
         Side to = sides[side];
-        if (!to.isOpen) {
+        if (!to.isOpen || isLost) {
             return;
         }
-        long ready = network.heap().nowNanos() + network.conditions().delayNanos();
+        long ready = Math.max(network.heap().nowNanos(), handshakeEndNanos) + network.delayNanos() + extraNanos;
         InFlight last = to.inbound.peekLast();
         to.inbound.addLast(new InFlight(message, last == null ? ready : Math.max(ready, last.readyNanos)));
         if (to.inbound.size() == 1) {

@@ -79,30 +79,39 @@ public final class VirtualNetwork {
 
     /** Connects from {@code from} to {@code to}. Exactly one method of {@code dialler} is called later. */
     public void dial(int from, int to, Acceptor acceptor, Dialler dialler) {
-        attempt(from, to, acceptor, dialler, 1);
+        dial(from, to, acceptor, dialler, 0);
     }
 
-    private void attempt(int from, int to, Acceptor acceptor, Dialler dialler, int attempt) {
-        heap.after(conditions.delayNanos(), () -> {
-            Answer answer = topology.isCut(from, to) ? Answer.SILENCE : acceptor.answer();
-            switch (answer) {
-                case ACCEPT -> connect(from, to, acceptor, dialler);
-                case REFUSE -> heap.after(conditions.delayNanos(), () -> dialler.failed("connection refused"));
+    /** Like {@link #dial(int, int, Acceptor, Dialler)}, for a connection that carries no data during its first {@code handshakeNanos}. */
+    public void dial(int from, int to, Acceptor acceptor, Dialler dialler, long handshakeNanos) {
+        attempt(new Dial(from, to, acceptor, dialler, handshakeNanos), 1);
+    }
+
+    private record Dial(int from, int to, Acceptor acceptor, Dialler dialler, long handshakeNanos) {}
+
+    private void attempt(Dial dial, int attempt) {
+        Dialler dialler = dial.dialler;
+        MessageFate fate = conditions.fateOf(dial.from, dial.to, MessageFate.Opening.SYN);
+        heap.after(delayNanos() + fate.openingDelayNanos(), () -> {
+            Answer answer = topology.isCut(dial.from, dial.to) ? Answer.SILENCE : dial.acceptor.answer();
+            switch (fate.kind() == MessageFate.Kind.RESET ? Answer.REFUSE : answer) {
+                case ACCEPT -> connect(dial);
+                case REFUSE -> heap.after(delayNanos(), () -> dialler.failed("connection refused"));
                 case SILENCE -> {
                     if (attempt == DIAL_ATTEMPTS) {
                         heap.after(RETRANSMIT_NANOS, () -> dialler.failed("connect timed out"));
                     } else {
-                        heap.after(RETRANSMIT_NANOS, () -> attempt(from, to, acceptor, dialler, attempt + 1));
+                        heap.after(RETRANSMIT_NANOS, () -> attempt(dial, attempt + 1));
                     }
                 }
             }
         });
     }
 
-    private void connect(int from, int to, Acceptor acceptor, Dialler dialler) {
-        Stream stream = new Stream(this, from, to, dialler);
+    private void connect(Dial dial) {
+        Stream stream = new Stream(this, dial.from, dial.to, dial.dialler);
         streams.add(stream);
-        stream.establish(acceptor);
+        stream.establish(dial.acceptor, dial.handshakeNanos);
     }
 
     /** Breaks up to {@code count} random streams. */
@@ -138,5 +147,9 @@ public final class VirtualNetwork {
         for (Stream stream : List.copyOf(streams)) {
             stream.healed(breakOnHeal);
         }
+    }
+
+    long delayNanos() {
+        return conditions.delayNanos(heap.nowNanos());
     }
 }

@@ -42,6 +42,9 @@ public final class CoverageCounters {
     /** Connections from observers to followers, by the kinds of the observer and of the follower. */
     public static final String OBSERVING = "observers at followers";
 
+    /** The checks of the liveness bound, and the outages that it timed. */
+    public static final String LIVENESS = "liveness";
+
     private final SortedMap<String, SortedMap<String, Long>> groups = new TreeMap<>();
 
     /** Increments a counter. */
@@ -62,6 +65,13 @@ public final class CoverageCounters {
     /** Returns the value of a counter. */
     public long of(String group, String name) {
         return groups.getOrDefault(group, Collections.emptySortedMap()).getOrDefault(name, 0L);
+    }
+
+    /** Returns the sum of a group's counters. */
+    long total(String group) {
+        return groups.getOrDefault(group, Collections.emptySortedMap()).values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
     }
 
     private void add(String group, String name, long count) {

@@ -78,7 +78,9 @@ public enum Focus {
     /** Pauses and delays that must not end a leadership. */
     QUIET(Bias.QUIET),
     /** Disks that hang. */
-    HANGING(Bias.HANGING);
+    HANGING(Bias.HANGING),
+    /** Crashes of the leader under the default timeouts, where the liveness bound is tight. */
+    FAILOVERS(Bias.FAILOVERS);
 
     private static final int UNFOCUSED_EVERY = 4;
 

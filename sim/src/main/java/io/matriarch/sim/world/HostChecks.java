@@ -9,6 +9,7 @@ import io.matriarch.core.port.Recovered;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.tree.DataTree;
+import io.matriarch.sim.check.EarlyVoteChecks;
 import io.matriarch.sim.check.Invariant;
 import io.matriarch.sim.check.InvariantViolation;
 import io.matriarch.sim.check.ServerChecks;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class HostChecks {
     private final SimHost host;
     private final ServerChecks checks;
+    private final EarlyVoteChecks earlyVotes;
     private boolean wasServing;
     private PeerState roleBefore = PeerState.LOOKING;
     private boolean isNotified;
@@ -30,6 +32,7 @@ final class HostChecks {
     HostChecks(SimHost host, ServerChecks checks) {
         this.host = host;
         this.checks = checks;
+        this.earlyVotes = new EarlyVoteChecks(host.sid());
     }
 
     ServerChecks server() {
@@ -44,6 +47,7 @@ final class HostChecks {
         wasServing = false;
         roleBefore = PeerState.LOOKING;
         checks.restarted();
+        earlyVotes.restarted();
     }
 
     void diskLost() {
@@ -92,6 +96,9 @@ final class HostChecks {
         }
         isNotified = event instanceof Event.NotificationReceived;
         checks.beforeStep(event, localNanos());
+        if (host.world().plan().course() == WorldPlan.Course.FAILOVERS) {
+            earlyVotes.aboutTo(event);
+        }
     }
 
     /** Checks that a server with another ensemble's history neither changes nor serves it. The other checks know only one history. */
@@ -123,6 +130,7 @@ final class HostChecks {
             mayBeAdopted(store);
         }
         checks.emitted(effect, localNanos());
+        earlyVotes.emitted(effect, wasServing);
     }
 
     private void mayBeAdopted(Effect.StoreConfiguration store) {
@@ -165,6 +173,7 @@ final class HostChecks {
         }
         checks.stepped(status.role(), status.isServing(), peer.tree(), localNanos());
         checks.readOnly(status, peer.tree());
+        earlyVotes.stepped();
     }
 
     /** Checks that a serving server's configuration has a version, and that a learner's role matches the configuration. */

@@ -58,6 +58,11 @@ final class QuorumPorts {
         }
     }
 
+    /** Returns whether any server cannot reach the port of {@code sid}. */
+    boolean isTroubled(int sid) {
+        return troubles.keySet().stream().anyMatch(way -> way.to() == sid);
+    }
+
     /** Returns why server {@code sid} cannot listen, or null if it can. */
     @Nullable
     String problem(int sid) {

@@ -19,6 +19,7 @@ import io.matriarch.storage.StorageException;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.Notification;
+import io.matriarch.wire.election.PeerState;
 import io.matriarch.wire.election.RepairMessage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -213,6 +214,15 @@ final class SimHost implements ElectionMesh.Port {
         }
     }
 
+    /** Cuts the power without scheduling a restart. The peers receive no reset. */
+    void switchOff() {
+        if (process != null) {
+            gone(process, true);
+        }
+        isMachineDown = true;
+        disk.losePower();
+    }
+
     /** Kills the process and restarts it after this time. */
     void killFor(long nanos) {
         if (postponeIfUnsafe(() -> killFor(nanos))) {
@@ -355,7 +365,7 @@ final class SimHost implements ElectionMesh.Port {
         long usual = (long) (forceFactor
                 * (world.plan().forceNanos() / 2
                         + random.exponential(world.plan().forceNanos())));
-        return usual + Math.max(0, hangEndNanos - world.heap().nowNanos()) + cpuLoad.waitNanos(0);
+        return world.liveness().fsync(usual + Math.max(0, hangEndNanos - world.heap().nowNanos()) + cpuLoad.waitNanos(0));
     }
 
     /** Records the start or end of an fsync. */
@@ -443,6 +453,11 @@ final class SimHost implements ElectionMesh.Port {
         if (process != null) {
             process.refused(peer);
         }
+    }
+
+    @Override
+    public boolean isLooking() {
+        return process instanceof SimProcess matriarch && matriarch.peer().status().role() == PeerState.LOOKING;
     }
 
     /** Delivers a raw election frame if a Matriarch process is running. */

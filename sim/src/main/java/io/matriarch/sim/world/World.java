@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  * The ensemble must then converge to one leader and equal trees, and accept writes.
  */
 public final class World {
-    private static final long SECOND = 1_000_000_000L;
+    
     private static final long MILLI = 1_000_000L;
-    private static final long PROGRESS_NANOS = 60 * SECOND;
+    
     private static final long POLL_NANOS = 50 * MILLI;
     private static final int WRITES_AFTER_HEALING = 3;
 
@@ -51,6 +51,8 @@ public final class World {
     private final RandomFaultInjector faultInjector;
     private final StallInjector stalls;
     private final DiskHangInjector hangs;
+    private final FailoverInjector failovers;
+    private final LivenessMonitor liveness = new LivenessMonitor(this);
     private final Operator operator;
     private final Datagrams datagrams;
 
@@ -111,6 +113,7 @@ public final class World {
         this.faultInjector = new RandomFaultInjector(this, random.fork("misfortune"));
         this.stalls = new StallInjector(this, random.fork("stalls"));
         this.hangs = new DiskHangInjector(this, random.fork("hangs"));
+        this.failovers = new FailoverInjector(this, random.fork("failovers"));
         this.operator = new Operator(this, random.fork("operator"));
         this.datagrams = new Datagrams(this, random.fork("datagrams"));
     }
@@ -160,7 +163,9 @@ public final class World {
             case USUAL -> {}
             case QUIET -> stalls.begin();
             case HANGING -> hangs.begin();
+            case FAILOVERS -> failovers.begin();
         }
+        liveness.begin();
         operator.begin();
         heap.runUntil(faultyNanos);
         heal();
@@ -201,6 +206,7 @@ public final class World {
         datagrams.end();
         stalls.end();
         hangs.end();
+        failovers.end();
         operator.end();
         conditions.calm();
         topology.heal();
@@ -215,13 +221,15 @@ public final class World {
         }
     }
 
+    /** The {@link LivenessMonitor} covers a quorum. This extends its bound to all servers and clients. */
     private void await(String what, BooleanSupplier condition) {
-        long deadline = heap.nowNanos() + PROGRESS_NANOS;
+        long boundNanos = liveness.recoveryBoundNanos();
+        long deadline = heap.nowNanos() + boundNanos;
         while (!condition.getAsBoolean()) {
             if (heap.nowNanos() >= deadline) {
                 throw new InvariantViolation(
                         Invariant.PROGRESS,
-                        "no faults are active, but timed out after " + PROGRESS_NANOS / SECOND + " s waiting for "
+                        "no faults are active, but timed out after " + boundNanos / MILLI + " ms waiting for "
                                 + what
                                 + "; " + describe());
             }
@@ -270,7 +278,7 @@ public final class World {
                 && !leader.server().tree().expiredTtlNodes(wallMillis).isEmpty();
     }
 
-    private String describe() {
+    String describe() {
         StringBuilder text = new StringBuilder();
         for (SimHost host : hosts) {
             text.append("server ").append(host.sid()).append(": ");
@@ -369,7 +377,7 @@ public final class World {
     ServerChecks nextServerChecks() {
         int sid = nextServerChecks++;
         ServerChecks checks = observed.server(sid);
-        checks.hasTick(plan.tickMillis());
+        checks.hasTick(plan.tickMillis(), plan.initLimit());
         if (plan.keepsInMemory(sid)) {
             checks.keepsInMemory();
         }
@@ -385,13 +393,23 @@ public final class World {
         return faultInjector.storageFaults();
     }
 
+    LivenessMonitor liveness() {
+        return liveness;
+    }
+
+    boolean isHealed() {
+        return isHealed;
+    }
+
     QuorumPorts quorumPorts() {
         return quorumPorts;
     }
 
     /** Connects to a quorum port, subject to the injected port faults. */
     void dialQuorumPort(int from, int to, VirtualNetwork.Dialler dialler) {
-        network.dial(from, to, quorumPorts.between(from, to, hosts.get(to - 1).quorumPort()), dialler);
+        VirtualNetwork.Acceptor port = quorumPorts.between(from, to, hosts.get(to - 1).quorumPort());
+        // A probe of the host needs only the TCP handshake.
+        network.dial(from, to, port, dialler, dialler instanceof ReachabilityProbe ? 0 : conditions.handshakeNanos());
     }
 
     void dialServer(int from, int to, Function<SimHost, VirtualNetwork.Acceptor> port, VirtualNetwork.Dialler dialler) {

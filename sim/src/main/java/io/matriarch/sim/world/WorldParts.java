@@ -73,6 +73,8 @@ public record WorldParts(
         QUIET,
         /** Matriarch-only ensembles whose leaders' disks hang. */
         HANGING,
+        /** Matriarch-only ensembles with the default timeouts, whose leaders crash. */
+        FAILOVERS,
         /** Matriarch-only ensembles with local sessions and read-only mode. */
         SESSIONS
     }

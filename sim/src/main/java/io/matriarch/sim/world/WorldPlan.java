@@ -88,7 +88,9 @@ record WorldPlan(
         /** Only short pauses and delays ({@link QuietPlan}). */
         QUIET,
         /** Only hanging disks, mostly the leader's ({@link HangingPlan}). */
-        HANGING
+        HANGING,
+        /** Only crashes of the leader, with at most one more fault, under the default timeouts ({@link FailoverPlan}). */
+        FAILOVERS
     }
 
     /** The fine granularity of session expiry on Matriarch servers. ZooKeeper always uses ticks. */
@@ -179,6 +181,10 @@ record WorldPlan(
         boolean isQuiet = bias == WorldParts.Bias.QUIET || (bias == WorldParts.Bias.NONE && quiet.hits(0.04));
         if (isQuiet && voters > 1) {
             return QuietPlan.of(plan, quiet);
+        }
+        boolean mayFailOver = bias == WorldParts.Bias.NONE && allowed.size() == Fault.values().length;
+        if (voters > 2 && (bias == WorldParts.Bias.FAILOVERS || (mayFailOver && random.fork("failovers").hits(0.1)))) {
+            return FailoverPlan.of(plan);
         }
         RandomSource hanging = random.fork("hanging");
         boolean mayHang = bias == WorldParts.Bias.NONE && !allowed.isEmpty();

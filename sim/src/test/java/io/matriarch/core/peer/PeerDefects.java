@@ -32,7 +32,7 @@ public final class PeerDefects {
         }
     }
 
-    /** In LeaderConnector.budgetMillis. */
+    /** In JoinTimeout.standardMillis. */
     public static final class Stubborn {
         @Advice.OnMethodExit
         static void end(@Advice.Return(readOnly = false) long budgetMillis) {

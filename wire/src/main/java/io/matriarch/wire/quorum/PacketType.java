@@ -71,6 +71,9 @@ public final class PacketType {
     /** Matriarch only, L to F,O: the {@link KeeperMembers} that the leader knows. */
     public static final int KEEPERMEMBERS = 70;
 
+    /** Matriarch only, F,O to L and echoed: tests the connection during synchronization (ZAB-R31). */
+    public static final int KEEPALIVE = 80;
+
     private static final String[] NAMES = {
         "REQUEST", "PROPOSAL", "ACK", "COMMIT", "PING", "REVALIDATE", "SYNC", "INFORM", "COMMITANDACTIVATE",
         "NEWLEADER", "FOLLOWERINFO", "UPTODATE", "DIFF", "TRUNC", "SNAP", "OBSERVERINFO", "LEADERINFO", "ACKEPOCH",
@@ -87,6 +90,8 @@ public final class PacketType {
             return "ENSEMBLEID";
         } else if (type == KEEPERMEMBERS) {
             return "KEEPERMEMBERS";
+        } else if (type == KEEPALIVE) {
+            return "KEEPALIVE";
         }
         return type >= 1 && type <= NAMES.length ? NAMES[type - 1] : "packet" + type;
     }

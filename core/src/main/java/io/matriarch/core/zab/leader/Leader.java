@@ -14,6 +14,7 @@ import io.matriarch.core.zab.role.TransferRequester;
 import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.core.zab.role.ZabRole;
 import io.matriarch.wire.ServerId;
+import io.matriarch.wire.quorum.AckEpoch;
 import io.matriarch.wire.quorum.QuorumPacket;
 import io.matriarch.wire.quorum.TreeLimit;
 import java.util.List;
@@ -45,6 +46,7 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
     private final long electedNanos;
 
     private Phase phase = Phase.PROMISES;
+    private long joinedNanos;
     private long phaseSinceNanos;
     private long phaseDeadlineNanos;
     private @Nullable LeaderBroadcast broadcast;
@@ -74,6 +76,11 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
     /** Whether a quorum has sent FOLLOWERINFO, regardless of what happened afterward. */
     public boolean isJoined() {
         return phase != Phase.PROMISES;
+    }
+
+    /** Whether a quorum has accepted this leader's epoch and history. */
+    public boolean isPastDiscovery() {
+        return phase == Phase.SYNCHRONIZATION || phase == Phase.BROADCAST;
     }
 
     /** Whether a voter reported a newer history than this leader's, and the leader is not established. */
@@ -163,6 +170,8 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
         support.begin();
         if (phase == Phase.PROMISES) {
             enter(Phase.HISTORIES);
+            joinedNanos = zab.now().nanos();
+            
             discovery.settle();
             joinWhenStored();
         } else if (phase == Phase.HISTORIES) {
@@ -204,7 +213,8 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
         zab.out()
                 .trace(new TraceEvent.LeaderEstablished(
                         epoch(), zab.history().lastLogged(), zab.now().millisSince(electedNanos)));
-        LeaderBroadcast next = new LeaderBroadcast(zab, links, discovery, synchronization, exit);
+        LeaderBroadcast next =
+                new LeaderBroadcast(zab, links, discovery, synchronization, exit, zab.now().millisSince(joinedNanos));
         broadcast = next;
         links.serveBy(next);
         for (LearnerLink link : links.copy()) {
@@ -244,6 +254,9 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
             links.drop(link, link.who() + " has a newer history, " + learner.logEnd() + " of epoch " + reportedEpoch);
         } else {
             advanceIfQuorum();
+            if (phase == Phase.HISTORIES && reportedEpoch == AckEpoch.DO_NOT_COUNT) {
+                resignIfHopeless();
+            }
         }
     }
 
@@ -317,8 +330,21 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
         resignIfHopeless();
     }
 
+    /** Records that a voter may be down. This leader does not wait for it unless it connects or votes for this server. */
+    public void unheard(ServerId voter) {
+        support.unheard(voter);
+    }
+
+    /** Stops waiting for the voters that are not connected. */
+    public void expectOnlyConnected() {
+        zab.verifier().voters().stream()
+                .filter(voter -> !voter.equals(zab.self()) && !isConnected(voter))
+                .forEach(this::unheard);
+    }
+
+    /** An established leader trusts its lease over votes, which can be outdated. */
     private void resignIfHopeless() {
-        boolean canStillFail = phase == Phase.PROMISES || phase == Phase.HISTORIES;
+        boolean canStillFail = broadcast == null || broadcast.isLeaseExpired();
         if (canStillFail && support.isHopeless()) {
             exit.because(support.whyHopeless());
         }
@@ -326,9 +352,13 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
 
     /** Records that a voter reports another leader. The report is ignored as stale if that voter is connected to this leader. */
     public void settledElsewhere(ServerId voter) {
-        if (links.all().stream().noneMatch(link -> voter.equals(link.sid))) {
+        if (!isConnected(voter)) {
             votedElsewhere(voter);
         }
+    }
+
+    private boolean isConnected(ServerId voter) {
+        return links.hasAny(link -> voter.equals(link.sid));
     }
 
     /** Reevaluates the quorums because the quorum rule may have changed. */

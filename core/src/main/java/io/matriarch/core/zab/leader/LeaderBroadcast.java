@@ -57,7 +57,8 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
             LearnerLinks links,
             LeaderDiscovery discovery,
             LeaderSynchronization synchronization,
-            RoleExit exit) {
+            RoleExit exit,
+            long establishedInMillis) {
         this.zab = zab;
         this.links = links;
         this.discovery = discovery;
@@ -69,6 +70,7 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
                 new DiskStallDetector(zab.limits(), zab.lateness(), zab.history(), zab.membership(), links, exit);
         this.heartbeats =
                 new LeaderHeartbeats(zab.limits(), zab.lateness(), zab.clock(), zab.gate(), links, disk, lease);
+        heartbeats.establishedIn(establishedInMillis);
         this.pingRounds = new PingRounds(zab.clock(), links, heartbeats);
         this.confirmed = new LeaderConfirmationQueue(zab.history(), pingRounds);
         this.sessions = new SessionTracker(zab.now(), zab.limits().sessionGrainMillis());
@@ -177,6 +179,10 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
             proposer.hold();
         }
         return isSettled;
+    }
+
+    boolean isLeaseExpired() {
+        return lease.isExpired(zab.now());
     }
 
     Succession succession() {

@@ -34,6 +34,9 @@ public final class LeaderHeartbeats {
     private long number;
     private long nextNanos;
     private boolean isAwaitingDisk;
+
+    /** The end of the period in which all timeouts are short; null if there is no such period. */
+    private @Nullable Long settledNanos;
     /** When the snapshot installation was first seen; a leader installs one at most, and then steps down. */
     private @Nullable Now installStart;
 
@@ -54,6 +57,21 @@ public final class LeaderHeartbeats {
         this.lease = lease;
         this.nextNanos = clock.now().nanos();
         lateness.begin();
+    }
+
+    /**
+     * Keeps the timeouts short for a moment, even if the followers could not elect another leader. More followers may be about to join, and
+     * a fault at the end of a failover would otherwise cost {@code syncLimit}. This does not apply after a slow discovery or
+     * synchronization, because slow disks could then end every new leadership.
+     */
+    void establishedIn(long millis) {
+        if (millis < LinkHeartbeats.intervalMillis(limits)) {
+            settledNanos = clock.now().plusMillis(limits.heartbeat().minMillis());
+        }
+    }
+
+    private boolean hasShortTimeouts() {
+        return lease.mayElectAnother() || (settledNanos != null && !clock.now().isAtOrAfter(settledNanos));
     }
 
     private boolean isEnabled() {
@@ -100,11 +118,11 @@ public final class LeaderHeartbeats {
         isAwaitingDisk = false;
         disk.end();
         number++;
-        boolean mayElectAnother = lease.mayElectAnother();
+        boolean isShort = hasShortTimeouts();
         for (ActiveLearner learner : links.active()) {
             if (learner.hasShortHeartbeats) {
                 learner.heartbeats.delayed(lateNanos);
-                send(learner, mayElectAnother);
+                send(learner, isShort);
             }
         }
         lease.renew();
@@ -117,7 +135,7 @@ public final class LeaderHeartbeats {
     void begin(ActiveLearner learner) {
         if (learner.hasShortHeartbeats) {
             number++;
-            send(learner, lease.mayElectAnother());
+            send(learner, hasShortTimeouts());
         }
     }
 
@@ -125,11 +143,11 @@ public final class LeaderHeartbeats {
      * Sends a heartbeat. If the followers could not elect another leader, the timeout is syncLimit, because leaving earlier would only
      * interrupt their clients.
      */
-    private void send(ActiveLearner learner, boolean mayElectAnother) {
-        int timeoutMillis = mayElectAnother
+    private void send(ActiveLearner learner, boolean isShort) {
+        int timeoutMillis = isShort
                 ? Math.min(limits.syncMillis(), learner.heartbeats.timeoutMillis() + lateness.allowanceMillis())
                 : limits.syncMillis();
-        int leastMillis = mayElectAnother ? learner.heartbeats.minTimeoutMillis(timeoutMillis) : timeoutMillis;
+        int leastMillis = isShort ? learner.heartbeats.minTimeoutMillis(timeoutMillis) : timeoutMillis;
         learner.heartbeats.sent(number, clock.now().nanos(), leastMillis);
         Heartbeat heartbeat = new Heartbeat(timeoutMillis, leastMillis);
         learner.link.send(PacketType.PING, Heartbeat.zxidOf(number), heartbeat.encode());

@@ -99,6 +99,10 @@ final class LeaderLease {
         return membership.ofCommitted().isQuorum(others);
     }
 
+    boolean isExpired(Now now) {
+        return now.isAtOrAfter(endNanos);
+    }
+
     /** Whether the followers that receive fast heartbeats could elect a leader without this server. */
     boolean mayElectAnother() {
         return canElect(sid -> {

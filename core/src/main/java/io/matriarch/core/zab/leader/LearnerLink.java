@@ -153,6 +153,15 @@ final class LearnerLink {
         return sid.value() < 0 ? address : "server " + sid;
     }
 
+    /** Echoes a KEEPALIVE, unless it would end up inside a snapshot or the heartbeats have taken over. */
+    void echo(QuorumPacket keepAlive) {
+        boolean isInSnapshot =
+                state instanceof LearnerState.Synchronizing sync && sync.takesSnapshot && sync.newLeader == null;
+        if (!isNew() && !isInSnapshot && !isActive()) {
+            send(keepAlive);
+        }
+    }
+
     void send(QuorumPacket packet) {
         packets.send(id, packet);
     }

@@ -277,6 +277,11 @@ final class LearnerLinks {
     }
 
     void received(LinkId id, QuorumPacket packet) {
+        LearnerLink sender = links.get(id);
+        if (packet.type() == PacketType.KEEPALIVE && sender != null && sender.has(Capabilities.KEEPS_ALIVE)) {
+            sender.echo(packet); // this is not progress, so the learner's own timeout keeps running
+            return;
+        }
         LearnerLink link = heard(id);
         if (link != null) {
             try {

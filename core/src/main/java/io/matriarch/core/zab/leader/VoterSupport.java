@@ -17,8 +17,11 @@ final class VoterSupport {
     private final Zxid historyEnd;
     /** The voters that have completed the current phase, with FOLLOWERINFO, ACKEPOCH or the ACK of NEWLEADER. */
     private final Set<ServerId> supporters = new TreeSet<>();
-    /** The voters that last voted for another server or are known to be down (ELECTION-F7). */
+    /** The voters that last voted for another server or may be down (ELECTION-F7). */
     private final Set<ServerId> lost = new TreeSet<>();
+
+    /** The voters whose ACKEPOCH cannot count in this phase, for example because an earlier one was lost with its connection. */
+    private final Set<ServerId> uncounted = new TreeSet<>();
 
     private long expectedUntilNanos;
     private boolean isOutdone;
@@ -39,6 +42,7 @@ final class VoterSupport {
     /** Starts the next phase, with no supporters. */
     void begin() {
         supporters.clear();
+        uncounted.clear();
     }
 
     /**
@@ -75,6 +79,9 @@ final class VoterSupport {
      */
     boolean addIfNotAhead(LearnerLink link, Zxid logEnd, int reportedEpoch) {
         if (reportedEpoch == AckEpoch.DO_NOT_COUNT) {
+            if (!supporters.contains(link.sid)) {
+                uncounted.add(link.sid);
+            }
             return true;
         }
         if (isAheadOfUs(reportedEpoch, logEnd) && !mayBeCut(link, reportedEpoch)) {
@@ -111,6 +118,10 @@ final class VoterSupport {
         expectedUntilNanos = NOBODY_EXPECTED;
     }
 
+    void unheard(ServerId voter) {
+        lost.add(voter);
+    }
+
     void votedForUs(ServerId voter) {
         lost.remove(voter);
     }
@@ -122,12 +133,14 @@ final class VoterSupport {
     }
 
     boolean isHopeless() {
-        return !membership.active().isQuorum(voter -> !lost.contains(voter));
+        return !membership.active().isQuorum(voter -> !lost.contains(voter) && !uncounted.contains(voter));
     }
 
     /** The reason for stepping down when no quorum is possible. */
     String whyHopeless() {
-        return "voters " + lost + " support another server or are down; the remaining voters are not a quorum";
+        return "voters " + lost + " support another server or are down"
+                + (uncounted.isEmpty() ? "" : ", and voters " + uncounted + " cannot be counted in this epoch")
+                + "; the remaining voters are not a quorum";
     }
 
     /** Whether a voter is still expected to connect. */

@@ -70,6 +70,11 @@ public final class LeaderTimeout {
         }
     }
 
+    /** Whether a fast heartbeat has arrived, so that this timeout is running. */
+    boolean hasHeard() {
+        return heard > 0;
+    }
+
     private long boundNanos() {
         return heardNanos + boundMillis() * NANOS_PER_MILLI;
     }

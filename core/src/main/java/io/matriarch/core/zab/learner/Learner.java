@@ -64,6 +64,7 @@ public final class Learner implements ZabRole {
 
     private final PingResponder echoes;
     private final LeaderTimeout watch;
+    private final KeepAlives keepAlives;
     private final TransferForwarding transfers;
 
     /**
@@ -87,6 +88,7 @@ public final class Learner implements ZabRole {
         this.lastHeardNanos = zab.now().nanos();
         this.transfers = new TransferForwarding(zab, link);
         this.echoes = new PingResponder(zab.limits(), zab.clock(), zab.history(), zab.packets(), link, this::touches);
+        this.keepAlives = new KeepAlives(zab, link);
         this.watch = new LeaderTimeout(zab, link, echoes);
     }
 
@@ -189,12 +191,28 @@ public final class Learner implements ZabRole {
 
     @Override
     public void received(LinkId from, QuorumPacket packet) {
-        lastHeardNanos = clock.now().nanos();
-        try {
-            dispatch(packet);
-        } catch (MalformedException e) {
-            exit.because(end + " sent an invalid packet: " + e.getMessage());
+        // An echo is not progress, so it does not extend initLimit.
+        if (packet.type() != PacketType.KEEPALIVE) {
+            lastHeardNanos = clock.now().nanos();
+            try {
+                dispatch(packet);
+            } catch (MalformedException e) {
+                exit.because(end + " sent an invalid packet: " + e.getMessage());
+            }
         }
+        // Pings arrive even if nothing reaches the leader.
+        if (packet.type() != PacketType.PING || watch.hasHeard()) {
+            keepAlives.heard(expectsEchoes());
+        }
+    }
+
+    /** A snapshot has no room for packets, so only {@code initLimit} applies to its transfer. */
+    private boolean expectsEchoes() {
+        boolean isInSnapshot = synchronization.method().equals("SNAP") && !synchronization.hasHistory();
+        return synchronization.leaderSupports(Capabilities.KEEPS_ALIVE)
+                && !end.isObserverMaster()
+                && !isInSnapshot
+                && !watch.hasHeard();
     }
 
     @Override
@@ -237,6 +255,7 @@ public final class Learner implements ZabRole {
             exit.because(end + " was silent for " + now.millisSince(lastHeardNanos) + " ms");
         }
         watch.timePassed(now, exit);
+        keepAlives.timePassed(now, exit);
         if (isServing() && !exit.isDue()) {
             echoes.timePassed(now);
         }
@@ -251,7 +270,8 @@ public final class Learner implements ZabRole {
         long untoldNanos = isServing() ? echoes.deadlineNanos() : Long.MAX_VALUE;
         ObserverMaster observers = observers();
         long observersNanos = observers == null ? Long.MAX_VALUE : observers.deadlineNanos();
-        return Math.min(Math.min(silenceNanos(), watch.deadlineNanos()), Math.min(untoldNanos, observersNanos));
+        long leaderNanos = Math.min(silenceNanos(), Math.min(watch.deadlineNanos(), keepAlives.deadlineNanos()));
+        return Math.min(leaderNanos, Math.min(untoldNanos, observersNanos));
     }
 
     private long silenceNanos() {

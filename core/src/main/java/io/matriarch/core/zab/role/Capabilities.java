@@ -30,6 +30,9 @@ public final class Capabilities {
     /** Exchanges ensemble IDs in discovery, and understands ENSEMBLEID (ZAB-20). */
     public static final int IDENTIFIES = 128;
 
+    /** Echoes KEEPALIVE as a leader or an observer master, and may send it as a learner (ZAB-R31). */
+    public static final int KEEPS_ALIVE = 0x0800;
+
     /** Offered by observers. An observer master returns it if its leader runs Matriarch, whose digests are exact (ZAB-6.2). */
     public static final int RELAYS_EXACT_DIGESTS = 0x2000;
 
@@ -67,7 +70,7 @@ public final class Capabilities {
 
     /** This server's capability bits, combined with its leadership preference. */
     static int of(Limits limits, Standing standing) {
-        int flags = limits.heartbeat().isEnabled() ? OUR_CAPABILITIES | HEARTBEATS : OUR_CAPABILITIES;
+        int flags = limits.heartbeat().isEnabled() ? OUR_CAPABILITIES | HEARTBEATS | KEEPS_ALIVE : OUR_CAPABILITIES;
         return flags | standing.bits();
     }
 }

@@ -21,6 +21,7 @@ import io.matriarch.wire.ServerId;
  * @param configurations the membership and the operations that change it
  * @param observers the settings for serving observers and for running as one
  * @param lateness the lateness of this server's timers, measured across roles
+ * @param joinTimeout the timeout for joining a leader or being joined, which grows across roles
  */
 public record ZabContext(
         ServerId self,
@@ -35,7 +36,8 @@ public record ZabContext(
         ClientService clientService,
         StepClock clock,
         PacketSender packets,
-        TimerLateness lateness) {
+        TimerLateness lateness,
+        JoinTimeout joinTimeout) {
     public static ZabContext of(
             ServerId self,
             Standing standing,
@@ -64,7 +66,8 @@ public record ZabContext(
                 clientService,
                 clock,
                 packets,
-                lateness);
+                lateness,
+                new JoinTimeout(limits, lateness));
     }
 
     /** The time of the current step. */

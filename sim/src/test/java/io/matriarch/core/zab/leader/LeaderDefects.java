@@ -168,4 +168,12 @@ public final class LeaderDefects {
             label = history.recentCommits().base();
         }
     }
+
+    /** In Leader.resignIfHopeless: the leader keeps waiting once discovery is over. */
+    public static final class HopesInSynchronization {
+        @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
+        static boolean begin(@Advice.This Leader leader) {
+            return leader.isPastDiscovery();
+        }
+    }
 }

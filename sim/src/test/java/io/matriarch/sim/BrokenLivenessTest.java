@@ -1,0 +1,41 @@
+package io.matriarch.sim;
+
+import io.matriarch.core.zab.leader.LeaderDefects;
+import io.matriarch.sim.check.Invariant;
+import io.matriarch.sim.world.Focus;
+import org.junit.jupiter.api.Test;
+
+/** Defects that leave a healthy quorum without a leader for too long. */
+class BrokenLivenessTest {
+    private static DefectAssertions exceedsTheBound() {
+        return DefectAssertions.in(Focus.FAILOVERS).by(Invariant.PROGRESS);
+    }
+
+    /** ELECTION-F14: a slow handshake never completes. */
+    @Test
+    void aJoinTimeoutThatDoesNotGrowIsCaught() {
+        exceedsTheBound().isCaught(Defect.skips("zab.role.JoinTimeout.failed"));
+    }
+
+    /** ELECTION-F7: a reset at the ACK of NEWLEADER costs initLimit. */
+    @Test
+    void aHopelessLeaderThatWaitsInSynchronizationIsCaught() {
+        DefectAssertions.in(Focus.FAILOVERS)
+                .by(Invariant.PROGRESS, Invariant.HOPELESS_LEADER)
+                .isCaught(Defect.changes("zab.leader.Leader.resignIfHopeless", LeaderDefects.HopesInSynchronization.class));
+    }
+
+    /** ELECTION-F15. */
+    @Test
+    void votesThatAreDroppedDuringAnFsyncAreCaught() {
+        DefectAssertions.in(Focus.FAILOVERS)
+                .by(Invariant.PROGRESS, Invariant.EARLY_VOTES_COUNTED)
+                .isCaught(Defect.skips("peer.EarlyVotes.add"));
+    }
+
+    /** ZAB-R31. */
+    @Test
+    void aLearnerThatWaitsForASilentLeaderIsCaught() {
+        exceedsTheBound().isCaught(Defect.answers("zab.learner.Learner.expectsEchoes", false));
+    }
+}
