@@ -62,7 +62,7 @@ class BrokenSyncTest {
     @Test
     void aSnapshotServedBeforeItIsStoredIsCaught() {
         DefectAssertions.in(Focus.LAGGARDS)
-                .by(Invariant.VOTE_DURABLE, Invariant.NEWLEADER_ACK_STORED)
+                .by(Invariant.VOTE_DURABLE, Invariant.NEWLEADER_ACK_STORED, Invariant.PREFIX_CONSISTENCY)
                 .isCaught(Defect.changes(
                         "zab.learner.SynchronizationBuffer.snapshotPiece", LearnerDefects.SnapshotAtOnce.class));
     }

@@ -105,7 +105,8 @@ final class StorageFaults {
         }
         hasStruck = true;
         host.disk().disarm();
-        host.killFor(random.between(5, random.hits(0.8) ? 200 : 2_000) * MILLI);
+        long downNanos = random.between(5, random.hits(0.8) ? 200 : 2_000) * MILLI;
+        host.killFor(downNanos);
         for (Fault fault : damages) {
             if (damage(new LogDamage(host, random), fault)) {
                 count(fault, host);
@@ -118,11 +119,22 @@ final class StorageFaults {
             count(Fault.FOREIGN_HISTORY, host);
             waiting.remove(Fault.FOREIGN_HISTORY);
         }
-        SimHost leader = world.leader();
-        if (!damages.isEmpty() && leader != null && random.hits(0.5)) {
-            // Without a leader, only records from a peer can repair it.
-            leader.killFor(random.between(5, random.hits(0.7) ? 500 : 3_000) * MILLI);
+        if (!damages.isEmpty() && random.hits(0.5)) {
+            preventQuorum(host, downNanos);
         }
+    }
+
+    /** Stops the leader, or all servers but one. Without a leader, only records from a peer can repair the victim. */
+    private void preventQuorum(SimHost host, long downNanos) {
+        SimHost leader = world.leader();
+        if (leader != null && random.hits(0.4)) {
+            leader.killFor(random.between(5, random.hits(0.7) ? 500 : 3_000) * MILLI);
+            return;
+        }
+        SimHost source = random.pick(world.hosts().subList(0, world.plan().voters()));
+        world.hosts().stream()
+                .filter(other -> other != host && other != source)
+                .forEach(other -> other.killFor(downNanos + random.between(20, 300) * MILLI));
     }
 
     private void count(Fault fault, SimHost host) {

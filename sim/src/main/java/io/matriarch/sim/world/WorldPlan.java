@@ -125,11 +125,15 @@ record WorldPlan(
             WorldParts.Bias.HEARTBEATS,
             WorldParts.Bias.ONE_MATRIARCH,
             WorldParts.Bias.ONE_ZOOKEEPER);
+    /** The biases for uncommitted tails. A snapshot would replace the tail without truncating or replaying it. */
+    private static final Set<WorldParts.Bias> DIFF_BIASES =
+            EnumSet.of(WorldParts.Bias.MATRIARCH, WorldParts.Bias.ONE_MATRIARCH, WorldParts.Bias.ONE_ZOOKEEPER);
+
     private static final int[] SIZES = {1, 3, 5};
 
     static WorldPlan draw(RandomSource random, Set<Fault> allowed, WorldParts.Bias bias) {
         int tickMillis = (int) random.between(4, 20) * (bias == WorldParts.Bias.HEARTBEATS ? 50 : 10);
-        int drawn = SIZES[random.weighted(bias == WorldParts.Bias.NONE ? 1 : 0, 6, 3)];
+        int drawn = SIZES[random.weighted(bias == WorldParts.Bias.NONE ? 1 : 0, bias == WorldParts.Bias.UNLIKE ? 2 : 6, 3)];
         boolean hasOracle = bias == WorldParts.Bias.NONE
                 && drawn == 3
                 && random.fork("oracle").hits(0.15);
@@ -210,7 +214,7 @@ record WorldPlan(
     /** Only a ZooKeeper follower with a fast disk acknowledges proposals before NEWLEADER (ZAB-D5). */
     private static long drawForceNanos(RandomSource random, WorldParts.Bias bias) {
         long nanos = random.pick(List.of(MILLI / 10, MILLI, 3 * MILLI, 10 * MILLI));
-        return bias == WorldParts.Bias.ONE_MATRIARCH && random.hits(0.6) ? MILLI / 10 : nanos;
+        return bias == WorldParts.Bias.ONE_MATRIARCH && random.hits(0.75) ? MILLI / 10 : nanos;
     }
 
     /** Multiples of four select slow readers and sliced reads; see {@link #hasSlowReaders} and {@link #workBudget}. */
@@ -290,9 +294,10 @@ record WorldPlan(
     private static ReplicationConfig drawReplication(
             RandomSource random, boolean isMixed, boolean mayEndEpochs, WorldParts.Bias bias) {
         // In a fifth of the ensembles, a learner that missed more than a few transactions gets a snapshot.
-        boolean isForgetful = random.hits(0.2);
+        boolean prefersDiffs = DIFF_BIASES.contains(bias);
+        boolean isForgetful = random.hits(prefersDiffs ? 0.05 : 0.2);
         int most = isForgetful ? 3 : 40;
-        int windowEntries = !isForgetful && random.hits(0.3)
+        int windowEntries = !isForgetful && random.hits(prefersDiffs ? 0.8 : 0.3)
                 ? ReplicationConfig.DEFAULT.windowEntries()
                 : (int) random.between(1, most);
         // ZooKeeper learners are disconnected at the end of an epoch, so an epoch must outlast their election.
@@ -349,7 +354,7 @@ record WorldPlan(
         sids.remove(bias == WorldParts.Bias.ONE_MATRIARCH ? voters - 1 : random.below(voters));
         ApacheRelease release = random.pick(List.of(ApacheRelease.values()));
         boolean isOfOne = random.hits(0.5);
-        if (bias == WorldParts.Bias.ONE_MATRIARCH && random.hits(0.5)) {
+        if (bias == WorldParts.Bias.ONE_MATRIARCH && random.hits(0.7)) {
             // These releases have most of the known defects in synchronization (ZAB-8.4).
             sids.forEach(sid -> apache.put(sid, ApacheRelease.R3_6_TO_3_8_4));
             return apache;
