@@ -22,7 +22,8 @@ class BrokenLivenessTest {
     void aHopelessLeaderThatWaitsInSynchronizationIsCaught() {
         DefectAssertions.in(Focus.FAILOVERS)
                 .by(Invariant.PROGRESS, Invariant.HOPELESS_LEADER)
-                .isCaught(Defect.changes("zab.leader.Leader.resignIfHopeless", LeaderDefects.HopesInSynchronization.class));
+                .isCaught(Defect.changes(
+                        "zab.leader.Leader.resignIfHopeless", LeaderDefects.HopesInSynchronization.class));
     }
 
     /** ELECTION-F15. */

@@ -405,7 +405,7 @@ public final class FastElectionAttempt implements ElectionAttempt {
             roundVotes.remove(from); // it has left this round since it voted
         }
         settledVotes.put(from, received);
-        
+
         if (from.equals(preferred.leader()) && received.state() == PeerState.FOLLOWING) {
             agreement.end(); // the candidate has given up
         }

@@ -21,7 +21,6 @@ final class LeaderConnector implements LinkOwner {
     private static final int FIRST_RETRY_MILLIS = 1;
 
     private static final int MAX_RETRY_MILLIS = 16;
-    
 
     private final ZabContext zab;
     private final LearnerMasters masters;

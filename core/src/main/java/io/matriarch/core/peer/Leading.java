@@ -113,9 +113,7 @@ final class Leading implements Role {
      */
     private long joinTimeoutMillis() {
         long initMillis = zab.limits().initMillis();
-        return election.isJoinedLate()
-                ? initMillis
-                : Math.min(zab.joinTimeout().standardMillis() * 5 / 4, initMillis);
+        return election.isJoinedLate() ? initMillis : Math.min(zab.joinTimeout().standardMillis() * 5 / 4, initMillis);
     }
 
     /** Whether that timeout applies. With two voters it does not, because no other leader can be elected without this server. */

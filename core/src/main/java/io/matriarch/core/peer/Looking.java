@@ -61,7 +61,8 @@ final class Looking implements Role {
         this.startNanos = zab.now().nanos();
         this.earlyLearners = new EarlyLearners(zab.out());
         this.earlyConnection = new EarlyConnection(zab, masters, before == null ? null : before.leader());
-        this.earlyVotes = before == null ? new EarlyVotes() : before.earlyVotes().recent(zab.now());
+        this.earlyVotes =
+                before == null ? new EarlyVotes() : before.earlyVotes().recent(zab.now());
     }
 
     @Override
@@ -101,7 +102,8 @@ final class Looking implements Role {
         attempt = election.start(zab.now(), ownVote(), trigger);
         actOnDecision(attempt);
         earlyVotes.take().forEach((from, n) -> {
-            // Non-voters poll. A notification with another configuration may come from a server that is no voter anymore.
+            // Non-voters poll. A notification with another configuration may come from a server that is no voter
+            // anymore.
             String members = zab.membership().committed().text();
             if (zab.verifier().isVoter(from) && (!zab.configurations().mayChange() || members.equals(n.config()))) {
                 notified(zab.now(), from, n);

@@ -4,7 +4,6 @@ import io.matriarch.core.election.Election;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.zab.log.History;
 import io.matriarch.core.zab.role.ZabContext;
-import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.PeerState;
 import org.jspecify.annotations.Nullable;
 

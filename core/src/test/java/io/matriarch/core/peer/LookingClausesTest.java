@@ -225,7 +225,8 @@ class LookingClausesTest {
         ScriptedLeader leader = one.follows(3, 1);
         ServerId two = new ServerId(2);
         long round = one.status().round() + 1;
-        one.step(new Event.NotificationReceived(two, new Notification(PeerState.LOOKING, two, Zxid.ZERO, round, 1, 2, "")));
+        one.step(new Event.NotificationReceived(
+                two, new Notification(PeerState.LOOKING, two, Zxid.ZERO, round, 1, 2, "")));
         one.isUnawareFor(millis).forget();
         leader.disconnects();
         return one.toldTo(2).get(one.toldTo(2).size() - 1);

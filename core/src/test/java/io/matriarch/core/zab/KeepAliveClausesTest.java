@@ -62,7 +62,8 @@ class KeepAliveClausesTest {
 
     @Test
     void r31_aLeaderEchoesWhileItsDiskIsBusy() {
-        PeerFixture leader = new PeerFixture(3, 3).with(HeartbeatConfig.DEFAULT).elected().holdStorage();
+        PeerFixture leader =
+                new PeerFixture(3, 3).with(HeartbeatConfig.DEFAULT).elected().holdStorage();
         ScriptedLearner one = leader.learner(1).ofOursThatKeepsAlive().followerInfo(0);
         one.sends(PacketType.KEEPALIVE, Zxid.ZERO, null);
         assertThat(one.got()).anyMatch(packet -> packet.startsWith("KEEPALIVE"));

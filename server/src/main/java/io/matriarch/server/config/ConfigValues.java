@@ -161,12 +161,12 @@ final class ConfigValues {
 
     /** Returns the timeout for a peer to identify itself on a new connection. */
     int openingMillis() {
-        // Deviation: ZooKeeper uses syncLimit here, but initLimit for the handshakes on the quorum port. This value covers both ports.
+        // Deviation: ZooKeeper uses syncLimit here, but initLimit for the handshakes on the quorum port. This value
+        // covers both ports.
         long ticks = Math.max(get(ConfigKeys.INIT_LIMIT), get(ConfigKeys.SYNC_LIMIT));
         return get(ConfigKeys.OPENING_TIMEOUT) > 0
                 ? get(ConfigKeys.OPENING_TIMEOUT)
-                : Math.max(1, (int)
-                        Math.min(Integer.MAX_VALUE, get(ConfigKeys.TICK_TIME) * ticks));
+                : Math.max(1, (int) Math.min(Integer.MAX_VALUE, get(ConfigKeys.TICK_TIME) * ticks));
     }
 
     /**

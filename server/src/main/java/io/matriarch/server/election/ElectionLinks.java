@@ -27,8 +27,8 @@ final class ElectionLinks {
     /** The same limit for a single remote address. */
     static final int MAX_UNOPENED_PER_ORIGIN = 32;
     /**
-     * The time that the server with the smaller id waits for a callback before it repeats the request. It doubles up to the opening timeout,
-     * because a request that arrives late closes the connection that an earlier one has brought about.
+     * The time that the server with the smaller id waits for a callback before it repeats the request. It doubles up to the opening
+     * timeout, because a request that arrives late closes the connection that an earlier one has brought about.
      */
     static final int CALL_BACK_WAIT_MILLIS = 500;
     /** The backoff after the first failed connection attempt. It doubles up to {@link #MAX_BACK_OFF_MILLIS}, with jitter. */
@@ -349,8 +349,8 @@ final class ElectionLinks {
     }
 
     /**
-     * Handles a callback request. A connection attempt that is already in progress counts as the callback (1.3), unless it started while the
-     * peer's host was down and is waiting for TCP to retransmit.
+     * Handles a callback request. A connection attempt that is already in progress counts as the callback (1.3), unless it started while
+     * the peer's host was down and is waiting for TCP to retransmit.
      */
     private void callBack(long now, Connection request, PeerLink peer, List<HostPort> addresses) {
         drop(request, "will be called back");

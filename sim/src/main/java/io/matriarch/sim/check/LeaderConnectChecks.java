@@ -22,7 +22,7 @@ final class LeaderConnectChecks {
     private static final long NONE = Long.MAX_VALUE;
 
     private final int sid;
-    
+
     private long sinceNanos = NONE;
     private boolean hasTimePassed;
     private long initMillis;
@@ -30,6 +30,7 @@ final class LeaderConnectChecks {
 
     /** The first step since the server last served. No failed attempt, with which the timeout grows, is older (ELECTION-F14). */
     private long outageSinceNanos = NONE;
+
     private TraceEvent.@Nullable Vote decided;
     /** The last elected leader that the server could not reach before the timeout. */
     private TraceEvent.@Nullable Vote failed;
@@ -44,7 +45,6 @@ final class LeaderConnectChecks {
     void hasTick(int tickMillis, int initLimit) {
         initMillis = (long) tickMillis * initLimit;
         usualMillis = Math.max(USUAL_MILLIS, 2L * tickMillis);
-        
     }
 
     void ended() {
@@ -72,7 +72,7 @@ final class LeaderConnectChecks {
         if (event instanceof TraceEvent.LeaderDecided decision) {
             decidesForAnother(decision, localNanos);
             decided = decision.vote();
-            
+
             sinceNanos = decision.vote().leader().value() == sid ? NONE : localNanos;
         } else if (event instanceof TraceEvent.DecisionDropped
                 || event instanceof TraceEvent.RoleChanged

@@ -64,7 +64,7 @@ public final class ServerChecks {
     private boolean isClientSpeaking;
     /** The time since which this server leads without a chance of being established, or {@code Long.MIN_VALUE}. */
     private long hopelessSinceNanos = Long.MIN_VALUE;
-    
+
     private long verified;
     /** The last proposal of a leader that has handed over in the current step; otherwise 0. */
     private long handedOverAt;
@@ -379,7 +379,7 @@ public final class ServerChecks {
             } else if (changed.from() == PeerState.FOLLOWING && !isOfSilence(changed.reason())) {
                 leftLeader();
             }
-            
+
             votes.roleChanged(changed.to());
             if (changed.to() == PeerState.LEADING) {
                 votes.leads();

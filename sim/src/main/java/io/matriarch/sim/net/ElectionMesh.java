@@ -166,7 +166,6 @@ public final class ElectionMesh {
         }
     }
 
-    
     private void reset(int from, int to, Pair pair) {
         down(pair);
         tellDown(from, to);

@@ -50,8 +50,6 @@ public final class Stream {
     /** Whether the network drops everything that is sent from now on. */
     private boolean isLost;
 
-    
-
     Stream(VirtualNetwork network, int from, int to, VirtualNetwork.Dialler dialler) {
         this.network = network;
         this.dialler = dialler;
@@ -84,7 +82,7 @@ public final class Stream {
 
     /** Sends from {@code side} to the other one; silently dropped once this side is closed. */
     public void send(int side, Object message) {
-        if (!sides[side].isOpen || isLost ) {
+        if (!sides[side].isOpen || isLost) {
             return;
         }
         MessageFate fate = network.conditions().fateOf(node(side), node(1 - side), message);

@@ -46,6 +46,7 @@ final class CpuLoad {
         }
         long mean = world.leader() == null ? 2 * meanWaitNanos : meanWaitNanos;
         double factor = randomSource.hits(LONG_SHARE) ? LONG_FACTOR : SHORT_FACTOR;
-        return world.liveness().cpuWait(randomSource.exponential((long) (factor * mean)) + events * mean / EVENTS_IN_A_TURN);
+        return world.liveness()
+                .cpuWait(randomSource.exponential((long) (factor * mean)) + events * mean / EVENTS_IN_A_TURN);
     }
 }

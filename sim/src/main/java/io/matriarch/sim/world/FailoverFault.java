@@ -29,8 +29,6 @@ enum FailoverFault {
         return this == KILL || this == POWER_LOSS;
     }
 
-    
-
     /** Stops the server until it is started again. The machine of a killed server resets its connections; the other stays silent. */
     void crash(SimHost host) {
         if (this == KILL) {

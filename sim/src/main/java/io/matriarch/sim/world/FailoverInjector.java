@@ -61,7 +61,8 @@ final class FailoverInjector implements MessageFate.Interceptor {
             }
             case 2 -> {
                 count("slow disks");
-                double factor = (double) (random.between(20, 1_000) * MILLI) / world.plan().forceNanos();
+                double factor = (double) (random.between(20, 1_000) * MILLI)
+                        / world.plan().forceNanos();
                 world.hosts().forEach(host -> host.slowDisk(factor));
             }
             case 3 -> {
@@ -89,8 +90,10 @@ final class FailoverInjector implements MessageFate.Interceptor {
     /** Waits until all servers serve and have exchanged heartbeats. */
     private void awaitNextCrash() {
         whenAvailable(() -> {
-            if (world.hosts().stream().allMatch(host -> host.isUp() && host.server().isServing())) {
-                world.heap().after(random.between(300, 700) * MILLI, () -> whenAvailable(() -> crashLeader(CRASH_TRIES)));
+            if (world.hosts().stream()
+                    .allMatch(host -> host.isUp() && host.server().isServing())) {
+                world.heap()
+                        .after(random.between(300, 700) * MILLI, () -> whenAvailable(() -> crashLeader(CRASH_TRIES)));
             } else {
                 awaitNextCrash();
             }
@@ -125,8 +128,8 @@ final class FailoverInjector implements MessageFate.Interceptor {
 
     private Predicate<Object> drawTrigger() {
         if (random.hits(0.25)) {
-            return message -> (message instanceof Notification || message instanceof MessageFate.Opening)
-                    && random.hits(0.25);
+            return message ->
+                    (message instanceof Notification || message instanceof MessageFate.Opening) && random.hits(0.25);
         }
         int type = random.pick(PACKETS);
         return message -> message instanceof QuorumPacket packet && packet.type() == type;

@@ -41,8 +41,10 @@ final class HealthyQuorum {
      * trees lasts until all voters are back.
      */
     private boolean needsHealing() {
-        return !world.plan().apache().isEmpty() || world.parts().algorithm() != ElectionAlgorithm.FAST
-                || world.hosts().stream().anyMatch(host -> host.serverChecks().digests().hasHeldChange());
+        return !world.plan().apache().isEmpty()
+                || world.parts().algorithm() != ElectionAlgorithm.FAST
+                || world.hosts().stream()
+                        .anyMatch(host -> host.serverChecks().digests().hasHeldChange());
     }
 
     /** With reconfiguration or an oracle, the servers can disagree about the quorum, so all of them are required. */

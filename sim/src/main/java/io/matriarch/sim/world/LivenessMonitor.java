@@ -152,10 +152,10 @@ final class LivenessMonitor {
         if (!isTight()) {
             return recoveryBoundNanos();
         }
-        boolean isSlow =
-                roundTripNanos() + fsyncs.nanos() + world.conditions().handshakeNanos() > SLOW_NANOS;
+        boolean isSlow = roundTripNanos() + fsyncs.nanos() + world.conditions().handshakeNanos() > SLOW_NANOS;
         long syncNanos = (long) world.plan().tickMillis() * world.plan().syncLimit() * MILLI;
-        long timeoutsNanos = isSlow ? SILENT_NANOS + syncNanos : Math.max(FINAL_WAITS_NANOS, silentUntilNanos - sinceNanos);
+        long timeoutsNanos =
+                isSlow ? SILENT_NANOS + syncNanos : Math.max(FINAL_WAITS_NANOS, silentUntilNanos - sinceNanos);
         return workNanos() + timeoutsNanos;
     }
 

@@ -365,7 +365,8 @@ final class SimHost implements ElectionMesh.Port {
         long usual = (long) (forceFactor
                 * (world.plan().forceNanos() / 2
                         + random.exponential(world.plan().forceNanos())));
-        return world.liveness().fsync(usual + Math.max(0, hangEndNanos - world.heap().nowNanos()) + cpuLoad.waitNanos(0));
+        return world.liveness()
+                .fsync(usual + Math.max(0, hangEndNanos - world.heap().nowNanos()) + cpuLoad.waitNanos(0));
     }
 
     /** Records the start or end of an fsync. */
@@ -457,7 +458,8 @@ final class SimHost implements ElectionMesh.Port {
 
     @Override
     public boolean isLooking() {
-        return process instanceof SimProcess matriarch && matriarch.peer().status().role() == PeerState.LOOKING;
+        return process instanceof SimProcess matriarch
+                && matriarch.peer().status().role() == PeerState.LOOKING;
     }
 
     /** Delivers a raw election frame if a Matriarch process is running. */

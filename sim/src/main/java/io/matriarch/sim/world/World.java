@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  * The ensemble must then converge to one leader and equal trees, and accept writes.
  */
 public final class World {
-    
+
     private static final long MILLI = 1_000_000L;
-    
+
     private static final long POLL_NANOS = 50 * MILLI;
     private static final int WRITES_AFTER_HEALING = 3;
 
@@ -407,7 +407,8 @@ public final class World {
 
     /** Connects to a quorum port, subject to the injected port faults. */
     void dialQuorumPort(int from, int to, VirtualNetwork.Dialler dialler) {
-        VirtualNetwork.Acceptor port = quorumPorts.between(from, to, hosts.get(to - 1).quorumPort());
+        VirtualNetwork.Acceptor port =
+                quorumPorts.between(from, to, hosts.get(to - 1).quorumPort());
         // A probe of the host needs only the TCP handshake.
         network.dial(from, to, port, dialler, dialler instanceof ReachabilityProbe ? 0 : conditions.handshakeNanos());
     }

@@ -187,7 +187,9 @@ record WorldPlan(
             return QuietPlan.of(plan, quiet);
         }
         boolean mayFailOver = bias == WorldParts.Bias.NONE && allowed.size() == Fault.values().length;
-        if (voters > 2 && (bias == WorldParts.Bias.FAILOVERS || (mayFailOver && random.fork("failovers").hits(0.1)))) {
+        if (voters > 2
+                && (bias == WorldParts.Bias.FAILOVERS
+                        || (mayFailOver && random.fork("failovers").hits(0.1)))) {
             return FailoverPlan.of(plan);
         }
         RandomSource hanging = random.fork("hanging");

@@ -70,7 +70,8 @@ class FailoverFaultsTest {
             }
         }
         System.out.printf(
-                "%s: %d messages, %d trials, worst %s%n", setup, plain.messages().size(), injections.size(), worst);
+                "%s: %d messages, %d trials, worst %s%n",
+                setup, plain.messages().size(), injections.size(), worst);
         assertThat(failures).isEmpty();
     }
 

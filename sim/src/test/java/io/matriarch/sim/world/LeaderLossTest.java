@@ -28,7 +28,7 @@ class LeaderLossTest {
     private static final int LOSSES_IN_A_WORLD = 10;
     private static final int TICK_MILLIS = 2_000;
     private static final int LIMIT_MILLIS = 120_000;
-    
+
     /**
      * Separates a stall, which lasts initLimit, from a slow election. Three ZooKeeper servers of five resend their votes after 0.2, 0.6 and
      * 1.4 s, so a slow election can take just over 2 s. {@link FailoverFaultsTest} holds Matriarch alone to 2 s, with a second fault.
@@ -51,7 +51,8 @@ class LeaderLossTest {
         // No Matriarch server takes part. This is the model of ZooKeeper, whose p95 is 1,062 ms.
         "5, 0, 700, 1100",
         "5, 1, 380, 1000",
-        // The survivors include two or three ZooKeeper servers, whose resends set the tail, as in the previous row: p95 is 976 ms.
+        // The survivors include two or three ZooKeeper servers, whose resends set the tail, as in the previous row: p95
+        // is 976 ms.
         "5, 2, 290, 1000",
         "5, 4, 42, 300",
         "5, 5, 38, 38"

@@ -217,8 +217,10 @@ class QuorumPortTest {
             assertThat(isLed(world)).isFalse();
         }
         ports(world).heal(world.host(newest));
-        // A mute connection stays mute, and looks like a slow handshake. After a minute, its timeout has grown to initLimit.
-        assertThat(untilLed(world)).isLessThan(trouble == Trouble.MUTE ? 10 * TICK_MILLIS + BOUND_MILLIS / 2 : BOUND_MILLIS);
+        // A mute connection stays mute, and looks like a slow handshake. After a minute, its timeout has grown to
+        // initLimit.
+        assertThat(untilLed(world))
+                .isLessThan(trouble == Trouble.MUTE ? 10 * TICK_MILLIS + BOUND_MILLIS / 2 : BOUND_MILLIS);
         assertThat(leader(world)).isEqualTo(newest);
         assertThat(acknowledged.isAfter(world.applied(newest))).isFalse();
     }
@@ -230,8 +232,8 @@ class QuorumPortTest {
      * Where a connection is accepted and not answered, Apache's followers wait for all of initLimit, 20 s; ours do not need them
      * if they are a quorum without.
      *
-     * <p>If ZooKeeper servers 2 and 3 are a quorum, another leader depends on a race in server 2's final wait. With DROPS, that takes 10.6 to
-     * 11.9 s, depending on the seed. With MUTE, each try costs initLimit and often fails, so there is no bound and no row.
+     * <p>If ZooKeeper servers 2 and 3 are a quorum, another leader depends on a race in server 2's final wait. With DROPS, that takes
+     * 10.6 to 11.9 s, depending on the seed. With MUTE, each try costs initLimit and often fails, so there is no bound and no row.
      */
     @ParameterizedTest
     @CsvSource({
@@ -246,7 +248,6 @@ class QuorumPortTest {
         "3, MUTE, 4000",
         "12, MUTE, 21000",
         "13, MUTE, 21000",
-        
         "1, DROPS, 5000",
         "2, DROPS, 5000",
         "3, DROPS, 4000",

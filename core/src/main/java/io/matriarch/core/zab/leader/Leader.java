@@ -171,7 +171,7 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
         if (phase == Phase.PROMISES) {
             enter(Phase.HISTORIES);
             joinedNanos = zab.now().nanos();
-            
+
             discovery.settle();
             joinWhenStored();
         } else if (phase == Phase.HISTORIES) {
@@ -213,8 +213,8 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
         zab.out()
                 .trace(new TraceEvent.LeaderEstablished(
                         epoch(), zab.history().lastLogged(), zab.now().millisSince(electedNanos)));
-        LeaderBroadcast next =
-                new LeaderBroadcast(zab, links, discovery, synchronization, exit, zab.now().millisSince(joinedNanos));
+        LeaderBroadcast next = new LeaderBroadcast(
+                zab, links, discovery, synchronization, exit, zab.now().millisSince(joinedNanos));
         broadcast = next;
         links.serveBy(next);
         for (LearnerLink link : links.copy()) {
