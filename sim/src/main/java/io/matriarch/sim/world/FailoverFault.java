@@ -15,6 +15,7 @@ enum FailoverFault {
     KILL(MessageFate.DELIVERED),
     POWER_LOSS(MessageFate.DELIVERED);
 
+    @SuppressWarnings("ImmutableEnumChecker") // a record of an enum and a long
     private final MessageFate fate;
 
     FailoverFault(MessageFate fate) {

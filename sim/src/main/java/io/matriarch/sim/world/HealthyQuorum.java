@@ -50,7 +50,7 @@ final class HealthyQuorum {
     /** With reconfiguration or an oracle, the servers can disagree about the quorum, so all of them are required. */
     boolean isQuorum(List<SimHost> servers) {
         WorldPlan plan = world.plan();
-        return plan.isReconfigurable() || plan.hasOracle()
+        return (plan.isReconfigurable() || plan.hasOracle())
                 ? servers.size() == plan.servers()
                 : plan.quorums().isQuorum(sid -> servers.contains(world.hosts().get(sid - 1)));
     }
