@@ -72,7 +72,7 @@ public enum Focus {
     /** Uncommitted proposals in the log of the only ZooKeeper server. */
     MIXED_TAILS(Bias.ONE_ZOOKEEPER, STRAY_TAIL),
     /** Digest disputes, also while a voter is down or lags. */
-    DISPUTES(Bias.OBSERVED, CHANGED_TREE, KILL, LAGGARD, PARTITION),
+    DISPUTES(Bias.STATIC, CHANGED_TREE, KILL, LAGGARD, PARTITION),
     /** Digest disputes in which a ZooKeeper server takes part. */
     MIXED_DISPUTES(Bias.ONE_ZOOKEEPER, CHANGED_TREE, KILL),
     /** Pauses and delays that must not end a leadership. */

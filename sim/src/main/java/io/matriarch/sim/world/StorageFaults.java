@@ -119,7 +119,7 @@ final class StorageFaults {
             count(Fault.FOREIGN_HISTORY, host);
             waiting.remove(Fault.FOREIGN_HISTORY);
         }
-        if (!damages.isEmpty() && random.hits(0.5)) {
+        if (!damages.isEmpty() && random.hits(0.7)) {
             preventQuorum(host, downNanos);
         }
     }
@@ -127,11 +127,13 @@ final class StorageFaults {
     /** Stops the leader, or all servers but one. Without a leader, only records from a peer can repair the victim. */
     private void preventQuorum(SimHost host, long downNanos) {
         SimHost leader = world.leader();
-        if (leader != null && random.hits(0.4)) {
+        if (leader != null && random.hits(0.2)) {
             leader.killFor(random.between(5, random.hits(0.7) ? 500 : 3_000) * MILLI);
             return;
         }
-        SimHost source = random.pick(world.hosts().subList(0, world.plan().voters()));
+        SimHost source = random.pick(world.hosts().stream()
+                .filter(other -> other != host && other.sid() <= world.plan().voters())
+                .toList());
         world.hosts().stream()
                 .filter(other -> other != host && other != source)
                 .forEach(other -> other.killFor(downNanos + random.between(20, 300) * MILLI));

@@ -47,6 +47,8 @@ public record WorldParts(
         NONE,
         /** Ensembles of at least three Matriarch voters, without ZooKeeper servers. */
         MATRIARCH,
+        /** Matriarch-only ensembles with majority quorums and without reconfiguration. */
+        STATIC,
         /** Matriarch-only ensembles whose default heartbeats expire well before {@code syncLimit}. */
         HEARTBEATS,
         /** Mixed ensembles in which the only Matriarch voter has the highest id, so that it usually leads. Most have short epochs. */

@@ -111,6 +111,7 @@ record WorldPlan(
             WorldParts.Bias.MIXED_SESSIONS);
 
     private static final Set<WorldParts.Bias> UNMIXED_BIASES = EnumSet.of(
+            WorldParts.Bias.STATIC,
             WorldParts.Bias.MATRIARCH,
             WorldParts.Bias.HEARTBEATS,
             WorldParts.Bias.SESSIONS,
@@ -119,6 +120,7 @@ record WorldPlan(
     private static final Set<WorldParts.Bias> OBSERVED_BIASES =
             EnumSet.of(WorldParts.Bias.OBSERVED, WorldParts.Bias.MIXED_OBSERVED, WorldParts.Bias.UNLIKE);
     private static final Set<WorldParts.Bias> UNWEIGHTED_BIASES = EnumSet.of(
+            WorldParts.Bias.STATIC,
             WorldParts.Bias.RECONFIGURED,
             WorldParts.Bias.MIXED_RECONFIGURED,
             WorldParts.Bias.UNLIKE,
@@ -205,7 +207,7 @@ record WorldPlan(
     private static boolean drawReconfigurable(RandomSource random, boolean isMixed, WorldParts.Bias bias) {
         return switch (bias) {
             case RECONFIGURED -> !isMixed;
-            case UNLIKE, HEARTBEATS -> false;
+            case STATIC, UNLIKE, HEARTBEATS -> false;
             case MIXED_RECONFIGURED -> true;
             case NONE, MIXED_OBSERVED, MIXED_SESSIONS ->
                 random.fork(isMixed ? "reconfigurable too" : "reconfigurable").hits(0.4);
