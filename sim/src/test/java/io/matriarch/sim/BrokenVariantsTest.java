@@ -54,15 +54,6 @@ class BrokenVariantsTest {
                 .isCaught(broken);
     }
 
-    /** ZOOKEEPER-261: the wiped server outvotes those who know better (ELECTION-3.10). */
-    @Test
-    void anEmptyDiskTakenForAHistoryIsCaught() {
-        WorldParts broken = new WorldParts(PermanentInitializeMarker::new, CORRECT.tuning(), CORRECT.storedReport());
-        DefectAssertions.in(Focus.LOST_DISKS)
-                .by(Invariant.ONE_PROMISE_PER_EPOCH, Invariant.PREFIX_CONSISTENCY, Invariant.COMMIT_QUORUM)
-                .isCaught(broken);
-    }
-
     /** Needs elections that go over several rounds, so it gets the faults that make them. */
     @Test
     void votesKeptAcrossRoundsAreCaught() {

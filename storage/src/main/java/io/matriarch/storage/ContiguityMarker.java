@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Losing this file is safe: it can only shorten the known range.
  */
 final class ContiguityMarker {
-    private static final String NAME = "contiguous";
+    static final String NAME = "contiguous";
     private static final int HEX = 16;
 
     private final AtomicFile file;

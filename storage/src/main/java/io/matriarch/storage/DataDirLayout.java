@@ -12,7 +12,8 @@ import java.util.OptionalLong;
  * directory. Snapshots are {@code version-2/snapshot.<hex zxid>[.gz|.snappy]} in the data directory, which also holds all other files.
  *
  * <p>Matriarch's additional files have names that ZooKeeper ignores: {@code pending} ({@link PendingChange}), {@code contiguous} ({@link
- * ContiguityMarker}), {@code durable} ({@link DurableMarks}), {@code ensembleId} ({@link EnsembleIdFile}), {@code incoming.<id>.tmp[.gz|.snappy]}
+ * ContiguityMarker}), {@code durable} ({@link DurableMarks}), {@code ensembleId} ({@link EnsembleIdFile}),
+ * {@code standalone} ({@link StandaloneFile}), {@code incoming.<id>.tmp[.gz|.snappy]}
  * (a snapshot being written) and {@code aside.<old name>} ({@link PendingChange.Kind#ASIDE}).
  */
 final class DataDirLayout {
@@ -130,6 +131,12 @@ final class DataDirLayout {
     /** Returns the possible paths of the {@code initialize} marker file (DISK-1.2). */
     List<String> initializeMarkers() {
         return List.of(options.dataDir() + INITIALIZE_MARKER, options.logDir() + INITIALIZE_MARKER);
+    }
+
+    /** Creates the {@code initialize} marker. Durable on return. */
+    void createInitializeMarker() throws IOException {
+        files.openForWriting(options.dataDir() + INITIALIZE_MARKER).close();
+        files.forceDirectory(options.dataDir());
     }
 
     /**

@@ -7,12 +7,14 @@ import java.util.zip.CRC32;
 
 /** The file {@code ensembleId}: the identity of the ensemble that the history in this directory belongs to (ZAB-20). */
 final class EnsembleIdFile {
+    static final String NAME = "ensembleId";
+
     private static final int HEX = 16;
 
     private final AtomicFile file;
 
     EnsembleIdFile(FileSystem files, DataDirLayout layout) {
-        this.file = new AtomicFile(files, layout.snapshotDirectory(), "ensembleId");
+        this.file = new AtomicFile(files, layout.snapshotDirectory(), NAME);
     }
 
     /** Reads the ID. A damaged file counts as missing, so that it cannot lock the server out of its own ensemble. */

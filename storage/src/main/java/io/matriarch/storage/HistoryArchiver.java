@@ -46,9 +46,11 @@ final class HistoryArchiver {
     /**
      * Saves the history up to {@code last} if truncating it to {@code to} would discard more than uncommitted proposals. If the copy fails,
      * for example on a full disk, adds a notice and continues.
+     *
+     * @param committed a transaction that this server knows to be committed; {@link Zxid#NONE} if there is none
      */
-    void saveIfMayBeCommitted(Zxid to, Zxid last) throws IOException {
-        if (last.isAfter(to) && losesMoreThanProposals(to)) {
+    void saveIfMayBeCommitted(Zxid to, Zxid last, Zxid committed) throws IOException {
+        if (last.isAfter(to) && (committed.isAfter(to) || losesMoreThanProposals(to))) {
             keep(to, DiscardReason.LEADER, "history after " + to + ", up to " + last);
         }
     }
@@ -56,6 +58,11 @@ final class HistoryArchiver {
     /** Saves the whole history, which ends at {@code last}, before an operator restores another database. */
     void keepReplaced(Zxid last) throws IOException {
         keep(Zxid.NONE, DiscardReason.OPERATOR, "history up to " + last);
+    }
+
+    /** Saves the history of a standalone server whose znodes were all deleted, before the server joins an ensemble as an empty member. */
+    void keepUnused(Zxid last) throws IOException {
+        keep(Zxid.NONE, DiscardReason.LEADER, "history up to " + last);
     }
 
     /**

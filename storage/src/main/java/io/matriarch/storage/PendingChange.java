@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * install 200000000     snapshot.200000000 becomes the base; delete all logs and all other snapshots
  * truncate 100000005    delete log records, logs and snapshots after this zxid
  * aside 0               rename logs and snapshots to "aside.*", which leaves no history (DISK-R4)
+ * discard 0             delete the history and the files that describe it, and allow a new database (ZAB-23)
  * </pre>
  */
 final class PendingChange {
@@ -32,7 +33,8 @@ final class PendingChange {
     enum Kind {
         INSTALL,
         TRUNCATE,
-        ASIDE
+        ASIDE,
+        DISCARD
     }
 
     PendingChange(FileSystem files, DataDirLayout layout) {
@@ -76,6 +78,7 @@ final class PendingChange {
             case INSTALL -> install(zxid, isVerified);
             case TRUNCATE -> truncate(zxid);
             case ASIDE -> setAside();
+            case DISCARD -> discard();
         }
         files.forceDirectory(layout.logDirectory());
         files.forceDirectory(layout.snapshotDirectory());
@@ -177,6 +180,25 @@ final class PendingChange {
         for (NumberedFile log : layout.logs()) {
             files.rename(log.path(), asidePath(log));
         }
+    }
+
+    private void discard() throws IOException {
+        for (NumberedFile snapshot : layout.snapshots()) {
+            files.delete(snapshot.path());
+        }
+        for (NumberedFile log : layout.logs()) {
+            files.delete(log.path());
+        }
+        for (String name : List.of(
+                EpochFile.CURRENT,
+                DurableMarks.NAME,
+                ContiguityMarker.NAME,
+                EnsembleIdFile.NAME,
+                StandaloneFile.NAME)) {
+            files.delete(layout.snapshotDirectory() + "/" + name);
+            files.delete(layout.snapshotDirectory() + "/" + name + DataDirLayout.TMP_SUFFIX);
+        }
+        layout.createInitializeMarker();
     }
 
     private static String asidePath(NumberedFile file) {

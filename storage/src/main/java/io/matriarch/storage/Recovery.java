@@ -1,5 +1,6 @@
 package io.matriarch.storage;
 
+import io.matriarch.core.port.HistoryOrigin;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.port.RecoverySink;
 import io.matriarch.core.port.StoredState;
@@ -89,6 +90,9 @@ final class Recovery {
         OptionalLong epoch = new EpochFile(files, layout, EpochFile.CURRENT).read(new Notices());
         storedEpoch = epoch.orElse(0);
         boolean startsAgain = hasInitializeMarker() && layout.snapshots().isEmpty();
+        // Provisioning scripts put the marker on replaced disks too. Next to an existing database, it can only be
+        // deliberate.
+        boolean isDeclaredNew = hasInitializeMarker() && !startsAgain;
         marks.load(startsAgain ? OptionalLong.empty() : epoch);
         sink.verifiedAt(marks.verified());
         Position position;
@@ -103,7 +107,7 @@ final class Recovery {
             position = withoutHistory();
         }
         deleteInitializeMarkers();
-        reconcileEpochs(position);
+        reconcileEpochs(position, isDeclaredNew);
         return position;
     }
 
@@ -318,7 +322,7 @@ final class Recovery {
      * Raises the epoch files to match the history. A record or snapshot of an epoch proves that this server has that epoch's initial
      * history (ZAB-R28). acceptedEpoch is written first, so that it is never less than currentEpoch.
      */
-    private void reconcileEpochs(Position position) throws IOException {
+    private void reconcileEpochs(Position position, boolean isDeclaredNew) throws IOException {
         EpochFile acceptedFile = new EpochFile(files, layout, EpochFile.ACCEPTED);
         EpochFile currentFile = new EpochFile(files, layout, EpochFile.CURRENT);
         OptionalLong storedAccepted = acceptedFile.readStrict(notices);
@@ -342,6 +346,10 @@ final class Recovery {
             marks.openDamaged(current);
         }
         EnsembleId ensemble = new EnsembleIdFile(files, layout).read(notices);
+        boolean isOfOlderStandalone = marks.isLoaded() && !ensemble.isKnown() && !options.hasVoted();
+        HistoryOrigin origin = new HistoryOrigin(
+                new StandaloneFile(files, layout).markOf(position.lastLogged(), current, isOfOlderStandalone, notices),
+                isDeclaredNew);
         try {
             sink.finished(new StoredState(
                     accepted,
@@ -349,7 +357,8 @@ final class Recovery {
                     position.isTrusted(),
                     ensemble,
                     repair == null ? null : repair.damage(),
-                    new KeeperMembersFile(files, layout).read(notices)));
+                    new KeeperMembersFile(files, layout).read(notices),
+                    origin));
         } catch (MalformedException unusable) {
             throw new StorageException(
                     "the snapshot and log in " + layout.snapshotDirectory()

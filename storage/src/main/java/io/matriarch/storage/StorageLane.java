@@ -108,6 +108,13 @@ public final class StorageLane {
                 log.force();
                 new EnsembleIdFile(files, layout).write(store.ensemble());
             });
+        } else if (effect instanceof Effect.StoreStandaloneMark store) {
+            onDisk("storing the standalone mark", () -> {
+                log.force();
+                new StandaloneFile(files, layout).write(store.mark());
+            });
+        } else if (effect instanceof Effect.DiscardHistory discard) {
+            onDisk("discarding the unused database", () -> discard(discard.keepsCopy()));
         } else if (effect instanceof Effect.StoreKeeperMembers store) {
             onDisk("storing the Keeper members", () -> {
                 log.force();
@@ -291,6 +298,19 @@ public final class StorageLane {
         contiguity.truncated(to);
     }
 
+    private void discard(boolean keepsCopy) throws IOException {
+        log.roll();
+        snapshots.abandonAll();
+        if (keepsCopy) {
+            new HistoryArchiver(files, layout, notices).keepUnused(lastLogged);
+        }
+        marks.close();
+        PendingChange pending = new PendingChange(files, layout);
+        pending.begin(PendingChange.Kind.DISCARD, Zxid.ZERO);
+        pending.finish();
+        lastLogged = Zxid.NONE;
+    }
+
     private void install(Effect.InstallSnapshot effect) throws IOException {
         log.roll();
         String incoming = snapshots.finishVerified(effect.snapshotId(), effect.zxid());
@@ -301,7 +321,7 @@ public final class StorageLane {
         } else if (repair != null || effect.keepsCopy()) {
             former.keepSuspect();
         } else {
-            former.saveIfMayBeCommitted(effect.zxid(), lastLogged);
+            former.saveIfMayBeCommitted(effect.zxid(), lastLogged, marks.verified());
         }
         if (repair != null) {
             repair.discard();

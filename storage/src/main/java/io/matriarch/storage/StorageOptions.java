@@ -15,6 +15,7 @@ public final class StorageOptions {
     private boolean writesTrailers = true;
     private boolean createsDatabase = true;
     private boolean isAlone;
+    private boolean hasVoted = true;
     private boolean trustsLogWithoutSnapshot;
     private boolean repairsFromPeers;
     private boolean fsyncsLog = true;
@@ -97,6 +98,16 @@ public final class StorageOptions {
         return repairsFromPeers;
     }
 
+    /** False if the directory shows no sign of an election, so that its data may come from a standalone server (ZAB-22). */
+    public boolean hasVoted() {
+        return hasVoted;
+    }
+
+    /** Returns a copy with the given {@link #hasVoted()}. */
+    public StorageOptions withVoted(boolean isVoter) {
+        return with(options -> options.hasVoted = isVoter);
+    }
+
     /** Returns a copy with the given {@link #logDir()}. */
     public StorageOptions withLogDir(String directory) {
         return with(options -> options.logDir = directory);
@@ -165,6 +176,7 @@ public final class StorageOptions {
         other.writesTrailers = writesTrailers;
         other.createsDatabase = createsDatabase;
         other.isAlone = isAlone;
+        other.hasVoted = hasVoted;
         other.fsyncsLog = fsyncsLog;
         other.trustsLogWithoutSnapshot = trustsLogWithoutSnapshot;
         other.repairsFromPeers = repairsFromPeers;

@@ -32,7 +32,7 @@ final class Truncation {
     boolean cutTo(Zxid to, Zxid last) throws IOException {
         boolean isPossible = leadsTo(to);
         if (isPossible) {
-            new HistoryArchiver(files, layout, notices).saveIfMayBeCommitted(to, last);
+            new HistoryArchiver(files, layout, notices).saveIfMayBeCommitted(to, last, marks.verified());
         }
         if (!isPossible) {
             notices.add("set logs and snapshots in " + layout.snapshotDirectory()

@@ -93,6 +93,18 @@ class HistoryArchiverTest {
         assertThat(lane.takeNotices()).isEmpty();
     }
 
+    /** The next record shows that zxid 200 was applied, although the records look like proposals in flight. */
+    @Test
+    void transactionsThatWereAppliedAreKept() throws IOException {
+        MemoryFileSystem files = Histories.directoryWith(200);
+        StorageLane lane = Histories.open(files);
+        lane.perform(new Effect.Append(1, Histories.entry(zxid(201).value()), zxid(200)));
+
+        lane.perform(new Effect.Truncate(2, zxid(150)));
+
+        assertThat(restored(files)).hasSize(201);
+    }
+
     @Test
     void noMoreThanThreeAreKeptAndTheOldestGoesFirst() throws IOException {
         MemoryFileSystem files = Histories.directoryWith(20);

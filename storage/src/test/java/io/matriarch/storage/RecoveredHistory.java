@@ -1,6 +1,7 @@
 package io.matriarch.storage;
 
 import io.matriarch.core.port.Damage;
+import io.matriarch.core.port.HistoryOrigin;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.port.RecoverySink;
 import io.matriarch.core.port.StoredState;
@@ -23,6 +24,7 @@ final class RecoveredHistory implements RecoverySink {
     boolean isFinished;
     Damage damage;
     EnsembleId ensemble;
+    HistoryOrigin origin;
 
     @Override
     public void verifiedAt(Zxid zxid) {
@@ -53,6 +55,7 @@ final class RecoveredHistory implements RecoverySink {
         isTrusted = state.isTrusted();
         damage = state.damage();
         ensemble = state.ensemble();
+        origin = state.origin();
         isFinished = true;
     }
 

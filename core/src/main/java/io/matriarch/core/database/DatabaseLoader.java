@@ -107,7 +107,8 @@ public final class DatabaseLoader implements RecoverySink {
                 state.isTrusted(),
                 state.ensemble(),
                 state.damage(),
-                state.keeperMembers());
+                state.keeperMembers(),
+                state.origin());
     }
 
     /** Returns the recovered database. Throws IllegalStateException if called before {@link #finished}. */

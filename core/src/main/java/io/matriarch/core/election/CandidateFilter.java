@@ -110,12 +110,12 @@ final class CandidateFilter {
     }
 
     /**
-     * Whether this server may count itself as a supporter of the leader in {@code vote}. It may not if its own history is newer, or if it
-     * recently failed to join that leader.
+     * Whether this server may count itself as a supporter of the leader in {@code vote}. It may not if its own history is newer, if it
+     * recently failed to join that leader, or if it has lost its disk and with it any promise to a later leader (ZAB-21).
      */
     boolean wouldFollow(Vote vote) {
         boolean isHistoryAbove = ownVote.peerEpoch() > vote.peerEpoch()
                 || (ownVote.peerEpoch() == vote.peerEpoch() && ownVote.zxid().isAfter(vote.zxid()));
-        return !isHistoryAbove && !isPassedOver(vote.leader());
+        return !isHistoryAbove && !ownVote.equals(Vote.OF_EMPTY_VOTER) && !isPassedOver(vote.leader());
     }
 }

@@ -17,6 +17,9 @@ public record Vote(ServerId leader, Zxid zxid, long peerEpoch) {
     public static final Vote OF_OBSERVER =
             new Vote(new ServerId(Long.MIN_VALUE), new Zxid(Long.MIN_VALUE), Long.MIN_VALUE);
 
+    /** The vote of a server that may have lost its disk. It is not counted, but looking servers respond to it (ZAB-21). */
+    public static final Vote OF_EMPTY_VOTER = ofNonVoter(Zxid.NONE, -1);
+
     /**
      * The vote of a looking server that will follow but is not a voter or not a candidate. It names no candidate and carries the server's
      * own history (ELECTION-3.2).

@@ -16,14 +16,16 @@ final class ForeignPeers {
     private static final int REPEAT_MILLIS = 60_000;
 
     private final ZabContext zab;
+    private final StandaloneHistory standalone;
     private final Map<ServerId, Claim> claims = new TreeMap<>();
     private final Map<ServerId, Long> warnedNanos = new TreeMap<>();
 
     /** The part of a peer's last notification that identifies its ensemble. */
     private record Claim(EnsembleId ensemble, boolean isBlank, boolean isLooking, ServerId leader) {}
 
-    ForeignPeers(ZabContext zab) {
+    ForeignPeers(ZabContext zab, StandaloneHistory standalone) {
         this.zab = zab;
+        this.standalone = standalone;
     }
 
     /** Records the sender's ensemble ID. Called in every role. */
@@ -36,6 +38,8 @@ final class ForeignPeers {
             claims.remove(from);
             if (n.leader().equals(from) && own.isFormerEpoch(n.peerEpoch())) {
                 warn(from, formerMember(from, n.peerEpoch(), own));
+            } else if (standalone.conflictsWith(n) && !zab.history().tree().isBare()) {
+                warn(from, standalone.conflictWarning(from));
             }
         } else {
             claims.put(from, new Claim(claim.ensemble(), claim.isBlank(), n.state() == PeerState.LOOKING, n.leader()));
@@ -68,13 +72,20 @@ final class ForeignPeers {
 
     /** Whether a notification must be ignored because its sender or its candidate belongs to another ensemble. */
     boolean excludes(ServerId from, Notification n) {
-        return !zab.history().isBlank() && (isConflict(from) || hasForeignData(n) || isForeign(n.leader()) || predatesRecovery(n));
+        return !zab.history().isBlank()
+                && (isConflict(from)
+                        || hasForeignData(n)
+                        || isForeign(n.leader())
+                        || predatesRecovery(n)
+                        || standalone.conflictsWith(n));
     }
 
     /** Needs no recorded claim, so it also covers a non-member, whose configuration this server would otherwise adopt. */
     private boolean hasForeignData(Notification n) {
         HistoryClaim claim = n.claim();
-        return claim != null && !claim.isBlank() && claim.ensemble().conflictsWith(zab.history().identity().id());
+        return claim != null
+                && !claim.isBlank()
+                && claim.ensemble().conflictsWith(zab.history().identity().id());
     }
 
     /**

@@ -10,10 +10,51 @@ import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.HistoryClaim;
 import io.matriarch.wire.election.Notification;
 
-/** The checks that a server's history must pass before it counts in an election: repair, digest disputes and ensemble IDs. */
-record IntegrityChecks(ZabContext zab, PeerRepair repair, DigestDispute dispute, ForeignPeers foreign) {
-    IntegrityChecks(ZabContext zab, Election election, Snapshots snapshots) {
-        this(zab, new PeerRepair(zab), new DigestDispute(zab, election, snapshots), new ForeignPeers(zab));
+/** The checks that a server's history must pass before it counts in an election: damage, digests, its ensemble, and a lost disk. */
+record IntegrityChecks(
+        ZabContext zab,
+        PeerRepair repair,
+        DigestDispute dispute,
+        ForeignPeers foreign,
+        EmptyVoter empty,
+        StandaloneHistory standalone,
+        UnusedHistory unused) {
+    static IntegrityChecks of(ZabContext zab, Election election, Snapshots snapshots, EmptyVoter empty) {
+        StandaloneHistory standalone = new StandaloneHistory(zab);
+        return new IntegrityChecks(
+                zab,
+                new PeerRepair(zab),
+                new DigestDispute(zab, election, snapshots),
+                new ForeignPeers(zab, standalone),
+                empty,
+                standalone,
+                new UnusedHistory(zab, standalone));
+    }
+
+    /** Called before the first election. */
+    void start() {
+        standalone.start();
+        unused.start();
+    }
+
+    /** The claim for a notification to {@code to}. */
+    HistoryClaim claimFor(ServerId to) {
+        return claimOf(zab.history()).with(empty.presenceFor(to));
+    }
+
+    /** Discards the history if that is due, and returns whether it did. A reload is then in progress. */
+    boolean discardIfUnused() {
+        boolean isDiscarded = unused.discardIfDue();
+        if (isDiscarded) {
+            empty.emptied();
+        }
+        return isDiscarded;
+    }
+
+    /** Forgets a peer whose election connection has closed. */
+    void forget(ServerId peer) {
+        foreign.forget(peer);
+        empty.forget(peer);
     }
 
     /** The claim that a server with this history appends to its notifications. */
@@ -28,8 +69,11 @@ record IntegrityChecks(ZabContext zab, PeerRepair repair, DigestDispute dispute,
 
     /** Handles a notification. Called in every role. */
     void heard(ServerId from, Notification n) {
+        standalone.heard(from, n);
         repair.heard(from, n);
         foreign.heard(from, n);
+        empty.heard(from, n);
+        unused.heard(from, n);
     }
 
     IntegrityStatus status() {
@@ -38,6 +82,8 @@ record IntegrityChecks(ZabContext zab, PeerRepair repair, DigestDispute dispute,
                 zab.history().identity().id(),
                 damage == null ? null : damage.description(),
                 dispute.undecided(),
-                foreign.all());
+                foreign.all(),
+                empty.isInDoubt(),
+                empty.awaited());
     }
 }

@@ -15,12 +15,16 @@ import org.jspecify.annotations.Nullable;
  * @param damage the damage that the server is waiting to have repaired; null if there is none
  * @param disputedZxid the transaction whose digest the server disputes; null if there is no open dispute
  * @param foreignPeers the members that belong to another ensemble, with its ID
+ * @param isEmptyMember whether this server has no data, and may be a former member that has lost its disk
+ * @param awaitedVoters the voters that this empty server must hear from before it votes (ZAB-21)
  */
 public record IntegrityStatus(
         EnsembleId ensemble,
         @Nullable String damage,
         @Nullable Zxid disputedZxid,
-        SortedMap<ServerId, EnsembleId> foreignPeers) {
+        SortedMap<ServerId, EnsembleId> foreignPeers,
+        boolean isEmptyMember,
+        List<ServerId> awaitedVoters) {
     /** One sentence for each condition that needs an operator's attention. */
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>();
@@ -31,8 +35,22 @@ public record IntegrityStatus(
             warnings.add("its tree does not match the digest of transaction " + disputedZxid
                     + ", and it does not serve until a quorum agrees on one tree; start all voters");
         }
+        if (!awaitedVoters.isEmpty()) {
+            warnings.add("it " + awaitedSentence());
+        }
         foreignPeers.forEach((peer, theirs) ->
                 warnings.add("it " + new TraceEvent.ForeignHistory(peer, theirs, ensemble).sentence()));
         return warnings;
+    }
+
+    /** Explains {@link #awaitedVoters}, without a subject. */
+    public String awaitedSentence() {
+        String names = (awaitedVoters.size() == 1 ? "server " : "servers ")
+                + String.join(
+                        ", ", awaitedVoters.stream().map(ServerId::toString).toList());
+        return "has no data, but its ensemble has. It does not vote until it has heard from " + names
+                + ", which may have the only copy of some writes. Start " + names
+                + ", or use 'matriarch recover' on a server with"
+                + " data. Only if this server has never had data, create an empty file named initialize in its dataDir and restart it";
     }
 }

@@ -9,6 +9,7 @@ import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.zab.role.LinkOwner;
 import io.matriarch.core.zab.role.ZabContext;
+import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.Notification;
@@ -36,6 +37,11 @@ final class Looking implements Role {
     private final EarlyVotes earlyVotes;
 
     private boolean isDue;
+
+    /** This server's own vote and its ensemble at the start of the attempt. */
+    private Vote announced = Vote.OF_OBSERVER;
+
+    private EnsembleId announcedId = EnsembleId.NONE;
     /** The running attempt. It is null until the history that this server's vote claims is durable. */
     private @Nullable ElectionAttempt attempt;
 
@@ -89,6 +95,9 @@ final class Looking implements Role {
     }
 
     private void vote() {
+        if (integrity.discardIfUnused()) {
+            return; // reloaded() starts again
+        }
         if (integrity.dispute().isOpen()) {
             integrity.dispute().begin();
         }
@@ -99,7 +108,7 @@ final class Looking implements Role {
             int waitMillis = Math.max(READ_ONLY_AFTER_MILLIS, zab.limits().tickMillis());
             readOnlyNanos = zab.now().plusMillis(waitMillis);
         }
-        attempt = election.start(zab.now(), ownVote(), trigger);
+        attempt = start(trigger);
         actOnDecision(attempt);
         earlyVotes.take().forEach((from, n) -> {
             // Non-voters poll. A notification with another configuration may come from a server that is no voter
@@ -194,6 +203,24 @@ final class Looking implements Role {
         }
     }
 
+    /** Restarts the election if this server's own vote or its ensemble is no longer the one that it announced. */
+    void reconsiderVote() {
+        boolean isUnchanged = integrity.unused().reason() == null
+                && ownVote().equals(announced)
+                && announcedId.equals(zab.history().identity().id());
+        if (attempt != null && next == Next.STAY && !isUnchanged) {
+            withdraw("this server's own vote has changed");
+            begin();
+            integrity.empty().unrepeatedVotes().forEach((voter, vote) -> notified(zab.now(), voter, vote));
+        }
+    }
+
+    private ElectionAttempt start(String why) {
+        announced = ownVote();
+        announcedId = zab.history().identity().id();
+        return election.start(zab.now(), announced, why);
+    }
+
     /** Reloads the history after the log was repaired. The election then restarts with that history. */
     void repaired() {
         withdraw("the log is repaired");
@@ -216,11 +243,8 @@ final class Looking implements Role {
         zab.configurations().hear(n.config());
         if (NotifiedConfiguration.adopt(zab, n)) {
             abandonConnector("the configuration changed");
-            attempt = election.start(
-                    zab.now(),
-                    ownVote(),
-                    "learned of configuration "
-                            + new Zxid(zab.membership().committed().version()));
+            attempt = start("learned of configuration "
+                    + new Zxid(zab.membership().committed().version()));
         }
     }
 
@@ -362,6 +386,8 @@ final class Looking implements Role {
         boolean isTrusted = zab.history().isTrusted();
         Zxid last = isTrusted ? zab.history().lastLogged() : Zxid.NONE;
         long epoch = isTrusted ? zab.epochs().current() : -1;
-        return zab.membership().isVoter() ? new Vote(zab.self(), last, epoch) : Vote.ofNonVoter(last, epoch);
+        return zab.membership().isVoter()
+                ? integrity.empty().restrict(new Vote(zab.self(), last, epoch))
+                : Vote.ofNonVoter(last, epoch);
     }
 }

@@ -102,10 +102,11 @@ public final class Peer {
         restoration = new OnlineRestore(zab, snapshots);
         LearnerMasters masters = new LearnerMasters(zab.membership(), zab.observers(), new Random(root.nextLong()));
         preparation = new HandOverPreparation(zab, masters);
-        integrity = new IntegrityChecks(zab, election, snapshots);
         if (!isStandalone) {
             history.identity().setSpare(new EnsembleId(root.nextLong() | 1));
         }
+        EmptyVoter empty = new EmptyVoter(zab, recovered.origin().isDeclaredNew(), new Random(root.nextLong()));
+        integrity = IntegrityChecks.of(zab, election, snapshots, empty);
         roles = new RoleChanges(zab, election, masters, integrity, preparation, oracle);
         zab.history().showConfig(zab.now());
     }
@@ -127,6 +128,7 @@ public final class Peer {
             if (event instanceof Event.QuorumPortChecked checked) {
                 election.quorumPortChecked(zab.now(), checked.problem()); // must be known before the first vote
             }
+            integrity.start();
             roles.start();
         }
         event.deliverTo(dispatch);
@@ -145,11 +147,15 @@ public final class Peer {
             }
         }
         oracle.stepped(zab.now(), roles.role());
+        if (!isHalted) {
+            integrity.standalone().stepped();
+        }
         if (roles.role().zabRole().isServing()) {
             if (!restoration.isInstalling()) {
                 snapshots.beginIfDue();
             }
             restoration.served();
+            history.identity().newcomers().serving();
             integrity.dispute().serves();
         }
         history.memory().check(history.tree().heapBytes(), out);
@@ -240,7 +246,7 @@ public final class Peer {
         out.emit(
                 effect instanceof Effect.SendNotification send
                         ? new Effect.SendNotification(
-                                send.to(), send.notification().with(IntegrityChecks.claimOf(history)))
+                                send.to(), send.notification().with(integrity.claimFor(send.to())))
                         : effect);
     }
 
@@ -296,6 +302,7 @@ public final class Peer {
         public void on(Event.NotificationReceived event) {
             if (!event.from().equals(zab.self())) {
                 integrity.heard(event.from(), event.notification());
+                roles.reconsiderVote();
                 role().notified(zab.now(), event.from(), event.notification());
                 if (!(role() instanceof Looking) && !integrity.foreign().excludes(event.from(), event.notification())) {
                     integrity.dispute().heardInRole(event.from(), event.notification());
@@ -312,7 +319,8 @@ public final class Peer {
         @Override
         public void on(Event.ElectionLinkDown event) {
             // A lost connection does not show that the peer is down. Only a refused reconnect does.
-            integrity.foreign().forget(event.peer());
+            integrity.forget(event.peer());
+            roles.reconsiderVote();
         }
 
         @Override

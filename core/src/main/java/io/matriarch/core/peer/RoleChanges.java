@@ -55,6 +55,16 @@ final class RoleChanges {
         enter(role);
     }
 
+    /** Called when news about the other voters may have changed this server's own vote, or made its history obsolete. */
+    void reconsiderVote() {
+        String reason = integrity.unused().reason();
+        if (role instanceof Looking looking) {
+            looking.reconsiderVote();
+        } else if (reason != null) {
+            become(looking(reason, 0, null), reason);
+        }
+    }
+
     /**
      * Performs transitions until the current role requests none.
      *

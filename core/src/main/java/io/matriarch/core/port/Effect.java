@@ -287,6 +287,12 @@ public sealed interface Effect {
     /** Stores the ID of the ensemble that the history belongs to (ZAB-20). */
     record StoreEnsembleId(long ticket, EnsembleId ensemble) implements StorageEffect {}
 
+    /** Stores or removes the mark of a history that no other server has (ZAB-22). */
+    record StoreStandaloneMark(long ticket, HistoryOrigin.StandaloneMark mark) implements StorageEffect {}
+
+    /** Removes the history, its ensemble ID and currentEpoch, so that the next reload finds a new database (ZAB-23). */
+    record DiscardHistory(long ticket, boolean keepsCopy) implements StorageEffect {}
+
     /**
      * Stores the committed and the last proposed configuration (ZAB-14). The host also applies them immediately: it connects to the members
      * of both, and prefers the addresses in {@code lastSeen}.

@@ -37,7 +37,8 @@ public record Recovered(
         boolean isTrusted,
         EnsembleId ensemble,
         @Nullable Damage damage,
-        KeeperMembers keeperMembers) {
+        KeeperMembers keeperMembers,
+        HistoryOrigin origin) {
     /** An undamaged history without an ensemble ID. */
     public Recovered(
             DataTree tree,
@@ -63,7 +64,8 @@ public record Recovered(
                 isTrusted,
                 EnsembleId.NONE,
                 null,
-                KeeperMembers.NONE);
+                KeeperMembers.NONE,
+                HistoryOrigin.MEMBER);
     }
 
     public Recovered {

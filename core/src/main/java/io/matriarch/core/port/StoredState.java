@@ -17,10 +17,11 @@ public record StoredState(
         boolean isTrusted,
         EnsembleId ensemble,
         @Nullable Damage damage,
-        KeeperMembers keeperMembers) {
+        KeeperMembers keeperMembers,
+        HistoryOrigin origin) {
     /** The state of a server that has never had the Keeper setting. */
     public StoredState(
             long acceptedEpoch, long currentEpoch, boolean isTrusted, EnsembleId ensemble, @Nullable Damage damage) {
-        this(acceptedEpoch, currentEpoch, isTrusted, ensemble, damage, KeeperMembers.NONE);
+        this(acceptedEpoch, currentEpoch, isTrusted, ensemble, damage, KeeperMembers.NONE, HistoryOrigin.MEMBER);
     }
 }

@@ -526,7 +526,7 @@ public sealed interface TraceEvent {
             return "has data of ensemble " + ours + ", but server " + peer + " belongs to another ensemble, " + theirs
                     + ". Neither server discards its data for the other's, so they do not form a quorum together. Decide which"
                     + " data to keep. Stop the servers that have the other data and move their version-2 directories away. Then"
-                    + " start them one at a time, each after the previous one serves";
+                    + " start them while a server with the right data is running";
         }
     }
 

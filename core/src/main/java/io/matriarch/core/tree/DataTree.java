@@ -38,6 +38,9 @@ public final class DataTree {
 
     private final Znode root = Znode.root();
     private final PathIndex index = new PathIndex();
+    /** The root, {@code /zookeeper} and its two children. */
+    private static final int RESERVED_ZNODES = 4;
+
     private final NodeDigest digests = new NodeDigest();
     private final Ephemerals ephemerals = new Ephemerals();
     private final Set<Znode> containers = new LinkedHashSet<>();
@@ -169,6 +172,16 @@ public final class DataTree {
     /** Whether there is no session and no znode outside {@code /zookeeper}. */
     public boolean isEmpty() {
         return sessionCount() == 0 && root.childCount() <= 1;
+    }
+
+    /** Whether the znodes hold nothing but what those of a new database do. Sessions may exist. */
+    public boolean isBare() {
+        return nodeCount() == RESERVED_ZNODES && root.version() == 0 && root.aversion() == 0;
+    }
+
+    /** Whether a top-level znode was ever created, even if it has been deleted since. */
+    public boolean hasEverHadZnodes() {
+        return root.pzxid() != 0;
     }
 
     /** Whether this tree has persistent top-level znodes, and {@code other} has none of them. Two states of one history rarely differ so much. */

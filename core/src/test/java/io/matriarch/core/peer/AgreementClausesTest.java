@@ -113,7 +113,7 @@ class AgreementClausesTest {
         PeerFixture one = new PeerFixture(1, 3);
         votes(one, 3, 3, 1);
         ScriptedLeader three = one.refuses(2).dialed().accepts();
-        one.says(2, PeerState.LEADING, 2, Zxid.ZERO, 1);
+        one.says(2, PeerState.LEADING, 2, Zxid.ZERO, 0);
         assertThat(three.got()).containsExactly("FOLLOWERINFO (0,0)");
         assertThat(dialed(one.refuses(3))).as("once server 3 is dead").containsExactly(3L, 2L);
     }
@@ -121,8 +121,8 @@ class AgreementClausesTest {
     @Test
     void f11_aLeaderWithAQuorumOfOtherServersIsJoinedImmediately() {
         PeerFixture one = agreedOnThree(1);
-        one.says(5, PeerState.LEADING, 5, Zxid.ZERO, 1);
-        one.says(4, PeerState.FOLLOWING, 5, Zxid.ZERO, 1).says(2, PeerState.FOLLOWING, 5, Zxid.ZERO, 1);
+        one.says(5, PeerState.LEADING, 5, Zxid.ZERO, 0);
+        one.says(4, PeerState.FOLLOWING, 5, Zxid.ZERO, 0).says(2, PeerState.FOLLOWING, 5, Zxid.ZERO, 0);
         assertThat(dialed(one)).containsExactly(3L, 5L);
     }
 

@@ -3,6 +3,8 @@ package io.matriarch.core.peer;
 import io.matriarch.core.database.DatabaseLoader;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
+import io.matriarch.core.port.HistoryOrigin;
+import io.matriarch.core.port.HistoryOrigin.StandaloneMark;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.port.Recovered;
 import io.matriarch.core.port.StoredState;
@@ -13,6 +15,7 @@ import io.matriarch.core.tree.TreeListener;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.SnapshotPiece;
+import io.matriarch.wire.quorum.KeeperMembers;
 import io.matriarch.wire.txn.Txn;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,6 +30,8 @@ public final class MemoryDisk {
     private final Map<Long, List<SnapshotPiece>> unfinished = new LinkedHashMap<>();
     private final Map<Long, Zxid> readThrough = new LinkedHashMap<>();
     private Zxid unreadableFrom;
+    private StandaloneMark mark = StandaloneMark.NONE;
+    private boolean isDeclaredNew;
     private List<SnapshotPiece> snapshot = List.of();
     private Zxid snapshotZxid = Zxid.ZERO;
     private long acceptedEpoch;
@@ -76,6 +81,21 @@ public final class MemoryDisk {
         return this;
     }
 
+    /** The operator has created the file {@code initialize}. */
+    public MemoryDisk declaredNew() {
+        isDeclaredNew = true;
+        return this;
+    }
+
+    public MemoryDisk marked(StandaloneMark other) {
+        mark = other;
+        return this;
+    }
+
+    public StandaloneMark mark() {
+        return mark;
+    }
+
     public MemoryDisk distrusted() {
         isTrusted = false;
         return this;
@@ -103,7 +123,14 @@ public final class MemoryDisk {
         loader.snapshotStarted(snapshotZxid);
         snapshot.forEach(loader::snapshotPiece);
         log.stream().filter(e -> e.zxid().isAfter(snapshotZxid)).forEach(loader::logEntry);
-        loader.finished(new StoredState(acceptedEpoch, currentEpoch, isTrusted, ensemble, null));
+        loader.finished(new StoredState(
+                acceptedEpoch,
+                currentEpoch,
+                isTrusted,
+                ensemble,
+                null,
+                KeeperMembers.NONE,
+                new HistoryOrigin(mark, isDeclaredNew)));
         return loader.recovered();
     }
 
@@ -116,6 +143,15 @@ public final class MemoryDisk {
             acceptedEpoch = store.epoch();
         } else if (effect instanceof Effect.StoreCurrentEpoch store) {
             currentEpoch = store.epoch();
+        } else if (effect instanceof Effect.StoreStandaloneMark store) {
+            mark = store.mark();
+        } else if (effect instanceof Effect.DiscardHistory) {
+            log.clear();
+            snapshot = List.of();
+            snapshotZxid = Zxid.ZERO;
+            currentEpoch = 0;
+            ensemble = EnsembleId.NONE;
+            mark = StandaloneMark.NONE;
         } else if (effect instanceof Effect.StoreConfiguration store) {
             configurations(store.committed(), store.lastSeen());
         } else if (effect instanceof Effect.InstallSnapshot install) {

@@ -44,6 +44,12 @@ public final class ScriptedLearner {
         return this;
     }
 
+    /** A Matriarch server that supports ensemble IDs but has none. */
+    public ScriptedLearner withoutEnsembleId() {
+        capabilities = OURS | Capabilities.IDENTIFIES;
+        return this;
+    }
+
     /** One of ours that can follow into the next epoch. */
     public ScriptedLearner ofOursThatRollsOver() {
         capabilities = OURS | 4;

@@ -109,7 +109,7 @@ class LongSnapshotTest {
     @Test
     void aLeaderWaitsForItsQuorumWhileAVoterGoesOnTakingItsSnapshot() {
         PeerFixture leader = leaderOfWhatIsInASnapshot();
-        ScriptedLearner slow = leader.learner(1).followerInfo(1).ackEpoch(0, Zxid.ZERO);
+        ScriptedLearner slow = leader.learner(1).followerInfo(1).ackEpoch(1, Zxid.ZERO);
         for (int piece = 2; piece <= 3; piece++) {
             leader.afterMillis((PeerFixture.INIT_LIMIT - 1) * PeerFixture.TICK);
             leader.step(new Event.LinkWritable(slow.link()));
@@ -122,7 +122,7 @@ class LongSnapshotTest {
     @Test
     void aLeaderDoesNotWaitForAVoterThatTakesNothingMore() {
         PeerFixture leader = leaderOfWhatIsInASnapshot();
-        ScriptedLearner stuck = leader.learner(1).followerInfo(1).ackEpoch(0, Zxid.ZERO);
+        ScriptedLearner stuck = leader.learner(1).followerInfo(1).ackEpoch(1, Zxid.ZERO);
         assertThat(stuck.got()).contains("piece");
         leader.afterMillis(PeerFixture.INIT_LIMIT * PeerFixture.TICK);
         assertThat(leader.status().role()).isEqualTo(PeerState.LOOKING);

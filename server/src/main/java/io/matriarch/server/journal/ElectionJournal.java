@@ -9,6 +9,7 @@ import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.Notification;
 import io.matriarch.wire.election.PeerState;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -111,6 +112,11 @@ public final class ElectionJournal {
             Path dataDir, ServerId self, String version, Supplier<Now> clock, Consumer<Runnable> later) {
         return new ElectionJournal(
                 dataDir.resolve(JournalFiles.DIRECTORY), JournalFiles.MAX_FILE_BYTES, self, version, clock, later);
+    }
+
+    /** Whether {@code dataDir} has a journal. A standalone server writes none. */
+    public static boolean existsIn(Path dataDir) {
+        return Files.exists(dataDir.resolve(JournalFiles.DIRECTORY));
     }
 
     /** Like {@link #in}, with a different file size limit. */

@@ -101,6 +101,10 @@ final class WaitReport {
         IntegrityStatus integrity = status.integrity();
         if (integrity.damage() != null || integrity.disputedZxid() != null) {
             text.append(". About this server: ").append(integrity.warnings().get(0));
+        } else if (!integrity.awaitedVoters().isEmpty()) {
+            text.append(". About this server: it ").append(integrity.awaitedSentence());
+        } else if (integrity.isEmptyMember()) {
+            text.append(". About this server: it has no data, and waits for the other voters to elect a leader");
         } else if (members.isParticipant(self) && hasNoDatabase()) {
             text.append(". About this server: it ").append(NO_DATABASE);
         }
@@ -255,6 +259,10 @@ final class WaitReport {
                 && notification.claim() != null
                 && !notification.claim().isBlank()) {
             return "its data is damaged or disputed, so it cannot vote; check its log";
+        } else if (hasNoDatabase(notification)
+                && notification.claim() != null
+                && notification.claim().verified().equals(Zxid.ZERO)) {
+            return "it has no data, and does not vote while a voter that may have newer data is missing; check its log";
         } else if (hasNoDatabase(notification)) {
             return "it " + NO_DATABASE;
         }

@@ -126,7 +126,7 @@ public final class DeliveredHistory {
     }
 
     private void deliverFirst(int sid, long zxid) {
-        IntPredicate holds = voter -> logs.get(voter - 1).hasForced(zxid);
+        IntPredicate holds = voter -> logs.get(voter - 1).hadForced(zxid);
         require(
                 quorums.isQuorum(holds),
                 Invariant.COMMIT_QUORUM,

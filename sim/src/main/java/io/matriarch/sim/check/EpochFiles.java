@@ -12,6 +12,7 @@ public final class EpochFiles {
     private final Function<String, @Nullable Bytes> durableFile;
     private long highestAccepted;
     private long highestCurrent;
+    private long lostCurrent;
 
     /** {@code durableFile} returns the durable content of {@code acceptedEpoch} or {@code currentEpoch}, or null if the file is missing. */
     public EpochFiles(int sid, Function<String, @Nullable Bytes> durableFile) {
@@ -29,8 +30,14 @@ public final class EpochFiles {
         return read("currentEpoch");
     }
 
+    /** Returns whether currentEpoch has reached {@code epoch}, on this disk or on one that was lost. */
+    boolean hasReached(long epoch) {
+        return Math.max(current(), lostCurrent) >= epoch;
+    }
+
     /** Resets the checks after the disk was replaced. */
     void diskLost() {
+        lostCurrent = Math.max(lostCurrent, highestCurrent);
         highestAccepted = 0;
         highestCurrent = 0;
     }

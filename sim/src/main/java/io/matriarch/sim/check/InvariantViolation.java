@@ -23,7 +23,7 @@ public final class InvariantViolation extends RuntimeException {
     }
 
     /** Throws unless {@code holds}. */
-    static void require(boolean holds, Invariant invariant, Supplier<String> what) {
+    public static void require(boolean holds, Invariant invariant, Supplier<String> what) {
         if (!holds) {
             throw new InvariantViolation(invariant, what.get());
         }

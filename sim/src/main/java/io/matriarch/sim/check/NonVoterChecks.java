@@ -33,9 +33,10 @@ final class NonVoterChecks {
 
     void sent(ServerId to, Notification word) {
         int peer = (int) to.value();
-        boolean wasAsked = asking.remove(peer);
+        // A notification to a voter is not the response. The same step can adopt a configuration in which the peer is
+        // no longer one.
         require(
-                wasAsked || quorums.mayVote(peer),
+                quorums.mayVote(peer) || asking.remove(peer),
                 Invariant.TOLD_WHEN_ASKED,
                 () -> "server " + sid + " sends an unsolicited notification to non-voter " + peer + ": " + word + "; "
                         + quorums);

@@ -50,6 +50,7 @@ public final class ServerChecks {
     private final LookingChecks attempt;
 
     private boolean isDiskNew;
+    private boolean hasStartedEmpty;
     private boolean mayBeDamaged;
     /** Whether the log can lag behind the served state, as on an observer that keeps transactions only in memory. */
     private boolean mayDiskLag;
@@ -104,6 +105,7 @@ public final class ServerChecks {
 
     /** Resets the checks before a process starts. */
     public void restarted() {
+        hasStartedEmpty = epochs.current() == 0;
         wire.restarted();
         votes.restarted();
         local.restarted();
@@ -133,7 +135,13 @@ public final class ServerChecks {
     public void diskLost() {
         log.diskLost();
         epochs.diskLost();
+        wire.diskLost();
         isDiskNew = true;
+    }
+
+    /** Returns false if this server started empty and has never heard from {@code other}, which it then considers new (ZAB-21). */
+    public boolean knowsOf(int other) {
+        return !hasStartedEmpty || votes.hasHeard(other);
     }
 
     /** Files were corrupted or deleted while no process ran. */
@@ -146,7 +154,7 @@ public final class ServerChecks {
         return digests;
     }
 
-    /** Returns whether the disk was replaced and no leader has sent a snapshot yet. */
+    /** Returns whether the disk was replaced and no leader has synchronized the server yet. */
     public boolean isDiskNew() {
         return isDiskNew;
     }
@@ -222,7 +230,9 @@ public final class ServerChecks {
 
     public void done(Effect.StorageEffect effect) {
         log.done(effect);
-        if (effect instanceof Effect.InstallSnapshot) {
+        if (isDiskNew
+                && (effect instanceof Effect.StoreCurrentEpoch
+                        || (mayDiskLag && effect instanceof Effect.InstallSnapshot))) {
             isDiskNew = false;
         }
         if (!(effect instanceof Effect.Append)) {

@@ -46,6 +46,10 @@ public final class ServerLog {
     private Extent ordered = new Extent();
     private Extent written = new Extent();
     private Extent forced = new Extent();
+
+    /** The fsynced history on the disk that was last wiped. */
+    private Extent lost = new Extent();
+
     private Effect.@Nullable StorageEffect inFlight;
     private long storedConfiguration;
     private boolean mayBeDamaged;
@@ -161,6 +165,7 @@ public final class ServerLog {
 
     /** Resets the log after the disk was replaced. */
     void diskLost() {
+        lost = forced;
         ordered = new Extent();
         written = new Extent();
         forced = new Extent();
@@ -236,6 +241,11 @@ public final class ServerLog {
 
     boolean hasForced(long zxid) {
         return forced.has(zxid);
+    }
+
+    /** Returns whether the zxid is fsynced, or was on a disk that has been wiped since. Its ack may still be in flight. */
+    boolean hadForced(long zxid) {
+        return forced.has(zxid) || lost.has(zxid);
     }
 
     long lastForced() {

@@ -129,7 +129,10 @@ public final class VoteChecks {
                 vote.leader().value() != sid || quorums.isVoter(sid),
                 Invariant.NO_INVENTED_VOTE,
                 () -> "server " + sid + " votes for itself, " + vote + ", as one of " + quorums);
-        if (isOwn && quorums.isVoter(sid)) {
+        // An empty server abstains with the newest history that it has heard of, so that it supports no older one
+        // (ZAB-21).
+        boolean isBorrowed = isAbstention(vote) && epochs.current() == 0 && log.lastForced() == 0;
+        if (isOwn && quorums.isVoter(sid) && !isBorrowed) {
             require(
                     (vote.zxid().value() == log.lastForced() || vote.zxid().value() == -1 || beginsAnEpoch(vote))
                             && vote.peerEpoch() <= Math.max(epochs.current(), Zxids.epoch(log.lastForced())),
@@ -156,6 +159,11 @@ public final class VoteChecks {
     private boolean beginsAnEpoch(Notification vote) {
         long zxid = vote.zxid().value();
         return vote.zxid().counter() == 0 && zxid > log.lastForced() && Zxids.epoch(zxid) <= epochs.current();
+    }
+
+    /** Returns whether this process has received a notification from {@code other}. */
+    boolean hasHeard(int other) {
+        return heard.containsKey(other);
     }
 
     /** Records that this voter connected as a follower, which overrides its earlier notifications. */

@@ -193,6 +193,11 @@ public final class WireChecks {
         newLeaderSent = -1;
     }
 
+    /** The promises are lost with the disk. That no epoch gets two leaders as a result is checked separately. */
+    void diskLost() {
+        promised.clear();
+    }
+
     /** Resets the state after the process and its connections ended. */
     public void restarted() {
         pendingEpochTicket = 0;
@@ -410,7 +415,7 @@ public final class WireChecks {
                 Invariant.NEWLEADER_STORED,
                 () -> "server " + sid + " sends UPTODATE for epoch " + epoch + " with currentEpoch " + epochs.current()
                         + " on disk");
-        IntPredicate hasJoined = voter -> allEpochs.get(voter - 1).current() >= epoch;
+        IntPredicate hasJoined = voter -> allEpochs.get(voter - 1).hasReached(epoch);
         require(
                 quorums.isQuorum(hasJoined),
                 Invariant.ESTABLISHED_QUORUM,

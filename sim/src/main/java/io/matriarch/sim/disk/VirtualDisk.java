@@ -67,6 +67,14 @@ public final class VirtualDisk {
         hasFailed = false;
     }
 
+    /** Removes everything below {@code directory}, durably. */
+    public void wipe(String directory) {
+        disarm();
+        for (Map<String, ?> files : List.of(pending, seen, durable)) {
+            files.keySet().removeIf(path -> path.startsWith(directory));
+        }
+    }
+
     /** Replaces the disk with an empty one. */
     public void replace() {
         disarm();

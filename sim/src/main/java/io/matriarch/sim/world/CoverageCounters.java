@@ -16,6 +16,8 @@ import java.util.stream.Collectors;
 public final class CoverageCounters {
     /** Servers that took part, by kind. */
     public static final String SERVERS = "servers";
+    /** The pasts with which servers start in a {@link MergeRun}. */
+    public static final String MERGES = "merged histories";
     /** Injected faults. */
     public static final String FAULTS = "faults";
     /** Faults that were drawn. Some are never injected, for example because the server is down or does not reach the crash point. */

@@ -56,7 +56,7 @@ public enum Fault {
     CLIENT_SILENCE,
     /** A client moves to another server. */
     CLIENT_MOVE,
-    /** A server's disk is replaced by an empty one, while all others serve. */
+    /** A server's data directory is wiped, at any moment. Other servers may lag or be down then. */
     LOST_DISK,
     /** The next leader that sends the last piece of a snapshot crashes before NEWLEADER. */
     CUT_SNAPSHOT,

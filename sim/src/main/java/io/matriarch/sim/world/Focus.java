@@ -54,7 +54,9 @@ public enum Focus {
     /** Damaged files and foreign data directories. */
     STORAGE(Bias.OBSERVED, CORRUPTION, LOST_FILE, FOREIGN_HISTORY),
     /** Disks that are replaced by empty ones. */
-    LOST_DISKS(Bias.MATRIARCH, LOST_DISK, KILL, LAGGARD, PARTITION),
+    LOST_DISKS(Bias.MATRIARCH, LOST_DISK, PARTITION),
+    /** Servers that start on the data of standalone servers, former members or a recovery ({@link MergeRun}). */
+    MERGES(Bias.HEARTBEATS),
     /** Malformed notifications, and notifications from non-members. */
     STRANGERS(Bias.OBSERVED, Fault.STRANGERS, KILL),
     /** Reconfigurations, and notifications with other configurations. */

@@ -1,5 +1,6 @@
 package io.matriarch.sim.world;
 
+import io.matriarch.core.peer.IntegrityStatus;
 import io.matriarch.core.election.ElectionAlgorithm;
 import java.util.List;
 
@@ -16,8 +17,13 @@ final class HealthyQuorum {
         return host.isUp()
                 && !host.isForeign()
                 && !host.checks().isDiskNew()
-                && (!host.isMatriarch() || host.peer().status().integrity().damage() == null)
+                && (!host.isMatriarch() || mayVote(host.peer().status().integrity()))
                 && !world.quorumPorts().isTroubled(host.sid());
+    }
+
+    /** An empty server that starts late cannot always tell that it is new (ZAB-21). */
+    private static boolean mayVote(IntegrityStatus integrity) {
+        return integrity.damage() == null && !integrity.isEmptyMember();
     }
 
     /** Returns the healthy, connected servers if they include a quorum; otherwise an empty list. */

@@ -39,6 +39,11 @@ final class HostChecks {
         return checks;
     }
 
+    /** The checks know only the history that began in this run. */
+    private boolean isChecked() {
+        return !host.isForeign() && !host.hasInherited();
+    }
+
     private long localNanos() {
         return host.clock().toLocal(host.world().heap().nowNanos());
     }
@@ -59,7 +64,7 @@ final class HostChecks {
     }
 
     void recovered(ServerLog.Found found, Recovered recovered) {
-        if (host.isForeign()) {
+        if (!isChecked()) {
             return;
         }
         checks.recovered(found, recovered);
@@ -70,28 +75,28 @@ final class HostChecks {
     }
 
     void begun(Effect.StorageEffect effect) {
-        if (host.isForeign()) {
+        if (!isChecked()) {
             return;
         }
         checks.begun(effect);
     }
 
     void done(Effect.StorageEffect effect) {
-        if (host.isForeign()) {
+        if (!isChecked()) {
             return;
         }
         checks.done(effect);
     }
 
     void forced() {
-        if (host.isForeign()) {
+        if (!isChecked()) {
             return;
         }
         checks.forced();
     }
 
     void aboutTo(Event event) {
-        if (host.isForeign()) {
+        if (!isChecked()) {
             return;
         }
         isNotified = event instanceof Event.NotificationReceived;
@@ -116,6 +121,8 @@ final class HostChecks {
     void emitted(Effect effect) {
         if (host.isForeign()) {
             keepsForeignHistory(effect);
+        }
+        if (!isChecked()) {
             return;
         }
         if (host.world().datagrams().checks().judge(effect)) {
@@ -158,7 +165,7 @@ final class HostChecks {
     }
 
     void stepped(Peer peer, PeerStatus status) {
-        if (host.isForeign()) {
+        if (!isChecked()) {
             return;
         }
         if (host.world().plan().isReconfigurable()) {

@@ -1,10 +1,8 @@
 package io.matriarch.sim.world;
 
-import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.sim.client.SimClient;
 import io.matriarch.sim.disk.PowerLoss;
 import io.matriarch.sim.time.RandomSource;
-import io.matriarch.wire.election.PeerState;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -16,10 +14,6 @@ final class RandomFaultInjector {
     private static final long MILLI = 1_000_000;
     private static final long SECOND = 1_000_000_000;
     private static final long HOUR_MILLIS = 3_600_000;
-    /** A disk is lost at the first safe moment within two seconds. */
-    private static final int DISK_LOSS_TRIES = 1000;
-
-    private static final long DISK_LOSS_GAP_NANOS = 2 * MILLI;
 
     /** In a focused run, the next fault waits at most this long for the ensemble to recover. */
     private static final long RECOVERY_NANOS = 1_000 * MILLI;
@@ -60,6 +54,7 @@ final class RandomFaultInjector {
     private final StrayMessages strangers;
     private final StorageFaults storageFaults;
     private final FaultScenarios scenarios;
+    private final DiskLossInjector diskLosses;
     /** The end of the last partition or port fault. Servers may serve until then without having recovered. */
     private long healedNanos;
 
@@ -73,6 +68,7 @@ final class RandomFaultInjector {
         this.strangers = new StrayMessages(world, random.fork("strangers"));
         this.storageFaults = new StorageFaults(world, random.fork("storage faults"));
         this.treeFaults = new TreeFaults(world, random.fork("trees"));
+        this.diskLosses = new DiskLossInjector(world, random.fork("disk losses"), storageFaults);
         this.scenarios = new FaultScenarios(world, random.fork("scenarios"));
         this.drawn = new ArrayList<>(world.plan().faults());
     }
@@ -88,6 +84,9 @@ final class RandomFaultInjector {
         }
         drawn.removeAll(storageFaults.unsupported());
         drawn.removeAll(treeFaults.unsupported());
+        if (!diskLosses.isSupported()) {
+            drawn.remove(Fault.LOST_DISK);
+        }
         if (!drawn.isEmpty()) {
             next();
         }
@@ -96,6 +95,7 @@ final class RandomFaultInjector {
     void end() {
         isOver = true;
         storageFaults.end();
+        diskLosses.end();
         scenarios.end();
         treeFaults.end();
     }
@@ -176,7 +176,7 @@ final class RandomFaultInjector {
             case CUT_TRUNCATION ->
                 world.hosts().forEach(each -> each.crashPoints().armForTruncation());
             case STRANGERS -> sendStrayMessages(host);
-            case LOST_DISK -> loseDisk(host, DISK_LOSS_TRIES);
+            case LOST_DISK -> diskLosses.inject(host);
             case CORRUPTION, LOST_FILE, FOREIGN_HISTORY -> storageFaults.inject(fault);
             case CHANGED_TREE -> treeFaults.inject();
             case DISK_ERROR -> host.disk().armError((int) random.between(1, 30));
@@ -240,42 +240,6 @@ final class RandomFaultInjector {
                 at += random.between(50, 600) * MILLI;
             }
         }
-    }
-
-    /**
-     * Replaces a server's disk once that is safe. The server's promises are lost with the disk, so nothing may depend on them: all other
-     * servers follow one leader, and no proposal is outstanding. Afterward, the server does not count until a leader has synchronized it.
-     */
-    private void loseDisk(SimHost host, int tries) {
-        SimHost leader = world.leader();
-        boolean isSpare = leader != null
-                && !storageFaults.hasVictim()
-                && host != leader
-                && world.plan().maySpareDiskOf(host.sid())
-                && leader.peer().status().outstandingProposals() == 0
-                && world.hosts().stream()
-                        .allMatch(each -> each == leader || (isBehindALeader(each) && isInEpochOf(leader, each)));
-        if (isSpare) {
-            world.tally().injected(Fault.LOST_DISK);
-            host.loseDisk();
-        } else if (tries > 0 && !isOver) {
-            world.heap().after(DISK_LOSS_GAP_NANOS, () -> loseDisk(host, tries - 1));
-        }
-    }
-
-    private static boolean isBehindALeader(SimHost host) {
-        if (!host.isUp() || host.checks().isDiskNew()) {
-            return false;
-        }
-        PeerStatus status = host.peer().status();
-        return status.isServing() && status.role() != PeerState.LEADING && status.role() != PeerState.LOOKING;
-    }
-
-    /** Returns whether a follower is in the leader's newest epoch. During an epoch rollover, only some servers have accepted it. */
-    private static boolean isInEpochOf(SimHost leader, SimHost other) {
-        PeerStatus status = other.peer().status();
-        return status.role() != PeerState.FOLLOWING
-                || status.currentEpoch() == leader.peer().status().acceptedEpoch();
     }
 
     private void sendStrayMessages(SimHost host) {

@@ -48,6 +48,7 @@ final class SimHost implements ElectionMesh.Port {
     private int incarnation;
     private boolean isMachineDown;
     private boolean isAway;
+    private boolean hasInherited;
 
     /** Puts the server's own disk back; null unless it runs on the disk of another ensemble. */
     private @Nullable Runnable unmount;
@@ -284,16 +285,26 @@ final class SimHost implements ElectionMesh.Port {
         return isSpared;
     }
 
-    /** Kills the process and restarts it on an empty disk. */
+    /** Kills the process, if there is one, and removes the data directory. The configuration files are on another disk. */
     void loseDisk() {
-        HostedServer old = process;
-        if (old != null) {
-            world.trace().note(world.heap().nowNanos(), sid, "loses its disk");
-            gone(old, false);
-            disk.replace();
-            checks.diskLost();
-            world.restartLater(this);
+        world.trace().note(world.heap().nowNanos(), sid, "loses its disk");
+        stop();
+        disk.wipe(HostStorage.DATA_DIRECTORY);
+        checks.diskLost();
+        world.restartLater(this);
+    }
+
+    /** Gives the server the files of an earlier run before its first start. Without files, it keeps its new disk. */
+    void inherit(SortedMap<String, Bytes> files) {
+        hasInherited = true;
+        if (!files.isEmpty()) {
+            disk.wipe(HostStorage.DATA_DIRECTORY);
+            files.forEach(disk::overwrite);
         }
+    }
+
+    boolean hasInherited() {
+        return hasInherited;
     }
 
     /** The next process starts on the data directory of another ensemble. */

@@ -32,7 +32,7 @@ final class StorageFaults {
     private final List<Fault> waiting = new ArrayList<>();
     private final @Nullable SimHost victim;
     private @Nullable SortedMap<String, Bytes> foreignImage;
-    private boolean hasStruck;
+
     private boolean isOver;
 
     StorageFaults(World world, RandomSource random) {
@@ -49,11 +49,6 @@ final class StorageFaults {
             return KINDS;
         }
         return world.plan().apache().isEmpty() ? Set.of() : Set.of(Fault.FOREIGN_HISTORY);
-    }
-
-    /** Whether a disk has been damaged in this run. The ensemble cannot afford to lose another one then. */
-    boolean hasVictim() {
-        return hasStruck;
     }
 
     /**
@@ -103,7 +98,6 @@ final class StorageFaults {
         if (damages.isEmpty() && !isForeign) {
             return;
         }
-        hasStruck = true;
         host.disk().disarm();
         long downNanos = random.between(5, random.hits(0.8) ? 200 : 2_000) * MILLI;
         host.killFor(downNanos);
@@ -191,10 +185,7 @@ final class StorageFaults {
     }
 
     private boolean isSafe(SimHost host) {
-        return host.isUp()
-                && !host.isForeign()
-                && host.server().isServing()
-                && world.hosts().stream().noneMatch(each -> each.checks().isDiskNew());
+        return host.isUp() && !host.isForeign() && host.server().isServing();
     }
 
     private boolean isIdentified() {

@@ -131,7 +131,11 @@ public final class World {
     public WorldResult run(long faultyMillis) {
         InvariantViolation violation = null;
         try {
-            live(faultyMillis * MILLI);
+            if (focus == Focus.MERGES) {
+                MergeRun.runAll(this, random.fork("merge"));
+            } else {
+                live(faultyMillis * MILLI);
+            }
         } catch (InvariantViolation e) {
             violation = e;
             trace.note(heap.nowNanos(), "world", "VIOLATION " + e.invariant() + ": " + e.getMessage());
@@ -199,7 +203,7 @@ public final class World {
         }
     }
 
-    private void heal() {
+    void heal() {
         trace.note(heap.nowNanos(), "world", "everything is healed");
         isHealed = true;
         faultInjector.end();

@@ -167,7 +167,7 @@ record WorldPlan(
                 (int) random.between(3, 6),
                 random.hits(0.5) ? 100_000 : (int) random.between(10, 300),
                 random.fork("size").hits(0.3) ? random.fork("bytes").between(2, 64) * 1024 : 0,
-                drawFiles(random.pick(List.of(0L, 4096L, 16384L)), random.fork("files")),
+                drawFiles(random.pick(List.of(0L, 4096L, 16384L)), random.fork("files"), bias),
                 drawSessionTicks(random, bias) * tickMillis,
                 random.fork("grain").hits(0.5) ? FINE_GRAIN_MILLIS : tickMillis,
                 voters > 1 ? drawSessionRules(random.fork("sessions"), !apache.isEmpty(), bias) : SessionRules.DEFAULT,
@@ -471,10 +471,10 @@ record WorldPlan(
     }
 
     /** Chooses the storage options. Log files are often small, and each of the two compression formats is used in a third of the runs. */
-    private static StorageOptions drawFiles(long preAllocBytes, RandomSource random) {
+    private static StorageOptions drawFiles(long preAllocBytes, RandomSource random, WorldParts.Bias bias) {
         return StorageOptions.in(HostStorage.DATA_DIRECTORY)
                 .withPreAllocBytes(preAllocBytes)
-                .withCreatesDatabase(random.hits(0.5))
+                .withCreatesDatabase(random.hits(0.5) || bias == WorldParts.Bias.MATRIARCH)
                 .withMaxLogFileBytes(random.hits(0.3) ? random.between(1, 64) * 1024 : 0)
                 .withCompression(random.pick(List.of(SnapshotCompression.values())));
     }
@@ -580,17 +580,6 @@ record WorldPlan(
             members.add(Member.at(new ServerId(sid), sid <= voters, address));
         }
         return Configuration.of(0, members, groups());
-    }
-
-    /**
-     * Returns whether this server can lose its disk without breaking a promise. All servers must be Matriarch and must not treat an empty
-     * disk as a valid history.
-     */
-    boolean maySpareDiskOf(int sid) {
-        return apache.isEmpty()
-                && !isReconfigurable
-                && !storageOptions.createsDatabase()
-                && quorums().isQuorum(voter -> voter != sid);
     }
 
     private ReplicationConfig replicationOf(int sid) {

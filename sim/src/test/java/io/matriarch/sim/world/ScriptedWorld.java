@@ -14,8 +14,6 @@ final class ScriptedWorld {
     private static final int SEED = 1;
     private static final long MILLI = 1_000_000;
     private static final int LIMIT_MILLIS = 30_000;
-    /** Clients stand on nodes of the network above those of servers. */
-    private static final int FIRST_CLIENT = 2_000;
 
     private final World world;
     private int clients;
@@ -46,7 +44,7 @@ final class ScriptedWorld {
     private ScriptedWriter writer(int sid, int writes, int flags) {
         clients++;
         ScriptedWriter writer = new ScriptedWriter(clients, writes, flags);
-        world.network().dial(FIRST_CLIENT + clients, sid, host(sid).clientPort(), writer);
+        world.network().dial(ScriptedWriter.FIRST_NODE + clients, sid, host(sid).clientPort(), writer);
         return writer;
     }
 

@@ -13,19 +13,43 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * magic int "MTRC" | ensemble long | blank boolean | verified long | disputes boolean
  * if it disputes: zxid long | digest long | epoch long | upheld boolean
+ * optional: incarnation long | heard incarnation long | recipient is new boolean | has znodes boolean
  * </pre>
  *
  * @param isBlank whether the sender has never stored a transaction, and so has nothing to lose
  * @param verified the last transaction in the sender's tree; {@link Zxid#NONE} if its history is damaged or disputed
  * @param dispute the digest that the sender disagrees with, if any
+ * @param presence null from releases that do not send it
  */
 public record HistoryClaim(
         EnsembleId ensemble,
         boolean isBlank,
         Zxid verified,
-        @Nullable Dispute dispute) {
+        @Nullable Dispute dispute,
+        @Nullable Presence presence) {
     private static final int MAGIC = 0x4D545243;
     private static final int MIN_BYTES = 22;
+    private static final int PRESENCE_BYTES = 18;
+
+    /** A claim without a presence. */
+    public HistoryClaim(EnsembleId ensemble, boolean isBlank, Zxid verified, @Nullable Dispute dispute) {
+        this(ensemble, isBlank, verified, dispute, null);
+    }
+
+    /**
+     * The facts from which an empty server decides whether it may vote (ZAB-21). They depend on the recipient.
+     *
+     * @param incarnation a random number for this run of the sender while it is empty; 0 once it has joined a leader
+     * @param heardIncarnation the incarnation that the sender last heard from the recipient, or 0. It shows that the notification is recent
+     * @param isRecipientNew whether the sender knows that the recipient has never acknowledged any of its history
+     * @param hasZnodes whether the sender's tree holds more than that of a new database
+     */
+    public record Presence(long incarnation, long heardIncarnation, boolean isRecipientNew, boolean hasZnodes) {}
+
+    /** Returns a copy with the given presence. */
+    public HistoryClaim with(Presence other) {
+        return new HistoryClaim(ensemble, isBlank, verified, dispute, other);
+    }
 
     /**
      * A transaction whose digest did not match the sender's tree (DISK-R17).
@@ -52,7 +76,10 @@ public record HistoryClaim(
         Dispute dispute = in.readBoolean()
                 ? new Dispute(new Zxid(in.readLong()), in.readLong(), in.readLong(), in.readBoolean())
                 : null;
-        return new HistoryClaim(ensemble, isBlank, verified, dispute);
+        Presence presence = in.remaining() >= PRESENCE_BYTES
+                ? new Presence(in.readLong(), in.readLong(), in.readBoolean(), in.readBoolean())
+                : null;
+        return new HistoryClaim(ensemble, isBlank, verified, dispute, presence);
     }
 
     void encode(JuteWriter out) {
@@ -66,6 +93,12 @@ public record HistoryClaim(
             out.writeLong(dispute.digest);
             out.writeLong(dispute.epoch);
             out.writeBoolean(dispute.isUpheld);
+        }
+        if (presence != null) {
+            out.writeLong(presence.incarnation);
+            out.writeLong(presence.heardIncarnation);
+            out.writeBoolean(presence.isRecipientNew);
+            out.writeBoolean(presence.hasZnodes);
         }
     }
 }

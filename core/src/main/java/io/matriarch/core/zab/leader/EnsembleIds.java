@@ -17,7 +17,7 @@ final class EnsembleIds {
             links.drop(link, link.who() + " belongs to another ensemble, " + link.ensemble);
             return false;
         }
-        if (identity.id().isFormerEpoch(link.acceptedEpoch)) {
+        if (identity.id().isFormerEpoch(link.acceptedEpoch) && !link.has(Capabilities.EMPTY)) {
             links.drop(
                     link,
                     link.who() + " has data of epoch " + link.acceptedEpoch
@@ -29,6 +29,10 @@ final class EnsembleIds {
 
     /** Called when a learner is up to date. It may be the last missing voter, or may have connected before the ID existed. */
     static void learnerJoined(ZabContext zab, LearnerLinks links, LearnerLink link) {
+        // A backup connects as an observer that is not a member, and never votes.
+        if (!link.isObserver || zab.membership().lastSeen().member(link.sid) != null) {
+            zab.history().identity().shared();
+        }
         if (link.has(Capabilities.IDENTIFIES)) {
             createIfAllPresent(zab, links);
         }

@@ -41,6 +41,7 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
     private final RoleExit exit = new RoleExit();
     private final LearnerLinks links;
     private final VoterSupport support;
+    private final EmptyLearners emptyLearners;
     private final LeaderDiscovery discovery;
     private final LeaderSynchronization synchronization;
     private final long electedNanos;
@@ -59,6 +60,7 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
                 isExpected ? zab.now().plusMillis(zab.limits().initMillis() / 2) : VoterSupport.NOBODY_EXPECTED;
         this.support = new VoterSupport(
                 zab.membership(), zab.epochs().current(), zab.history().lastLogged(), expectedUntilNanos);
+        this.emptyLearners = new EmptyLearners(zab);
         this.discovery = new LeaderDiscovery(
                 zab.membership(), zab.epochs(), zab.history(), zab.gate(), zab.capabilities(), links, support, exit);
         this.synchronization =
@@ -249,15 +251,25 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
     public void promised(LearnerLink link, LearnerState.AwaitingHistory learner, int reportedEpoch) {
         if (phase == Phase.SYNCHRONIZATION) {
             synchronization.begin(link, learner);
+        } else if (emptyLearners.holds(link, learner.logEnd(), reportedEpoch)) {
+            advanceInDiscovery();
         } else if (!support.addIfNotAhead(link, learner.logEnd(), reportedEpoch)) {
+            emptyLearners.held().forEach(support::votedElsewhere);
             votedElsewhere(link.sid);
             links.drop(link, link.who() + " has a newer history, " + learner.logEnd() + " of epoch " + reportedEpoch);
         } else {
-            advanceIfQuorum();
+            advanceInDiscovery();
             if (phase == Phase.HISTORIES && reportedEpoch == AckEpoch.DO_NOT_COUNT) {
                 resignIfHopeless();
             }
         }
+    }
+
+    private void advanceInDiscovery() {
+        if (emptyLearners.awaited().isEmpty() && !support.isOutdone()) {
+            emptyLearners.held().forEach(support::add);
+        }
+        advanceIfQuorum();
     }
 
     @Override
@@ -381,6 +393,9 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
 
     /** Ends the role and closes all learner connections. */
     public void leave(String reason) {
+        if (phase == Phase.HISTORIES) {
+            emptyLearners.warnIfWaiting();
+        }
         links.dropAllBut(link -> false, reason);
         zab.history().memory().applyOwn();
     }

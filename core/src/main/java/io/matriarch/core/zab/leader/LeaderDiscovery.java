@@ -4,7 +4,9 @@ import io.matriarch.core.quorum.Membership;
 import io.matriarch.core.zab.log.DurabilityGate;
 import io.matriarch.core.zab.log.Epochs;
 import io.matriarch.core.zab.log.History;
+import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.core.zab.role.RoleExit;
+import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.quorum.PacketType;
@@ -28,6 +30,10 @@ final class LeaderDiscovery {
 
     private long epoch;
     private boolean isSettled;
+
+    /** Whether this leader's history had no ID until a learner reported one. */
+    private boolean hasAdoptedId;
+
     private boolean isPostponed;
 
     LeaderDiscovery(
@@ -67,9 +73,13 @@ final class LeaderDiscovery {
         if (!EnsembleIds.admit(history.identity(), links, link) || !links.mayEnter(link, packet)) {
             return;
         }
-        if (!history.identity().id().isKnown() && !history.isBlank()) {
+        if (!history.identity().id().isKnown() && !history.isBlank() && link.ensemble.isKnown()) {
             history.identity().adopt(link.ensemble);
+            hasAdoptedId = true;
         }
+        boolean isSameId = link.ensemble.equals(
+                hasAdoptedId ? EnsembleId.NONE : history.identity().id());
+        link.isOfUnknownHistory = link.has(Capabilities.IDENTIFIES) && !isSameId;
         link.becomeAwaitingEpoch();
         support.came(link);
         if (!isSettled) {

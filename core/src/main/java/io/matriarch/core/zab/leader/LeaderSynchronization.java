@@ -109,7 +109,8 @@ final class LeaderSynchronization {
         boolean canFollow = !link.isOf34
                 || (usual instanceof SyncPlan.Diff diff
                         && diff.entries().stream().allMatch(LegacyWriteCompatibility::isSupported));
-        return canFollow && !isCountedZooKeeperObserver(link) ? usual : new SyncPlan.Snap();
+        boolean isComparable = !link.isOfUnknownHistory || learner.logEnd().equals(Zxid.ZERO);
+        return canFollow && isComparable && !isCountedZooKeeperObserver(link) ? usual : new SyncPlan.Snap();
     }
 
     /** ZAB-R12: a learner that cannot truncate its log exactly gets a snapshot instead. */

@@ -37,6 +37,9 @@ final class LearnerLink {
     /** The ensemble of the learner's history, as it reported it or was last sent. */
     EnsembleId ensemble = EnsembleId.NONE;
 
+    /** Whether the ensemble IDs leave open if the learner's zxids mean the same transactions as the leader's (ZAB-20). */
+    boolean isOfUnknownHistory;
+
     /** The learner's acceptedEpoch when it connected. */
     long acceptedEpoch;
 

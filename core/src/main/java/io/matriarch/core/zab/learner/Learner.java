@@ -98,7 +98,9 @@ public final class Learner implements ZabRole {
         EnsembleId ensemble = zab.history().isBlank()
                 ? EnsembleId.NONE
                 : zab.history().identity().id();
-        int capabilities = zab.capabilities() | (zab.isObserver() ? Capabilities.RELAYS_EXACT_DIGESTS : 0);
+        int capabilities = zab.capabilities()
+                | (zab.isObserver() ? Capabilities.RELAYS_EXACT_DIGESTS : 0)
+                | (zab.isEmpty() ? Capabilities.EMPTY : 0);
         LearnerInfo us =
                 new LearnerInfo(zab.self(), LearnerInfo.PROTOCOL_VERSION, configVersion, capabilities, ensemble);
         long promised = Zxid.of(zab.epochs().promisedBefore(leader), 0).value();

@@ -2,6 +2,7 @@ package io.matriarch.core.zab.log;
 
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.EffectSink;
+import io.matriarch.core.port.HistoryOrigin.StandaloneMark;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.wire.EnsembleId;
@@ -68,6 +69,14 @@ public final class DurabilityGate {
 
     void storeEnsembleId(EnsembleId ensemble) {
         out.emit(new Effect.StoreEnsembleId(++issued, ensemble));
+    }
+
+    void storeStandaloneMark(StandaloneMark mark) {
+        out.emit(new Effect.StoreStandaloneMark(++issued, mark));
+    }
+
+    void discardHistory(boolean keepsCopy) {
+        out.emit(new Effect.DiscardHistory(++issued, keepsCopy));
     }
 
     public void storeKeeperMembers(KeeperMembers members) {

@@ -73,6 +73,12 @@ public final class Epochs {
         }
     }
 
+    /** Resets currentEpoch, because the history that it describes is being discarded (ZAB-23). This is the only way for it to decrease. */
+    public void forgetCurrent() {
+        current = 0;
+        storedCurrent = 0;
+    }
+
     /**
      * Sets currentEpoch after the history of {@code epoch} was adopted. It is not stored while the disk is behind that history, so a
      * restart then resumes in the last stored epoch.

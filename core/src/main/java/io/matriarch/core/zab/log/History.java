@@ -78,7 +78,8 @@ public final class History {
         this.lastInTree = lastLogged;
         this.isTrusted = recovered.isTrusted();
         this.damage = recovered.damage();
-        this.identity = new EnsembleIdentity(gate, recovered.ensemble());
+        this.identity = new EnsembleIdentity(
+                gate, recovered.ensemble(), recovered.origin().mark());
         this.appliedCount = recovered.replayedCount();
         this.appliedBytes = recovered.replayedBytes();
         this.recentCommits = windowOf(recovered);
@@ -314,6 +315,20 @@ public final class History {
     public void reload(EffectSink out) {
         isReloading = true;
         out.emit(new Effect.ReloadDatabase());
+    }
+
+    /** Replaces a history that has no znodes with a new database, which is then reloaded (ZAB-23). */
+    public void discard(EffectSink out) {
+        if (!tree().isBare()) {
+            throw new IllegalStateException("cannot discard a history with " + tree().nodeCount() + " znodes");
+        }
+        gate.discardHistory(tree().hasEverHadZnodes());
+        identity.discarded();
+        pending.clear();
+        lastCommitted = Zxid.ZERO;
+        lastCommittedEpoch = 0;
+        isDiskBehind = false;
+        reload(out);
     }
 
     public boolean isReloading() {

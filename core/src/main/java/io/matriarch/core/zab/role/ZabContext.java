@@ -90,6 +90,23 @@ public record ZabContext(
         return membership().isObserver();
     }
 
+    /** Whether this server has no data and has never joined a leader, as far as its disk shows (ZAB-21). */
+    public boolean isEmpty() {
+        return epochs.current() == 0 && history.isBlank();
+    }
+
+    /** Whether this server has run alone or was recovered, and has joined no other server since (ZAB-22). */
+    public boolean isHistoryUnshared() {
+        long current = epochs.current();
+        return history.identity().mark().epoch() >= current
+                || (current > 0 && history.identity().id().recoveryEpoch() == current);
+    }
+
+    /** Whether {@code voter} is known never to have acknowledged any of this server's history (ZAB-21). */
+    public boolean isNewcomer(ServerId voter) {
+        return isHistoryUnshared() || history.identity().newcomers().contains(voter);
+    }
+
     /** This server's capability bits, combined with its leadership preference. */
     public int capabilities() {
         return Capabilities.of(limits, standing)

@@ -2,6 +2,7 @@ package io.matriarch.server.internal.disk;
 
 import io.matriarch.server.config.ServerConfig;
 import io.matriarch.server.config.StorageConfig;
+import io.matriarch.server.journal.ElectionJournal;
 import io.matriarch.storage.StorageOptions;
 
 /** Derives the storage options from the server's configuration. */
@@ -20,6 +21,7 @@ public final class StorageSetup {
                 .withCompression(storage.compression())
                 .withCreatesDatabase(storage.createsDatabase())
                 .withAlone(config.isStandalone())
+                .withVoted(ElectionJournal.existsIn(config.dataDir()))
                 .withFsync(config.fsyncsLog())
                 .withTrustInLogWithoutSnapshot(storage.trustsLogWithoutSnapshot());
     }

@@ -11,15 +11,22 @@ import io.matriarch.wire.client.ConnectResponse;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Reply;
 import io.matriarch.wire.client.Request;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** A client of a scenario: one session at one server, creating one znode after the other. */
 final class ScriptedWriter implements VirtualNetwork.Dialler, StreamEnd {
+    /** Scripted clients use network nodes above those of servers and of other clients. */
+    static final int FIRST_NODE = 2_000;
+
     private static final int TIMEOUT_MILLIS = 60_000;
 
     private final int client;
     private final int writes;
     private final int flags;
-    private Stream stream;
+    private @Nullable Stream stream;
     private boolean isEstablished;
     private boolean isOver;
     private int sent;
@@ -38,6 +45,15 @@ final class ScriptedWriter implements VirtualNetwork.Dialler, StreamEnd {
 
     int acknowledged() {
         return acknowledged;
+    }
+
+    /** The znodes whose creation was acknowledged. */
+    List<String> paths() {
+        return IntStream.rangeClosed(1, acknowledged).mapToObj(this::pathOf).toList();
+    }
+
+    private String pathOf(int number) {
+        return "/c" + client + "-" + number;
     }
 
     /** All acknowledged, or the connection is gone. */
@@ -73,8 +89,8 @@ final class ScriptedWriter implements VirtualNetwork.Dialler, StreamEnd {
         if (sent < writes) {
             sent++;
             Request create = new Request.Create(
-                    OpCode.CREATE, "/c" + client + "-" + sent, Bytes.EMPTY, Acl.OPEN, flags, Request.Create.NO_TTL);
-            stream.send(0, new ClientRequest(sent, create.opcode(), create.encode()).encode());
+                    OpCode.CREATE, pathOf(sent), Bytes.EMPTY, Acl.OPEN, flags, Request.Create.NO_TTL);
+            Objects.requireNonNull(stream).send(0, new ClientRequest(sent, create.opcode(), create.encode()).encode());
         }
     }
 }

@@ -1,0 +1,189 @@
+package io.matriarch.core.peer;
+
+import io.matriarch.core.election.Vote;
+import io.matriarch.core.quorum.QuorumVerifier;
+import io.matriarch.core.zab.role.ZabContext;
+import io.matriarch.wire.ServerId;
+import io.matriarch.wire.Zxid;
+import io.matriarch.wire.election.HistoryClaim;
+import io.matriarch.wire.election.Notification;
+import io.matriarch.wire.election.PeerState;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides how a voter without data takes part in an election (ZAB-21).
+ *
+ * <p>Such a server cannot tell whether it is new or has lost its disk. In the second case, its vote could complete a quorum that lacks a
+ * write that it once acknowledged. It therefore votes freely only in a new ensemble, or if the others know that it is new. Otherwise it
+ * waits until no absent voter can have a newer history, and then supports no older history than the newest that it has heard of.
+ */
+final class EmptyVoter {
+
+    private enum Data {
+        NONE,
+        KNOWN,
+        /** The voter is absent or damaged, or its notification may predate this process. */
+        UNKNOWN
+    }
+
+    private final ZabContext zab;
+    private final Random random;
+
+    /** The last notification from each connected member. */
+    private final Map<ServerId, Notification> heard = new TreeMap<>();
+
+    private boolean isDeclaredNew;
+    private long incarnation;
+
+    /** Whether a voter with data has failed to confirm that this server is new. That still holds when the voter goes down. */
+    private boolean mayBeFormerMember;
+
+    EmptyVoter(ZabContext zab, boolean isDeclaredNew, Random random) {
+        this.zab = zab;
+        this.isDeclaredNew = isDeclaredNew;
+        this.random = random;
+        this.incarnation = random.nextLong() | 1;
+        if (zab.isEmpty() || zab.isHistoryUnshared()) {
+            zab.history().identity().newcomers().beginHistory();
+        }
+    }
+
+    /** Starts over after this server has discarded its history. */
+    void emptied() {
+        incarnation = random.nextLong() | 1;
+        isDeclaredNew = false;
+        mayBeFormerMember = false;
+        zab.history().identity().newcomers().beginHistory();
+    }
+
+    /** Records a notification. Called in every role. */
+    void heard(ServerId from, Notification n) {
+        if (zab.membership().lastSeen().member(from) == null && !zab.verifier().isVoter(from)) {
+            return;
+        }
+        heard.put(from, n);
+        HistoryClaim.Presence presence = presenceIn(n);
+        if (presence == null) {
+            zab.history().identity().newcomers().heardAnonymous(from);
+        } else {
+            zab.history().identity().newcomers().heard(from, presence.incarnation());
+        }
+        mayBeFormerMember |= zab.verifier().isVoter(from) && isCurrent(n) && hasJoined(n) && !confirmsNew(n);
+    }
+
+    /** Forgets a disconnected member. */
+    void forget(ServerId peer) {
+        heard.remove(peer);
+    }
+
+    /**
+     * The votes that a restarted election must be given again. Compat: a looking ZooKeeper server does not respond to a vote for nobody, and
+     * can take a minute to repeat its own.
+     */
+    Map<ServerId, Notification> unrepeatedVotes() {
+        Map<ServerId, Notification> votes = new TreeMap<>(heard);
+        votes.values().removeIf(n -> !zab.isEmpty() || n.claim() != null || n.state() != PeerState.LOOKING);
+        return votes;
+    }
+
+    /** This server's part of the exchange, for a notification to {@code to}. */
+    HistoryClaim.Presence presenceFor(ServerId to) {
+        HistoryClaim.Presence theirs = presenceIn(heard.get(to));
+        return new HistoryClaim.Presence(
+                zab.isEmpty() ? incarnation : 0,
+                theirs == null ? 0 : theirs.incarnation(),
+                zab.isNewcomer(to),
+                !zab.history().tree().isBare());
+    }
+
+    /** Returns the vote with which this server may start an election, given its vote for itself. */
+    Vote restrict(Vote own) {
+        if (!isInDoubt()) {
+            return zab.isEmpty() && !zab.history().isTrusted() ? Vote.OF_EMPTY_VOTER : own; // db.autocreate=false
+        }
+        QuorumVerifier verifier = zab.verifier();
+        if (verifier.isQuorum(voter -> dataOf(voter) == Data.KNOWN)
+                || !awaited().isEmpty()) {
+            return Vote.OF_EMPTY_VOTER;
+        }
+        Vote newest = null;
+        for (ServerId voter : verifier.voters()) {
+            Notification n = heard.get(voter);
+            if (n != null && dataOf(voter) == Data.KNOWN && verifier.weight(voter) > 0) {
+                Vote history = Vote.ofNonVoter(n.zxid(), n.peerEpoch());
+                newest = newest == null || history.isGreaterThan(newest) ? history : newest;
+            }
+        }
+        return newest == null ? own : newest;
+    }
+
+    /** The voters that keep this server from voting, because they may have the only copy of a write. */
+    List<ServerId> awaited() {
+        QuorumVerifier verifier = zab.verifier();
+        // Every acknowledged write reached a quorum. Without a quorum among the others, a voter with known data has it.
+        if (!isInDoubt() || !verifier.isQuorum(voter -> dataOf(voter) != Data.KNOWN)) {
+            return List.of();
+        }
+        return verifier.voters().stream()
+                .filter(voter -> dataOf(voter) == Data.UNKNOWN && verifier.weight(voter) > 0)
+                .toList();
+    }
+
+    /** Whether this server is an empty voter of an ensemble that has data, and is not known to be new. */
+    boolean isInDoubt() {
+        if (isDeclaredNew
+                || !zab.isEmpty()
+                || !zab.history().isTrusted()
+                || !zab.membership().isVoter()) {
+            return false;
+        }
+        return mayBeFormerMember
+                || heard.entrySet().stream()
+                        .filter(entry -> zab.verifier().isVoter(entry.getKey()))
+                        .map(Map.Entry::getValue)
+                        .anyMatch(n -> hasJoined(n) && !(isCurrent(n) && confirmsNew(n)));
+    }
+
+    private Data dataOf(ServerId voter) {
+        Notification n = heard.get(voter);
+        if (voter.equals(zab.self())) {
+            return Data.NONE;
+        } else if (n == null || !isCurrent(n)) {
+            return Data.UNKNOWN;
+        } else if (n.state() == PeerState.LOOKING && n.zxid().equals(Zxid.NONE)) {
+            return n.claim() == null || n.claim().isBlank() ? Data.NONE : Data.UNKNOWN;
+        }
+        return hasJoined(n) ? Data.KNOWN : Data.NONE;
+    }
+
+    /** Whether the sender has heard from this incarnation. A new connection first repeats the last notification, however old (ELECTION-1.6). */
+    private boolean isCurrent(Notification n) {
+        HistoryClaim.Presence presence = presenceIn(n);
+        return presence == null || presence.heardIncarnation() == incarnation;
+    }
+
+    /** Whether the sender has data or has completed a synchronization. ZooKeeper and older releases reveal that only through their vote. */
+    private static boolean hasJoined(Notification n) {
+        HistoryClaim.Presence presence = presenceIn(n);
+        if (presence != null) {
+            return presence.incarnation() == 0;
+        }
+        return n.peerEpoch() > 0
+                || n.zxid().isAfter(Zxid.ZERO)
+                || (n.claim() != null && !n.claim().isBlank());
+    }
+
+    /** Compat: a history of epoch 0 comes from a standalone ZooKeeper server, so no other server has acknowledged any of it. */
+    private static boolean confirmsNew(Notification n) {
+        HistoryClaim.Presence presence = presenceIn(n);
+        return presence == null ? n.peerEpoch() == 0 : presence.isRecipientNew();
+    }
+
+    private static HistoryClaim.@Nullable Presence presenceIn(@Nullable Notification n) {
+        return n == null || n.claim() == null ? null : n.claim().presence();
+    }
+}

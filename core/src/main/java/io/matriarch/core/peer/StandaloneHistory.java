@@ -1,0 +1,140 @@
+package io.matriarch.core.peer;
+
+import io.matriarch.core.port.HistoryOrigin.StandaloneMark;
+import io.matriarch.core.port.TraceEvent;
+import io.matriarch.core.tree.DataTree;
+import io.matriarch.core.zab.log.EnsembleIdentity;
+import io.matriarch.core.zab.role.ZabContext;
+import io.matriarch.wire.EnsembleId;
+import io.matriarch.wire.ServerId;
+import io.matriarch.wire.Zxid;
+import io.matriarch.wire.election.HistoryClaim;
+import io.matriarch.wire.election.Notification;
+import io.matriarch.wire.election.PeerState;
+import java.util.TreeSet;
+
+/**
+ * Keeps a history that was written standalone apart from other histories, whose zxids can be the same (ZAB-22).
+ *
+ * <p>While the server runs alone, it marks its history. When it becomes a member, the history receives an ID that is derived from its
+ * content. Exact copies therefore form one ensemble, and all other histories are foreign to each other.
+ */
+final class StandaloneHistory {
+    private static final long ODD_MULTIPLIER = 0x9E3779B97F4A7C15L;
+
+    private final ZabContext zab;
+    private final EnsembleIdentity identity;
+    private final boolean isStandalone;
+    /** The zxid for the mark if this server runs alone. It is fixed at startup. */
+    private final Zxid sharedUpTo;
+
+    private boolean hasSeparated;
+
+    StandaloneHistory(ZabContext zab) {
+        this.zab = zab;
+        this.identity = zab.history().identity();
+        this.isStandalone = zab.configurations().rules().isStandalone();
+        Zxid earlier = zab.isHistoryUnshared() ? identity.mark().sharedUpTo() : Zxid.NONE;
+        Zxid ofStandalone = earlier.equals(Zxid.NONE) ? zab.history().lastLogged() : earlier;
+        this.sharedUpTo = isStandalone ? ofStandalone : Zxid.NONE;
+    }
+
+    /** Called before the first election. A history that began standalone has no former peers to wait for. */
+    void start() {
+        if (isMerging() && identity.mark().sharedUpTo().equals(Zxid.ZERO)) {
+            separate();
+        }
+    }
+
+    /** Marks the history if this server has accepted an epoch alone. The mark is then stored before currentEpoch. Called after each step. */
+    void stepped() {
+        long epoch = zab.epochs().accepted();
+        if (identity.mark().epoch() < epoch && epoch > 0 && !identity.isShared() && isOnlyMember()) {
+            identity.mark(new StandaloneMark(epoch, sharedUpTo, false));
+        }
+    }
+
+    /**
+     * Handles a notification. A former member keeps the ID of its ensemble for as long as the other voters have only what they shared with
+     * it, so that they can catch up from it.
+     */
+    void heard(ServerId from, Notification n) {
+        if (hasSeparated || !isMerging() || !zab.verifier().isVoter(from)) {
+            return;
+        }
+        boolean isEmpty =
+                n.claim() == null ? n.zxid().equals(Zxid.ZERO) : n.claim().isBlank();
+        if (isEmpty || followsAnother(n) || reachOf(n).isAfter(identity.mark().sharedUpTo())) {
+            separate();
+        }
+    }
+
+    /** Whether a notification comes from a different history that has no ID to show it, such as that of a ZooKeeper server. */
+    boolean conflictsWith(Notification n) {
+        HistoryClaim claim = n.claim();
+        if (!isMerging()
+                || identity.mark().isGuessed()
+                || (claim != null && claim.ensemble().isKnown())) {
+            return false;
+        }
+        Zxid own = zab.history().lastLogged();
+        if (followsAnother(n)) {
+            return !n.zxid().equals(own); // an ensemble that was elected with exactly this history started from a copy
+        } else if (claim != null && claim.isBlank()) {
+            return false; // its vote only repeats that of another server
+        }
+        return !reachOf(n).equals(own) && reachOf(n).isAfter(identity.mark().sharedUpTo());
+    }
+
+    /** The warning about a voter for which {@link #conflictsWith} holds. */
+    TraceEvent conflictWarning(ServerId peer) {
+        return new TraceEvent.Warning(
+                TraceEvent.Topic.ELECTION,
+                "server " + peer
+                        + " belongs to another ensemble: this server has the data of a standalone server, and server "
+                        + peer
+                        + " has different data. Decide which data to keep. Stop the servers that have the other data, move their"
+                        + " version-2 directories away, and start them while the server with the right data is running");
+    }
+
+    /** Whether this server is a member whose history was last written standalone. */
+    boolean isMerging() {
+        return !isStandalone
+                && zab.isHistoryUnshared()
+                && !identity.mark().sharedUpTo().equals(Zxid.NONE)
+                && zab.history().isTrusted()
+                && !zab.history().isReloading();
+    }
+
+    private boolean isOnlyMember() {
+        return zab.membership().lastSeen().members().size() == 1
+                && zab.membership().isVoter();
+    }
+
+    private boolean followsAnother(Notification n) {
+        return n.state() != PeerState.LOOKING && !n.leader().equals(zab.self());
+    }
+
+    /** The newest zxid that the notification shows on another server. */
+    private Zxid reachOf(Notification n) {
+        Zxid voted = n.leader().equals(zab.self()) ? Zxid.ZERO : n.zxid();
+        HistoryClaim claim = n.claim();
+        return claim != null && claim.verified().isAfter(voted) ? claim.verified() : voted;
+    }
+
+    private void separate() {
+        hasSeparated = true;
+        DataTree tree = zab.history().tree();
+        long hash = mix(mix(0, zab.history().lastLogged().value()), tree.digest());
+        for (long session : new TreeSet<>(tree.sessions().keySet())) {
+            hash = mix(hash, session);
+        }
+        long recoveryEpoch = identity.id().recoveryEpoch();
+        identity.adopt(recoveryEpoch > 0 ? EnsembleId.ofRecovery(recoveryEpoch, (int) hash) : new EnsembleId(hash | 1));
+    }
+
+    private static long mix(long hash, long value) {
+        long product = (hash ^ value) * ODD_MULTIPLIER;
+        return product ^ (product >>> Integer.SIZE);
+    }
+}

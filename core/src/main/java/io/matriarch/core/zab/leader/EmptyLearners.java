@@ -1,0 +1,69 @@
+package io.matriarch.core.zab.leader;
+
+import io.matriarch.core.port.TraceEvent;
+import io.matriarch.core.zab.role.Capabilities;
+import io.matriarch.core.zab.role.ZabContext;
+import io.matriarch.wire.ServerId;
+import io.matriarch.wire.Zxid;
+import io.matriarch.wire.quorum.AckEpoch;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Keeps an empty ZooKeeper server, or one of an older release, from completing the quorum of discovery (ZAB-21). Such a server votes as a
+ * new one even if it has lost its disk. It counts only once every voter has reported a history that is not newer than the leader's.
+ */
+final class EmptyLearners {
+    private final ZabContext zab;
+    private final Set<ServerId> reported = new TreeSet<>();
+    private final Set<ServerId> held = new TreeSet<>();
+
+    EmptyLearners(ZabContext zab) {
+        this.zab = zab;
+        reported.add(zab.self());
+    }
+
+    /** Records an ACKEPOCH, and returns whether it must not count yet. */
+    boolean holds(LearnerLink link, Zxid logEnd, int reportedEpoch) {
+        boolean isEmpty = reportedEpoch == 0 && logEnd.equals(Zxid.ZERO);
+        boolean isHeld = isEmpty
+                && !link.isObserver
+                && !link.has(Capabilities.EMPTY)
+                && zab.membership().committed().isParticipant(link.sid)
+                && !zab.isEmpty()
+                && !zab.isNewcomer(link.sid);
+        if (isHeld) {
+            held.add(link.sid);
+        }
+        if (reportedEpoch != AckEpoch.DO_NOT_COUNT) {
+            reported.add(link.sid);
+        }
+        return isHeld;
+    }
+
+    /** The voters whose ACKEPOCH is held. */
+    Set<ServerId> held() {
+        return held;
+    }
+
+    /** The voters whose history is not known yet. */
+    List<ServerId> awaited() {
+        return zab.verifier().voters().stream()
+                .filter(voter -> !reported.contains(voter) && zab.verifier().weight(voter) > 0)
+                .toList();
+    }
+
+    /** Explains the wait. Called when a leader gives up in discovery. */
+    void warnIfWaiting() {
+        if (!held.isEmpty() && !awaited().isEmpty()) {
+            zab.out()
+                    .trace(
+                            new TraceEvent.Warning(
+                                    TraceEvent.Topic.ELECTION,
+                                    "servers " + held + " have no data, and do not count until servers " + awaited()
+                                            + " have connected, which may have"
+                                            + " the only copy of some writes. Start those servers. If they are lost, use 'matriarch recover'"));
+        }
+    }
+}

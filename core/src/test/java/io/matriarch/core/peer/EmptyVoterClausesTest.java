@@ -1,0 +1,212 @@
+package io.matriarch.core.peer;
+
+import static io.matriarch.core.peer.Entries.entry;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.matriarch.core.port.Effect;
+import io.matriarch.core.port.Event;
+import io.matriarch.wire.EnsembleId;
+import io.matriarch.wire.ServerId;
+import io.matriarch.wire.Zxid;
+import io.matriarch.wire.election.HistoryClaim;
+import io.matriarch.wire.election.HistoryClaim.Presence;
+import io.matriarch.wire.election.PeerState;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** ZAB-21: when a voter without data takes part in an election. */
+class EmptyVoterClausesTest {
+    private static final EnsembleId ID = new EnsembleId(11);
+    private static final Zxid OLDER = Zxid.of(2, 1);
+    private static final Zxid NEWER = Zxid.of(2, 9);
+
+    private static Presence sentTo(PeerFixture server, long sid) {
+        List<Effect.SendNotification> sent = server.effects(Effect.SendNotification.class).stream()
+                .filter(send -> send.to().value() == sid)
+                .toList();
+        return sent.get(sent.size() - 1).notification().claim().presence();
+    }
+
+    /** A server with data that has heard from the empty server. */
+    private static HistoryClaim member(PeerFixture empty, Zxid last, boolean isRecipientNew) {
+        long incarnation = empty.effects(Effect.SendNotification.class)
+                .get(0)
+                .notification()
+                .claim()
+                .presence()
+                .incarnation();
+        return new HistoryClaim(ID, false, last, null, new Presence(0, incarnation, isRecipientNew, true));
+    }
+
+    private static HistoryClaim empty(long incarnation, long heard) {
+        return new HistoryClaim(EnsembleId.NONE, true, Zxid.ZERO, null, new Presence(incarnation, heard, true, false));
+    }
+
+    private static List<Long> dialed(PeerFixture server) {
+        return server.effects(Effect.ConnectToLeader.class).stream()
+                .map(dial -> dial.leader().value())
+                .toList();
+    }
+
+    private static List<Long> awaited(PeerFixture server) {
+        return server.status().integrity().awaitedVoters().stream()
+                .map(ServerId::value)
+                .toList();
+    }
+
+    @Test
+    void itDoesNotElectALeaderWhileAVoterIsMissing() {
+        PeerFixture one = new PeerFixture(1, 3).refuses(3);
+        one.claims(2, PeerState.LOOKING, 2, OLDER, member(one, OLDER, false)).afterMillis(10_000);
+
+        assertThat(dialed(one)).isEmpty();
+        assertThat(one.toldTo(2)).noneMatch(vote -> vote.startsWith("LOOKING (2,"));
+        assertThat(awaited(one)).containsExactly(3L);
+        assertThat(one.status().integrity().warnings())
+                .singleElement()
+                .asString()
+                .contains("server 3", "initialize");
+    }
+
+    @Test
+    void itDoesNotCompleteTheQuorumOfALeaderThatMayBeDeposed() {
+        PeerFixture one = new PeerFixture(1, 3);
+        one.claims(2, PeerState.LEADING, 2, OLDER, member(one, OLDER, false));
+        assertThat(dialed(one)).isEmpty();
+
+        one.claims(3, PeerState.FOLLOWING, 2, OLDER, member(one, OLDER, false));
+        assertThat(dialed(one)).containsExactly(2L);
+    }
+
+    @Test
+    void itVotesIfEveryMemberKnowsThatItIsNew() {
+        PeerFixture one = new PeerFixture(1, 3).refuses(3);
+        one.claims(2, PeerState.LOOKING, 2, OLDER, member(one, OLDER, true));
+
+        assertThat(dialed(one)).containsExactly(2L);
+    }
+
+    @Test
+    void aConfirmationFromBeforeItsStartDoesNotCount() {
+        PeerFixture one = new PeerFixture(1, 3).refuses(3);
+        HistoryClaim repeated = new HistoryClaim(ID, false, OLDER, null, new Presence(0, 42, true, true));
+        one.claims(2, PeerState.LOOKING, 2, OLDER, repeated).afterMillis(1_000);
+
+        assertThat(dialed(one)).isEmpty();
+    }
+
+    @Test
+    void itVotesIfTheOperatorHasDeclaredItNew() {
+        PeerFixture one = new PeerFixture(1, 3, new MemoryDisk().declaredNew()).refuses(3);
+        one.claims(2, PeerState.LOOKING, 2, OLDER, member(one, OLDER, false));
+
+        assertThat(dialed(one)).containsExactly(2L);
+    }
+
+    @Test
+    void itStartsNoNewEnsembleAfterTheMemberWithDataHasGone() {
+        PeerFixture one = new PeerFixture(1, 3);
+        HistoryClaim two = member(one, OLDER, false);
+        one.claims(2, PeerState.LOOKING, 2, OLDER, two).step(new Event.ElectionLinkDown(new ServerId(2)));
+        one.refuses(2)
+                .claims(
+                        3,
+                        PeerState.LOOKING,
+                        3,
+                        Zxid.ZERO,
+                        empty(7, two.presence().heardIncarnation()));
+
+        assertThat(dialed(one.afterMillis(1_000))).isEmpty();
+        assertThat(awaited(one)).containsExactly(2L);
+    }
+
+    /** Three of five disks are gone. Server 2 and two empty servers would be a quorum. */
+    @Test
+    void withEveryVoterPresentItSupportsOnlyTheNewestHistory() {
+        PeerFixture one = new PeerFixture(1, 5);
+        HistoryClaim two = member(one, OLDER, false);
+        long own = two.presence().heardIncarnation();
+        one.claims(3, PeerState.LOOKING, 3, NEWER, member(one, NEWER, false))
+                .claims(4, PeerState.LOOKING, 4, Zxid.ZERO, empty(7, own))
+                .claims(5, PeerState.LOOKING, 5, Zxid.ZERO, empty(9, own))
+                .claims(2, PeerState.LOOKING, 2, OLDER, two);
+        assertThat(one.toldTo(2)).noneMatch(vote -> vote.startsWith("LOOKING (2,"));
+
+        one.claims(3, PeerState.LOOKING, 3, NEWER, member(one, NEWER, false));
+        assertThat(one.toldTo(2)).endsWith("LOOKING (3, (2,9), 2)");
+    }
+
+    @Test
+    void aDamagedVoterIsWaitedForBecauseItMayBeRepaired() {
+        PeerFixture one = new PeerFixture(1, 3);
+        one.claims(2, PeerState.LOOKING, 2, OLDER, member(one, OLDER, false))
+                .claims(3, PeerState.LOOKING, 3, Zxid.NONE, member(one, Zxid.NONE, false));
+
+        assertThat(awaited(one)).containsExactly(3L);
+    }
+
+    @Test
+    void itWaitsInAnEnsembleOfZooKeeperServersToo() {
+        PeerFixture one = new PeerFixture(1, 3).refuses(3).looks(2, 2, OLDER, 2).afterMillis(1_000);
+
+        assertThat(dialed(one)).isEmpty();
+    }
+
+    @Test
+    void itJoinsTheDataOfAStandaloneZooKeeperServer() {
+        PeerFixture one = new PeerFixture(1, 3).refuses(3).looks(2, 2, Zxid.of(0, 7), 0);
+
+        assertThat(dialed(one)).containsExactly(2L);
+    }
+
+    /** The looking ZooKeeper server does not repeat its vote in response to a vote for nobody. */
+    @Test
+    void itRemembersTheVoteOfAZooKeeperServerUntilTheLastVoterArrives() {
+        PeerFixture one = new PeerFixture(1, 3).looks(2, 2, OLDER, 2).looks(3, 3, Zxid.ZERO, 0);
+
+        assertThat(one.toldTo(3)).contains("LOOKING (2, (2,1), 2)");
+    }
+
+    @Test
+    void aFounderConfirmsOnlyTheFirstIncarnationOfAVoter() {
+        PeerFixture three = new PeerFixture(3, 3).refuses(1).votesForUs(2);
+        three.learner(2).ofOurs().followerInfo(0).ackEpoch(0, Zxid.ZERO).ackNewLeader();
+        assertThat(three.status().isServing()).isTrue();
+
+        three.claims(1, PeerState.LOOKING, 1, Zxid.ZERO, empty(7, 0));
+        assertThat(sentTo(three, 1)).isEqualTo(new Presence(0, 7, true, false));
+
+        three.claims(1, PeerState.LOOKING, 1, Zxid.ZERO, empty(9, 0));
+        assertThat(sentTo(three, 1)).isEqualTo(new Presence(0, 9, false, false));
+    }
+
+    @Test
+    void aServerThatStartedWithDataConfirmsNobody() {
+        PeerFixture three = withData();
+
+        assertThat(sentTo(three, 1).isRecipientNew()).isFalse();
+    }
+
+    private static PeerFixture withData() {
+        return new PeerFixture(3, 3, new MemoryDisk().log(List.of(entry(1, 1))).epochs(1, 1));
+    }
+
+    @Test
+    void aLeaderCountsAnEmptyZooKeeperServerOnlyWhenEveryVoterHasReported() {
+        PeerFixture three = withData().elected();
+        ScriptedLearner one = three.learner(1).followerInfo(0).ackEpoch(0, Zxid.ZERO);
+        assertThat(one.got()).noneMatch(packet -> packet.startsWith("NEWLEADER"));
+
+        three.learner(2).followerInfo(0).ackEpoch(0, Zxid.ZERO);
+        assertThat(one.got()).anyMatch(packet -> packet.startsWith("NEWLEADER"));
+    }
+
+    @Test
+    void aLeaderWithOnlyAnEmptyFollowerStepsDownForANewerHistory() {
+        PeerFixture three = withData().elected();
+        three.learner(1).followerInfo(0).ackEpoch(0, Zxid.ZERO);
+        three.learner(2).followerInfo(1).ackEpoch(1, Zxid.of(1, 5));
+
+        assertThat(three.status().role()).isEqualTo(PeerState.LOOKING);
+    }
+}

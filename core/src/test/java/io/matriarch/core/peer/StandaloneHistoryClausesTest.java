@@ -1,0 +1,162 @@
+package io.matriarch.core.peer;
+
+import static io.matriarch.core.peer.Entries.entry;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.matriarch.core.port.Effect;
+import io.matriarch.core.port.HistoryOrigin.StandaloneMark;
+import io.matriarch.wire.EnsembleId;
+import io.matriarch.wire.Zxid;
+import io.matriarch.wire.election.HistoryClaim;
+import io.matriarch.wire.election.HistoryClaim.Presence;
+import io.matriarch.wire.election.PeerState;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** ZAB-22 and ZAB-23: a history that was written standalone, and a history that gives way. */
+class StandaloneHistoryClausesTest {
+    private static final EnsembleId FORMER = new EnsembleId(11);
+    private static final EnsembleId OTHER = new EnsembleId(13);
+    private static final Zxid SHARED = Zxid.of(1, 1);
+
+    private static MemoryDisk standalone(int writes) {
+        return new MemoryDisk()
+                .log(List.of(entry(1, 1), entry(1, 2)).subList(0, writes))
+                .epochs(1, 1)
+                .marked(new StandaloneMark(1, Zxid.ZERO, false));
+    }
+
+    /** A member of ensemble FORMER that wrote one transaction standalone, in epoch 2. */
+    private static PeerFixture formerMember() {
+        MemoryDisk disk = new MemoryDisk()
+                .log(List.of(entry(1, 1), entry(2, 1)))
+                .epochs(2, 2)
+                .ofEnsemble(FORMER)
+                .marked(new StandaloneMark(2, SHARED, false));
+        return new PeerFixture(1, 3, disk);
+    }
+
+    private static EnsembleId idOf(PeerFixture server) {
+        return server.status().integrity().ensemble();
+    }
+
+    private static HistoryClaim other(boolean hasZnodes) {
+        return new HistoryClaim(OTHER, false, SHARED, null, new Presence(0, 0, false, hasZnodes));
+    }
+
+    @Test
+    void aStandaloneServerStoresTheMarkBeforeItsEpochAndKeepsTheSharedZxid() {
+        MemoryDisk disk = new MemoryDisk().log(List.of(entry(1, 1))).epochs(1, 1);
+        PeerFixture server = PeerFixture.standalone(disk);
+
+        assertThat(server.effects(Effect.StorageEffect.class))
+                .map(effect -> effect.getClass().getSimpleName())
+                .containsSubsequence("StoreStandaloneMark", "StoreCurrentEpoch");
+        disk.log(List.of(entry(2, 1)));
+        server.crashAndRestart();
+        assertThat(disk.mark()).isEqualTo(new StandaloneMark(3, SHARED, false));
+    }
+
+    @Test
+    void exactCopiesGetTheSameIdAndOtherHistoriesAnother() {
+        EnsembleId id = idOf(new PeerFixture(1, 3, standalone(1)));
+
+        assertThat(id.isKnown()).isTrue();
+        assertThat(idOf(new PeerFixture(2, 3, standalone(1)))).isEqualTo(id);
+        assertThat(idOf(new PeerFixture(2, 3, standalone(2)))).isNotEqualTo(id);
+    }
+
+    @Test
+    void anEnsembleOfOneKeepsItsIdAndLosesTheMarkToItsFirstFollower() {
+        MemoryDisk disk =
+                new MemoryDisk().log(List.of(entry(1, 1))).epochs(1, 1).ofEnsemble(FORMER);
+        PeerFixture alone = new PeerFixture(1, 1, disk);
+        assertThat(disk.mark()).isEqualTo(new StandaloneMark(2, Zxid.NONE, false));
+
+        alone.learner(2).ofOurs().followerInfo(0).ackEpoch(0, Zxid.ZERO).ackNewLeader();
+        assertThat(disk.mark()).isEqualTo(StandaloneMark.NONE);
+        assertThat(idOf(alone)).isEqualTo(FORMER);
+    }
+
+    @Test
+    void aFormerMemberKeepsItsIdForPeersThatHaveOnlyTheSharedPart() {
+        PeerFixture one =
+                formerMember().claims(2, PeerState.LOOKING, 2, SHARED, new HistoryClaim(FORMER, false, SHARED, null));
+
+        assertThat(idOf(one)).isEqualTo(FORMER);
+    }
+
+    /** The peer already votes for this server, so only its claim shows that it has another transaction 0x200000001. */
+    @Test
+    void aFormerMemberSeparatesFromPeersThatHaveContinued() {
+        Zxid own = Zxid.of(2, 1);
+        PeerFixture one =
+                formerMember().claims(2, PeerState.LOOKING, 1, own, new HistoryClaim(FORMER, false, own, null));
+
+        assertThat(one.afterMillis(1_000).status().role()).isEqualTo(PeerState.LOOKING);
+        assertThat(one.status().integrity().foreignPeers()).containsValue(FORMER);
+    }
+
+    @Test
+    void itDoesNotFollowZooKeeperServersWithAnotherHistory() {
+        PeerFixture one = new PeerFixture(1, 3, standalone(1)).hearsOf(3, 5);
+
+        assertThat(one.effects(Effect.ConnectToLeader.class)).isEmpty();
+        assertThat(one.effects(Effect.Trace.class))
+                .anyMatch(trace -> trace.event().sentence().contains("belongs to another ensemble"));
+    }
+
+    @Test
+    void itFollowsZooKeeperServersThatStartedFromACopy() {
+        PeerFixture one = new PeerFixture(1, 3, standalone(1))
+                .says(3, PeerState.LEADING, 3, SHARED, 2)
+                .says(2, PeerState.FOLLOWING, 3, SHARED, 2);
+
+        assertThat(one.effects(Effect.ConnectToLeader.class)).hasSize(1);
+    }
+
+    @Test
+    void theEpochsOfAStandaloneServerThatWasNeverUsedAreDropped() {
+        assertThat(new PeerFixture(1, 3, standalone(0)).toldTo(2)).containsExactly("LOOKING (1, (0,0), 0)");
+    }
+
+    @Test
+    void aLeaderWithoutZnodesGivesWayToAVoterThatHasSome() {
+        PeerFixture three = new PeerFixture(3, 3);
+        three.leadsWith(2);
+        three.claims(1, PeerState.LOOKING, 1, SHARED, other(false));
+        assertThat(three.status().isServing()).isTrue();
+
+        three.claims(1, PeerState.LOOKING, 1, SHARED, other(true));
+        assertThat(three.status().role()).isEqualTo(PeerState.LOOKING);
+        assertThat(three.status().currentEpoch()).isZero();
+        assertThat(three.status().acceptedEpoch()).isEqualTo(1);
+        assertThat(idOf(three)).isEqualTo(EnsembleId.NONE);
+    }
+
+    @Test
+    void aHistoryWithZnodesNeverGivesWay() {
+        PeerFixture one = new PeerFixture(1, 3, standalone(1)).claims(2, PeerState.LOOKING, 2, SHARED, other(true));
+
+        assertThat(one.effects(Effect.DiscardHistory.class)).isEmpty();
+    }
+
+    @Test
+    void aLearnerWithDataButWithoutTheLeadersIdReceivesASnapshot() {
+        PeerFixture three = new PeerFixture(
+                3,
+                3,
+                new MemoryDisk()
+                        .log(List.of(entry(1, 1), entry(1, 2)))
+                        .epochs(1, 1)
+                        .ofEnsemble(FORMER));
+        three.elected();
+
+        assertThat(three.learner(1)
+                        .withoutEnsembleId()
+                        .followerInfo(1)
+                        .ackEpoch(1, SHARED)
+                        .got())
+                .anyMatch(packet -> packet.startsWith("SNAP"));
+    }
+}
