@@ -31,6 +31,7 @@ final class OperatorShell {
     private static final int BOUND_SECONDS = 180;
 
     private final EnsembleProcess ensemble;
+    private final Map<String, String> defined = new HashMap<>();
     private final Map<Integer, List<String>> wrappers = new HashMap<>();
 
     OperatorShell(EnsembleProcess ensemble) {
@@ -71,6 +72,11 @@ final class OperatorShell {
                 home.resolveSibling("backup").toString());
     }
 
+    /** Sets a further variable on all machines. */
+    void define(String name, String value) {
+        defined.put(name, value);
+    }
+
     /** Runs {@code script} on the machine of server {@code sid}, requires every command to succeed, and returns the output. */
     String run(int sid, String script) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(wrappers.getOrDefault(sid, List.of()));
@@ -79,6 +85,7 @@ final class OperatorShell {
                 .directory(ensemble.server(sid).directory().toFile())
                 .redirectErrorStream(true);
         builder.environment().putAll(variables(sid));
+        builder.environment().putAll(defined);
         builder.environment()
                 .merge(
                         "PATH",

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * The runbooks of docs/disaster-recovery.md. Each is a section whose {@code sh} blocks start with a comment that names the machines, such
+ * The runbooks of the manual. Each is a section whose {@code sh} blocks start with a comment that names the machines, such
  * as {@code # On servers 2 and 3}. Every command must succeed, unless its line ends in a comment such as {@code # exit code 10}.
  */
 enum Runbook {
@@ -23,26 +23,37 @@ enum Runbook {
     LOST_DISK("Lost disk"),
     DAMAGED_FILE("Damaged file"),
     FULL_DISK("Full disk"),
-    FULL_HEAP("Full heap");
+    FULL_HEAP("Full heap"),
+    GROWING("standalone.md", "Growing to three servers"),
+    SHRINKING("standalone.md", "Shrinking to one server");
+
+    static final String DISASTERS = "disaster-recovery.md";
 
     private static final Pattern BLOCK = Pattern.compile("(?s)```sh\n(.*?)\n(.*?)```");
     private static final Pattern PRINTED_ZXID = Pattern.compile("matriarch restore .*--before (0x\\w+)");
     private static final Pattern NUMBER = Pattern.compile("\\d+");
     private static final Pattern EXIT_CODE = Pattern.compile("(?m)^(.*?) +# exit code (\\d+)$");
 
+    final String page;
     final String heading;
 
     Runbook(String heading) {
+        this(Runbook.DISASTERS, heading);
+    }
+
+    Runbook(String page, String heading) {
+        this.page = page;
         this.heading = heading;
     }
 
-    static String page() throws IOException {
-        return Files.readString(Installation.home().orElseThrow().resolve("docs/disaster-recovery.md"));
+    static String textOf(String page) throws IOException {
+        return Files.readString(
+                Installation.home().orElseThrow().resolve("docs").resolve(page));
     }
 
     /** Executes all blocks in order, and returns their output. */
     String execute(OperatorShell shell) throws IOException, InterruptedException {
-        String section = List.of(page().split("\n## ")).stream()
+        String section = List.of(textOf(page).split("\n## ")).stream()
                 .filter(text -> text.startsWith(heading + "\n"))
                 .findFirst()
                 .orElseThrow();

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The runbook that needs only one server process. {@link RunbookFaults} executes the others. */
+/** The runbook that needs only one server process. {@link RunbookFaults} and {@link StandaloneGrowthTest} execute the others. */
 @Timeout(300)
 class RunbookTest {
     @RegisterExtension
@@ -24,8 +24,9 @@ class RunbookTest {
 
     @Test
     void everySectionOfThePageIsARunbook() throws Exception {
-        assertThat(Runbook.page().lines().filter(line -> line.startsWith("## ")))
+        assertThat(Runbook.textOf(Runbook.DISASTERS).lines().filter(line -> line.startsWith("## ")))
                 .containsExactlyElementsOf(Arrays.stream(Runbook.values())
+                        .filter(runbook -> runbook.page.equals(Runbook.DISASTERS))
                         .map(runbook -> "## " + runbook.heading)
                         .toList());
     }
