@@ -96,8 +96,8 @@ class BrokenElectionsTest {
     /** ZOOKEEPER-3109. */
     @Test
     void aHopelessLeaderThatWaitsIsCaught() {
-        DefectAssertions.in(Focus.MIXED_ELECTIONS)
-                .by(Invariant.HOPELESS_LEADER)
+        DefectAssertions.in(Focus.FAILOVERS)
+                .by(Invariant.HOPELESS_LEADER, Invariant.PROGRESS)
                 .isCaught(Defect.skips("zab.leader.Leader.resignIfHopeless"));
     }
 

@@ -9,8 +9,6 @@ import io.matriarch.sim.world.Fault;
 import io.matriarch.sim.world.Focus;
 import io.matriarch.sim.world.World;
 import io.matriarch.sim.world.WorldParts;
-import io.matriarch.sim.world.WorldParts.Bias;
-import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.OptionalLong;
@@ -31,50 +29,30 @@ final class DefectAssertions {
     private static final int RATE_RUNS = Integer.getInteger("matriarch.sim.rate", 0);
 
     private final LongPredicate isPromising;
-    private final Set<Fault> faults;
     private final List<Invariant> invariants;
     private final Set<Invariant> others = new TreeSet<>();
 
-    private DefectAssertions(LongPredicate isPromising, Set<Fault> faults, List<Invariant> invariants) {
+    private DefectAssertions(LongPredicate isPromising, List<Invariant> invariants) {
         this.isPromising = isPromising;
-        this.faults = faults;
         this.invariants = invariants;
     }
 
     /** Tries every seed, for a defect that many kinds of runs catch. */
     static DefectAssertions inAnyRun() {
-        return new DefectAssertions(seed -> true, EnumSet.allOf(Fault.class), List.of());
+        return new DefectAssertions(seed -> true, List.of());
     }
 
     /** Skips the seeds that have another focus, to keep the build short. */
     static DefectAssertions in(Focus focus) {
-        return new DefectAssertions(seed -> Focus.of(seed) == focus, EnumSet.allOf(Fault.class), List.of());
-    }
-
-    /** Starts a search that {@link #under} or a bias may direct. Prefer {@link #in}, whose runs the ordinary generator produces. */
-    static DefectAssertions withinSeeds(int seeds) {
-        return inAnyRun();
-    }
-
-    DefectAssertions startingAt(int seed) {
-        return this;
-    }
-
-    /** Allows only these faults. */
-    DefectAssertions under(Fault... some) {
-        return new DefectAssertions(isPromising, EnumSet.copyOf(Arrays.asList(some)), invariants);
+        return new DefectAssertions(seed -> Focus.of(seed) == focus, List.of());
     }
 
     DefectAssertions by(Invariant... names) {
-        return new DefectAssertions(isPromising, faults, List.of(names));
+        return new DefectAssertions(isPromising, List.of(names));
     }
 
     void isCaught(Defect defect) {
         defect.during(() -> isCaught(WorldParts.CORRECT));
-    }
-
-    void isCaught(Defect defect, Bias bias) {
-        defect.during(() -> isCaught(WorldParts.CORRECT.withBias(bias)));
     }
 
     void isCaught(WorldParts broken) {
@@ -97,7 +75,7 @@ final class DefectAssertions {
     }
 
     private boolean catches(long seed, WorldParts broken) {
-        InvariantViolation violation = new World(seed, faults, broken, null, false)
+        InvariantViolation violation = new World(seed, EnumSet.allOf(Fault.class), broken, null, false)
                 .run(SimulationOptions.DEFAULT_DURATION_MILLIS)
                 .violation();
         if (violation != null && !invariants.contains(violation.invariant())) {

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class RuntimeChecksTest {
     @Test
     void aRoleThatEndsWithAPendingAckStopsTheServer() {
-        DefectAssertions.withinSeeds(20)
+        DefectAssertions.inAnyRun()
                 .by(Invariant.NO_CRASH)
                 .isCaught(Defect.skips("zab.log.DurabilityGate.forgetPromises"));
     }
