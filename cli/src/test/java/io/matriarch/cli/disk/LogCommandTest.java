@@ -175,7 +175,7 @@ class LogCommandTest {
         assertThat(outcome.wrong()).singleElement().asString().contains("bad magic");
     }
 
-    /** Data changed and sealed again cannot be told from a wrong digest, which ZooKeeper logs for correct data. */
+    /** Data changed and sealed again looks like a wrong digest, which ZooKeeper logs for correct data. */
     @Test
     void aMismatchAfterAMatch_isANote() throws IOException {
         ApacheDirectory files = plain();

@@ -176,7 +176,7 @@ class DigestAlarmClausesTest {
         two.ack(z(2, 1));
 
         leader.claims(1, PeerState.LOOKING, 1, Zxid.NONE, disputing(7, false));
-        assertThat(leader.status().isServing()).as("one follower is no quorum").isTrue();
+        assertThat(leader.status().isServing()).as("one follower is not a quorum").isTrue();
 
         leader.claims(1, PeerState.LOOKING, 1, z(2, 1), disputing(7, true));
         assertThat(leader.status().role()).isEqualTo(PeerState.LOOKING);
@@ -193,6 +193,25 @@ class DigestAlarmClausesTest {
         assertThat(follower.effects(Effect.Append.class))
                 .extracting(Effect.Append::verified)
                 .containsExactly(Zxid.NONE, z(2, 1), z(2, 1));
+    }
+
+    @Test
+    void onlyALeaderWithoutPeersRecordsThatItsOwnDigestMatched() {
+        PeerFixture leader = new PeerFixture(3, 3, oneAndTwo());
+        ScriptedLearner two = leader.leadsWith(2).get(0);
+        leader.client().connects(1000);
+        two.ack(z(2, 1));
+        leader.client().connects(1000);
+        assertThat(leader.effects(Effect.Append.class))
+                .extracting(Effect.Append::verified)
+                .containsExactly(Zxid.NONE, Zxid.NONE);
+
+        PeerFixture alone = PeerFixture.standalone(oneAndTwo());
+        alone.client().connects(1000);
+        alone.client().connects(1000);
+        assertThat(alone.effects(Effect.Append.class))
+                .extracting(Effect.Append::verified)
+                .containsExactly(Zxid.NONE, z(2, 1));
     }
 
     private static LogEntry rightFirstOfEpochTwo() {

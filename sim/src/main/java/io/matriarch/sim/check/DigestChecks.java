@@ -26,6 +26,7 @@ public final class DigestChecks {
     /** Tests whether this server and the leader of an epoch both run Matriarch. Null until a tree has been changed in this run. */
     private @Nullable LongPredicate isProof;
 
+    private Zxid changedAfter = Zxid.NONE;
     private boolean hasHeldChange;
 
     DigestChecks(int sid, DeliveredHistory history) {
@@ -54,8 +55,9 @@ public final class DigestChecks {
                 : new Txn(txn.header(), txn.body(), new TxnDigest(digest.version(), ~digest.value()));
     }
 
-    /** Allows mismatches from now on, because some server's tree has been changed. */
-    public void treesMayDiffer(LongPredicate ofEpoch) {
+    /** Allows mismatches from now on, because some server's tree has been changed after {@code zxid}. */
+    public void treesMayDiffer(Zxid zxid, LongPredicate ofEpoch) {
+        changedAfter = zxid;
         isProof = ofEpoch;
     }
 
@@ -88,7 +90,8 @@ public final class DigestChecks {
     /** Checks a server that still serves after it applied transactions under the leader of {@code epoch}. */
     void serves(DataTree tree, long epoch) {
         Zxid last = tree.lastApplied();
-        if (isProof != null && last.epoch() == epoch && last.counter() > 0 && isProof.test(epoch)) {
+        boolean isNew = last.isAfter(changedAfter) && last.epoch() == epoch && last.counter() > 0;
+        if (isProof != null && isNew && isProof.test(epoch)) {
             require(
                     loggedDigest(last, tree.digest()) == tree.digest(),
                     Invariant.DIFFERENCE_ENDS_SERVICE,

@@ -5,6 +5,7 @@ import io.matriarch.sim.check.DigestChecks;
 import io.matriarch.sim.check.Invariant;
 import io.matriarch.sim.check.InvariantViolation;
 import io.matriarch.sim.time.RandomSource;
+import io.matriarch.wire.Zxid;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -97,10 +98,11 @@ final class TreeFaults {
         victim = host;
         world.trace().note(world.heap().nowNanos(), "world", "the tree of server " + host.sid() + " changes");
         world.tally().injected(Fault.CHANGED_TREE);
+        Zxid last = host.server().tree().lastApplied();
         for (SimHost each : world.hosts()) {
-            each.serverChecks().digests().treesMayDiffer(epoch -> each.isMatriarch() && isLedByMatriarch(epoch));
+            each.serverChecks().digests().treesMayDiffer(last, epoch -> each.isMatriarch() && isLedByMatriarch(epoch));
         }
-        // Its files cannot reproduce a tree that it has verified against its own wrong digests.
+        // Its files cannot reproduce a tree that it has verified against the digests of a copy.
         host.serverChecks().filesDamaged();
         DigestChecks.change(host.server().tree());
     }

@@ -304,6 +304,9 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
 
     private void resignIfTreeIsWrong() {
         boolean isComparable = !links.isQuorumWith(follower -> false);
+        if (!isComparable) {
+            zab.history().digestAlarm().recordMatch(discovery.epoch());
+        }
         String why = zab.history().digestAlarm().applied(discovery.epoch(), isComparable, zab.out());
         if (why != null) {
             exit.because(why);

@@ -253,6 +253,7 @@ final class LearnerBroadcast {
         if (history.commitThrough(clock.now(), zxid) > 0) {
             history.traceFirstCommit(zxid, out);
         }
+        history.digestAlarm().recordMatch(epoch);
         String why = history.digestAlarm().applied(epoch, forwarding.hasExactDigests(), out);
         if (why != null) {
             exit.because(why);

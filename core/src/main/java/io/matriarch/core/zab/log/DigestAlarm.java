@@ -4,6 +4,7 @@ import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.DigestCheck;
+import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.HistoryClaim;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ public final class DigestAlarm {
     /** The number of mismatches of {@link #tree} that were logged, or passed over because their epoch had a warning. */
     private long handled;
 
+    private Zxid verified = Zxid.NONE;
     private long warnedEpoch = -1;
     private HistoryClaim.@Nullable Dispute dispute;
     private boolean isOpen;
@@ -37,6 +39,7 @@ public final class DigestAlarm {
         ofEarlierTrees += tree.digestMismatches();
         tree = next;
         handled = 0;
+        verified = Zxid.NONE;
         lose();
     }
 
@@ -95,6 +98,20 @@ public final class DigestAlarm {
         }
         handled = tree.digestMismatches();
         return null;
+    }
+
+    /**
+     * Records the last match under the leader of {@code epoch}, which the next recovery must reproduce. A leader that has peers does not
+     * call this: if its memory is corrupt, its own digests match although only its files are right.
+     */
+    public void recordMatch(long epoch) {
+        Zxid matched = tree.digestCheck().lastMatched();
+        verified = matched.epoch() == epoch ? matched : verified;
+    }
+
+    /** The last recorded match; {@link Zxid#NONE} if there is none. */
+    Zxid verified() {
+        return verified;
     }
 
     /** A quorum agrees with this tree. */

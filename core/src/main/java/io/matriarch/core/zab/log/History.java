@@ -194,7 +194,7 @@ public final class History {
         }
         configurations.logged(proposal.txn());
         if (!isDiskBehind) {
-            gate.append(proposal.entry(), tree().digestCheck().lastMatched());
+            gate.append(proposal.entry(), digestAlarm.verified());
         }
         pending.addLast(proposal);
         lastLogged = proposal.zxid();
