@@ -72,7 +72,8 @@ class ForeignPeersTest {
     void aNonMemberWithOtherDataIsIgnored() {
         one.claims(4, PeerState.LOOKING, 4, LAST, new HistoryClaim(OTHER, false, LAST, null));
 
-        assertThat(one.effects(Effect.SendNotification.class)).noneMatch(sent -> sent.to().value() == 4);
+        assertThat(one.effects(Effect.SendNotification.class))
+                .noneMatch(sent -> sent.to().value() == 4);
     }
 
     @Test

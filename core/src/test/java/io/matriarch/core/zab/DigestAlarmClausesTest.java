@@ -176,7 +176,9 @@ class DigestAlarmClausesTest {
         two.ack(z(2, 1));
 
         leader.claims(1, PeerState.LOOKING, 1, Zxid.NONE, disputing(7, false));
-        assertThat(leader.status().isServing()).as("one follower is not a quorum").isTrue();
+        assertThat(leader.status().isServing())
+                .as("one follower is not a quorum")
+                .isTrue();
 
         leader.claims(1, PeerState.LOOKING, 1, z(2, 1), disputing(7, true));
         assertThat(leader.status().role()).isEqualTo(PeerState.LOOKING);

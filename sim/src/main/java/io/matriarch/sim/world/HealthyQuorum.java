@@ -1,7 +1,7 @@
 package io.matriarch.sim.world;
 
-import io.matriarch.core.peer.IntegrityStatus;
 import io.matriarch.core.election.ElectionAlgorithm;
+import io.matriarch.core.peer.IntegrityStatus;
 import java.util.List;
 
 /** Finds the voters from which progress may be demanded. */

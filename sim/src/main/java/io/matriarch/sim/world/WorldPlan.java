@@ -135,7 +135,8 @@ record WorldPlan(
 
     static WorldPlan draw(RandomSource random, Set<Fault> allowed, WorldParts.Bias bias) {
         int tickMillis = (int) random.between(4, 20) * (bias == WorldParts.Bias.HEARTBEATS ? 50 : 10);
-        int drawn = SIZES[random.weighted(bias == WorldParts.Bias.NONE ? 1 : 0, bias == WorldParts.Bias.UNLIKE ? 2 : 6, 3)];
+        int drawn =
+                SIZES[random.weighted(bias == WorldParts.Bias.NONE ? 1 : 0, bias == WorldParts.Bias.UNLIKE ? 2 : 6, 3)];
         boolean hasOracle = bias == WorldParts.Bias.NONE
                 && drawn == 3
                 && random.fork("oracle").hits(0.15);
