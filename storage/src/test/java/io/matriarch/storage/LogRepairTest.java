@@ -16,6 +16,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Detection of lost records, and their repair from a peer's log (DISK-12, DISK-13). */
 class LogRepairTest {
@@ -271,5 +273,32 @@ class LogRepairTest {
         files.put(Histories.DIR + "/ensembleId", text);
 
         assertThat(Histories.recover(files).ensemble).isEqualTo(EnsembleId.NONE);
+    }
+
+    @Test
+    void aLostLogIsReportedBeforeTheDamagedStartOfTheNext() {
+        MemoryFileSystem files = history();
+        files.remove(path(LOGS.get(0)));
+        zero(files, 3);
+
+        assertThatThrownBy(() -> Histories.recover(files)).hasMessageContaining("records are missing");
+        assertThat(repair(files, history())).isNull();
+        assertThat(Histories.recover(files).history()).isEqualTo(Histories.recover(history()).history());
+    }
+
+    /** Without its own record of an epoch's predecessor, a peer names one only where its logs provably have no gap. */
+    @ParameterizedTest
+    @CsvSource({"'', true", "contiguous, false", "log.200000001, false"})
+    void aPeerFindsThePredecessorOfAnEpochInItsPreviousLog(String lost, boolean isNamed) {
+        MemoryFileSystem files = history();
+        if (!lost.isEmpty()) {
+            files.remove(lost.startsWith("log") ? path(lost) : Histories.DIR + "/" + lost);
+        }
+        DataDirLayout layout = new DataDirLayout(files, MEMBER);
+
+        RepairMessage.Response response = new RepairSource(files, layout, new DurableMarks(files, layout, false))
+                .respond(new RepairMessage.Request(Zxid.of(2, 1), Zxid.of(1, 3)));
+
+        assertThat(response.predecessor()).isEqualTo(isNamed ? Zxid.of(1, 6) : Zxid.NONE);
     }
 }

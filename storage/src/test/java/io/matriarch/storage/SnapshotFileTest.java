@@ -282,4 +282,11 @@ class SnapshotFileTest {
         lane.finishSnapshot(new Effect.FinishSnapshot(1, FIVE));
         assertThat(files.most).isBetween(100_000L, (long) SnapshotWriter.MAX_UNFORCED_BYTES);
     }
+
+    @Test
+    void aServerThatWaitsForASnapshotReportsHowToCreateADatabase() {
+        StorageOptions strict = Histories.options().withCreatesDatabase(false);
+        StorageLane lane = StorageLane.open(new MemoryFileSystem(), strict, new RecoveredHistory());
+        assertThat(String.join("\n", lane.takeNotices())).contains(Histories.DIR, "db.autocreate", "initialize");
+    }
 }

@@ -9,11 +9,14 @@ import io.matriarch.wire.Bytes;
 import io.matriarch.wire.JuteWriter;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.LogFormat;
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The end of a log after a crash, and damage that is no such end (DISK-2.5). */
 class TornLogTest {
@@ -357,5 +360,51 @@ class TornLogTest {
         JuteWriter out = new JuteWriter();
         LogFormat.encodeRecord(out, payload);
         return out.toBytes().toByteArray();
+    }
+
+    /** A record has more than eight nonzero bytes, so fewer cannot be what remains of one. */
+    @Test
+    void upToEightStrayBytesAfterTheLastRecordAreDropped() {
+        for (int spacing : new int[] {1, 3}) {
+            for (int count = 1; count <= 9; count++) {
+                byte[] log = log();
+                for (int i = 0; i < count; i++) {
+                    log[startOf(RECORDS) + 8 + i * spacing] = (byte) 0xA5;
+                }
+                Bytes tail = Bytes.wrap(log).slice(startOf(RECORDS), FileSystem.SECTOR_BYTES);
+                assertThat(new RecordRemnant(tail, startOf(RECORDS)).isTornEnd())
+                        .as("%d bytes, %d apart", count, spacing)
+                        .isEqualTo(count <= 8);
+                if (count <= 8) {
+                    assertThat(Histories.recover(with(log)).entries).hasSize(RECORDS);
+                }
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"7, checksum is wrong", "8, invalid record length", "44, end mark is missing"})
+    void theRefusalNamesTheDamagedFieldOfARecordWithoutABody(int offset, String problem) {
+        MemoryFileSystem files = new MemoryFileSystem();
+        StorageLane lane = Histories.open(files);
+        lane.perform(Histories.append(1, Histories.entry(zxid(1), 1, 0)));
+        Histories.appendRange(lane, zxid(2).value(), zxid(3).value());
+        lane.close();
+        byte[] log = files.bytes(LOG);
+        log[startOf(0) + offset] ^= 0x40;
+        files.put(LOG, log);
+
+        assertThatThrownBy(() -> Histories.recover(files)).hasMessageContaining(problem);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, NO_HEADER", "1, DAMAGED"})
+    void aHeaderIsUnwrittenOnlyIfEachByteIsCorrectOrZero(byte second, LogReader.EndKind kind) throws IOException {
+        byte[] log = Arrays.copyOf(log(), LogFormat.HEADER_BYTES);
+        log[1] = second;
+        try (LogReader reader = LogReader.open(with(log), LOG)) {
+            assertThat(reader.next()).isNull();
+            assertThat(reader.end().kind()).isEqualTo(kind);
+        }
     }
 }

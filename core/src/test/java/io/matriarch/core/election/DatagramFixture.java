@@ -61,10 +61,26 @@ public final class DatagramFixture {
         return this;
     }
 
-    /** This server of 3.4 has connected to follow it. */
-    public DatagramFixture awaitedBy(long learner) {
-        attempt().awaitedBy(now(), List.of(new ServerId(learner)));
+    /** These servers of 3.4 have connected to follow it. */
+    public DatagramFixture awaitedBy(long... learners) {
+        attempt().awaitedBy(now(), LongStream.of(learners).mapToObj(ServerId::new).toList());
         return this;
+    }
+
+    public DatagramFixture abandonsRound() {
+        attempt().abandon(now(), "test");
+        return this;
+    }
+
+    public long millisUntilDeadline() {
+        return attempt().deadlineNanos() / 1_000_000 - millis;
+    }
+
+    public List<TraceEvent> traced() {
+        return effects.stream()
+                .filter(Effect.Trace.class::isInstance)
+                .map(effect -> ((Effect.Trace) effect).event())
+                .toList();
     }
 
     /** What it warned of. */

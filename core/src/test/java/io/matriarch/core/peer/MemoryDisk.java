@@ -32,6 +32,7 @@ public final class MemoryDisk {
     private Zxid unreadableFrom;
     private StandaloneMark mark = StandaloneMark.NONE;
     private boolean isDeclaredNew;
+    private int emptyBatches;
     private List<SnapshotPiece> snapshot = List.of();
     private Zxid snapshotZxid = Zxid.ZERO;
     private long acceptedEpoch;
@@ -171,6 +172,10 @@ public final class MemoryDisk {
 
     /** Two entries of the log at a time, if it holds the position {@code after}. */
     Event.LogRead read(Effect.ReadLog effect) {
+        if (emptyBatches > 0) {
+            emptyBatches--;
+            return new Event.LogRead(effect.readId(), List.of(), Event.LogRead.Progress.MORE);
+        }
         Zxid from = readThrough.getOrDefault(effect.readId(), effect.after());
         boolean isKnown = effect.after().equals(Zxid.ZERO)
                 || log.stream().anyMatch(e -> e.zxid().equals(effect.after()));
@@ -193,6 +198,11 @@ public final class MemoryDisk {
 
     void endRead(long readId) {
         readThrough.remove(readId);
+    }
+
+    /** The next reads return no entry, as while the start of the range is searched in a long file. */
+    public void searchesFor(int batches) {
+        emptyBatches = batches;
     }
 
     /** Parts of the log that are being read. */

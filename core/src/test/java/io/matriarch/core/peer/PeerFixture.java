@@ -6,6 +6,7 @@ import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.port.Now;
+import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.quorum.Member;
 import io.matriarch.core.quorum.MemberAddress;
@@ -358,6 +359,14 @@ public final class PeerFixture {
 
     public <E extends Effect> List<E> effects(Class<E> kind) {
         return effects.stream().filter(kind::isInstance).map(kind::cast).toList();
+    }
+
+    public <T extends TraceEvent> List<T> traced(Class<T> kind) {
+        return effects(Effect.Trace.class).stream()
+                .map(Effect.Trace::event)
+                .filter(kind::isInstance)
+                .map(kind::cast)
+                .toList();
     }
 
     public PeerFixture forget() {

@@ -134,4 +134,12 @@ class LogDiffClausesTest {
         leader.step(new Event.LogRead(one.link().value(), entries(1, 2, 3), Event.LogRead.Progress.DONE));
         assertThat(leader.effects()).isEmpty();
     }
+
+    @Test
+    void diffIsNotSentWhileTheLogIsSearched_soASnapshotCanStillFollow() {
+        leader.leadsWith(2);
+        leader.disk().searchesFor(2);
+        leader.disk().loseLogFrom(z(1, 2));
+        assertThat(behind(1, z(1, 1)).got()).startsWith("LEADERINFO (2,0)", "SNAP (2,0)");
+    }
 }

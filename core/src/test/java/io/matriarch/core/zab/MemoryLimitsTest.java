@@ -334,4 +334,13 @@ class MemoryLimitsTest {
     private static Bytes bytes(int length) {
         return Bytes.wrap(new byte[length]);
     }
+
+    @Test
+    void aFormerLeaderAppliesOnlyItsOwnLimit() {
+        joins(1, LIMIT / 2);
+        assertThat(limits().treeLimitBytes()).isEqualTo(LIMIT / 2);
+        leader.afterMillis(20 * PeerFixture.TICK);
+        assertThat(leader.status().isServing()).isFalse();
+        assertThat(limits().treeLimitBytes()).isEqualTo(LIMIT);
+    }
 }

@@ -7,6 +7,8 @@ import io.matriarch.core.peer.ScriptedLearner;
 import io.matriarch.core.port.Effect;
 import io.matriarch.wire.Zxid;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** ZAB-R30: two servers with one id. */
 class NamesakeClausesTest {
@@ -75,5 +77,17 @@ class NamesakeClausesTest {
                 .extracting(trace -> trace.event().sentence())
                 .filteredOn(text -> text.startsWith("two servers call themselves server 1, one at "))
                 .hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 199, false", "true, 200, true", "false, 99, false", "false, 100, true"})
+    void theFirstCountsAsSilentAfterItsHeartbeatTimeoutOrElseAfterATick(
+            boolean hasHeartbeats, int silentMillis, boolean isReplaced) {
+        leader.with(new HeartbeatConfig(100, 200)).elected();
+        ScriptedLearner first = hasHeartbeats ? leader.learner(1).ofOursWithHeartbeats() : leader.learner(1);
+        first.synchronizes(0, 0, Zxid.ZERO);
+        leader.learner(2).synchronizes(0, 0, Zxid.ZERO);
+        leader.isUnawareFor(silentMillis).learner(1).followerInfo(1);
+        assertThat(isClosed(first)).isEqualTo(isReplaced);
     }
 }

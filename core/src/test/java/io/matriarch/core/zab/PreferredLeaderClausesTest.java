@@ -79,4 +79,12 @@ class PreferredLeaderClausesTest {
         assertThat(own.bits() & Capabilities.FLAGS).isZero();
         assertThatThrownBy(() -> new Standing(256, true)).isInstanceOf(IllegalArgumentException.class);
     }
+
+    @Test
+    void theTransferStartsAtTheTenthTick() {
+        PeerFixture leader = new PeerFixture(3, 3).with(new Standing(4, true)).elected();
+        ScriptedLearner one = joins(leader.learner(1).ofOursThatTransfers(5, true));
+        pass(leader, STABLE_MILLIS, one);
+        assertThat(one.got()).contains("TRANSFER GO 1");
+    }
 }

@@ -3,6 +3,7 @@ package io.matriarch.core.zab;
 import static io.matriarch.core.peer.Entries.z;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.core.database.MemoryLimits;
 import io.matriarch.core.peer.MemoryDisk;
 import io.matriarch.core.peer.PeerFixture;
 import io.matriarch.core.peer.ScriptedClient;
@@ -10,6 +11,7 @@ import io.matriarch.core.peer.ScriptedLearner;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.zab.log.ActivationPackets;
+import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.ServerId;
@@ -18,8 +20,10 @@ import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.Request;
 import io.matriarch.wire.election.PeerState;
 import io.matriarch.wire.quorum.ForwardedRequest;
+import io.matriarch.wire.quorum.LearnerInfo;
 import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
+import io.matriarch.wire.quorum.TreeLimit;
 import io.matriarch.wire.txn.ErrorTxn;
 import io.matriarch.wire.txn.SetDataTxn;
 import io.matriarch.wire.txn.Txn;
@@ -434,5 +438,21 @@ class ReconfigClausesTest {
         follower.followerInfo(1, FIRST_VERSION).ackEpoch(1, z(1, 2)).ackNewLeader();
         assertThat(committed().version()).isEqualTo(z(1, 2).value());
         assertThat(committed().members()).doesNotContainKey(new ServerId(1));
+    }
+
+    @Test
+    void theTreeLimitOfARemovedMemberIsLifted() {
+        one.disconnects();
+        int capabilities = ScriptedLearner.OURS | Capabilities.LIMITS_TREE;
+        LearnerInfo info = new LearnerInfo(new ServerId(1), LearnerInfo.PROTOCOL_VERSION, 0, capabilities);
+        leader.learner(1)
+                .sends(PacketType.FOLLOWERINFO, z(1, 0), info.encode())
+                .sends(new TreeLimit(new ServerId(1), 50_000).packet());
+        MemoryLimits limits = leader.peer().inspection().memory();
+        assertThat(limits.treeLimitBytes()).isEqualTo(50_000);
+        asks(null, "1", null, -1);
+        two.ack(z(1, 2));
+        leader.afterMillis(PeerFixture.TICK);
+        assertThat(limits.treeLimitBytes()).isEqualTo(limits.budget().treeLimitBytes());
     }
 }

@@ -431,4 +431,12 @@ class ReconfigLearnerClausesTest {
         assertThat(joiner.status().role()).isEqualTo(PeerState.FOLLOWING);
         assertThat(joiner.status().isServing()).isTrue();
     }
+
+    @Test
+    void theConfigurationOfNewLeaderAppearsInTheConfigZnode() {
+        PeerFixture follower = follower();
+        Configuration next = configuration(z(2, 0), List.of(1L, 2L, 3L), 4L);
+        follower.turnsTo(3).accepts().leaderInfo(2).diff(Zxid.ZERO).newLeader(2, next).upToDate();
+        assertThat(follower.peer().tree().find("/zookeeper/config").data().asUtf8()).isEqualTo(next.text());
+    }
 }

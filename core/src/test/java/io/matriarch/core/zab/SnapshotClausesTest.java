@@ -8,6 +8,7 @@ import io.matriarch.core.peer.MemoryDisk;
 import io.matriarch.core.peer.PeerFixture;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
+import io.matriarch.core.port.TraceEvent;
 import org.junit.jupiter.api.Test;
 
 /** DISK-4: between two snapshots there are snapCount transactions at most, however often the server was started meanwhile. */
@@ -41,5 +42,18 @@ class SnapshotClausesTest {
         assertThat(alone.effects()).noneMatch(Effect.FinishSnapshot.class::isInstance);
         alone.step(new Event.SnapshotRequested());
         assertThat(alone.effects()).anyMatch(Effect.FinishSnapshot.class::isInstance);
+    }
+
+    /** A log file can be purged only if a snapshot covers all of it. */
+    @Test
+    void eachSnapshotStartsANewLogFile() {
+        PeerFixture alone = new PeerFixture(1, 1, new MemoryDisk().epochs(1, 1)).forget();
+        alone.step(new Event.SnapshotRequested());
+        assertThat(alone.effects())
+                .extracting(effect -> effect.getClass().getSimpleName())
+                .containsSubsequence("RollLog", "WriteSnapshot", "FinishSnapshot");
+        assertThat(alone.effects(Effect.Trace.class))
+                .extracting(Effect.Trace::event)
+                .hasAtLeastOneElementOfType(TraceEvent.SnapshotTaken.class);
     }
 }

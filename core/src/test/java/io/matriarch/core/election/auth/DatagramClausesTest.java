@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.election.DatagramFixture;
 import io.matriarch.core.election.Vote;
+import io.matriarch.core.port.TraceEvent;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
@@ -333,5 +334,61 @@ class DatagramClausesTest {
         assertThat(last(one, 2, Kind.VOTE).leader()).isEqualTo(new ServerId(3));
         one.afterMillis(1);
         assertThat(last(one, 2, Kind.VOTE)).matches(vote -> vote.leader().equals(new ServerId(1)) && vote.round() == 2);
+    }
+
+    @Test
+    void eachStepOfAnElectionIsTraced() {
+        DatagramFixture one = looking(1, 3).hears(3L, vote(3, Zxid.ZERO, 1)).afterMillis(7);
+        acks(one, 3, PeerState.LEADING, 3, 1);
+        one.hears(3L, vote(3, Zxid.ZERO, 2)).abandonsRound();
+
+        TraceEvent.Vote three = new TraceEvent.Vote(0, Zxid.ZERO, new ServerId(3), 1);
+        assertThat(one.traced())
+                .contains(
+                        new TraceEvent.QuorumAgreed(three, 2, 3),
+                        new TraceEvent.LeaderDecided(three, PeerState.FOLLOWING, TraceEvent.DecisionRule.LEADER_WORD, 7))
+                .extracting(event -> event.getClass().getSimpleName())
+                .containsExactly(
+                        "ElectionStarted",
+                        "VoteReceived",
+                        "VoteChanged",
+                        "QuorumAgreed",
+                        "VoteReceived",
+                        "LeaderDecided",
+                        "DecisionDropped",
+                        "VoteReceived",
+                        "VoteChanged",
+                        "QuorumAgreed",
+                        "DecisionDropped",
+                        "ElectionStarted");
+    }
+
+    @Test
+    void aVoteForASilentServerIsAdoptedAsSoonAsThatServerResponds() {
+        DatagramFixture one = looking(1, 3).hears(2L, vote(3, Zxid.ZERO, 1));
+        acks(one, 3, PeerState.LOOKING, 3, 1);
+        assertThat(last(one, 2, Kind.VOTE).leader()).isEqualTo(new ServerId(3));
+    }
+
+    @Test
+    void b_aFollowersReportFromAnAbandonedRoundDoesNotConfirmALeader() {
+        DatagramFixture one = looking(1, 5);
+        acks(one, 2, PeerState.FOLLOWING, 3, 2);
+        acks(one.abandonsRound(), 3, PeerState.LEADING, 3, 2);
+        assertThat(one.decidedFor()).isNull();
+        acks(one, 2, PeerState.FOLLOWING, 3, 2);
+        assertThat(one.decidedFor()).isEqualTo(3);
+    }
+
+    @Test
+    void g_theCandidacyIsWithheldUntilALearnerConnectsOrTheTimerFires() {
+        DatagramFixture three = beside34(Zxid.ZERO).awaitedBy();
+        assertThat(last(three, 2, Kind.VOTE).round()).isZero();
+
+        // An abandoned round restarts the 10 s. The challenge then shifts the resends, so that none coincides with their end.
+        three.abandonsRound().afterMillis(33);
+        long tag = last(three, 2, Kind.REQUEST).tag();
+        three.hears(2L, VoteDatagram.challenge(tag, PeerState.LOOKING, 1L << 32 | 8).encode());
+        assertThat(three.afterMillis(10_000 - 33 - 1).millisUntilDeadline()).isOne();
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.election.DatagramFixture;
 import io.matriarch.core.election.Vote;
+import io.matriarch.core.port.TraceEvent;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
@@ -139,5 +140,20 @@ class PollClausesTest {
         names(one, 2, 2, Zxid.ZERO);
         one.afterMillis(200);
         assertThat(lastAnswer(one.hears(null, QUESTION))).isEqualTo(said(2, Zxid.ZERO));
+    }
+
+    @Test
+    void theVoteAndTheDecisionAreTraced() {
+        DatagramFixture one = looking(1, 3).afterMillis(7);
+        names(one, 2, 3, Zxid.ZERO);
+        names(one, 3, 3, Zxid.ZERO);
+        assertThat(one.traced())
+                .hasAtLeastOneElementOfType(TraceEvent.ElectionStarted.class)
+                .hasAtLeastOneElementOfType(TraceEvent.VoteChanged.class)
+                .endsWith(new TraceEvent.LeaderDecided(
+                        new TraceEvent.Vote(0, Zxid.ZERO, new ServerId(3), 1),
+                        PeerState.FOLLOWING,
+                        TraceEvent.DecisionRule.ALL_HEARD,
+                        7));
     }
 }

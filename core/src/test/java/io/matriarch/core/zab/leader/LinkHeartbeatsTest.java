@@ -1,0 +1,25 @@
+package io.matriarch.core.zab.leader;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.matriarch.core.zab.HeartbeatConfig;
+import io.matriarch.core.zab.Limits;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The timeout that a learner's typical latency calls for (ZAB-R29). */
+class LinkHeartbeatsTest {
+    private static final long MILLI = 1_000_000;
+
+    @ParameterizedTest
+    @CsvSource({"3, 30, 0", "4, 30, 240", "4, 90, 400"})
+    void theTypicalTimeoutIgnoresOutliersAndNeverExceedsSyncLimit(int slowBeats, int latencyMillis, int timeoutMillis) {
+        LinkHeartbeats heartbeats =
+                new LinkHeartbeats(Limits.ofTicks(100, 10, 4).withHeartbeat(new HeartbeatConfig(100, 200)));
+        for (int beat = 1; beat <= slowBeats; beat++) {
+            heartbeats.sent(beat, beat * 100 * MILLI, 200);
+            heartbeats.echoed(beat, (beat * 100L + latencyMillis) * MILLI);
+        }
+        assertThat(heartbeats.typicalTimeoutMillis()).isEqualTo(timeoutMillis);
+    }
+}
