@@ -253,4 +253,17 @@ class OnlineRestoreTest {
         assertThat(outcomes()).hasExactlyElementsOfTypes(TraceEvent.DatabaseNotRestored.class);
         assertThat(server.hasApplied(z(1, 3))).isTrue();
     }
+
+    @Test
+    void aRestoreThatIsStillBeingWrittenIsReplacedByANewerOne() {
+        server.peer().step(server.now(), new Event.RestoreRequested(backup(40))); // the disk never responds to this step
+
+        server.step(new Event.RestoreRequested(backup(1)));
+
+        assertThat(outcomes())
+                .satisfiesExactly(
+                        first -> assertThat(first.sentence()).contains("newer restore"),
+                        second -> assertThat(second).isEqualTo(new TraceEvent.DatabaseRestored(z(3, 0))));
+        assertThat(server.effects(Effect.AbandonSnapshot.class)).hasSize(1);
+    }
 }

@@ -12,6 +12,8 @@ import io.matriarch.core.zab.leader.PreferredLeader;
 import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.quorum.LeadTransfer;
+import io.matriarch.wire.quorum.PacketType;
 import org.junit.jupiter.api.Test;
 
 /** A leader hands over to servers that are to be preferred, and to nobody else ({@link PreferredLeader}, {@link Standing}). */
@@ -85,6 +87,18 @@ class PreferredLeaderClausesTest {
         PeerFixture leader = new PeerFixture(3, 3).with(new Standing(4, true)).elected();
         ScriptedLearner one = joins(leader.learner(1).ofOursThatTransfers(5, true));
         pass(leader, STABLE_MILLIS, one);
+        assertThat(one.got()).contains("TRANSFER GO 1");
+    }
+
+    @Test
+    void aTransferRequestThatAFollowerForwardsIsExecutedOrRefused() {
+        PeerFixture leader = new PeerFixture(3, 3).elected();
+        ScriptedLearner one = joins(leader.learner(1).ofOursThatTransfers());
+
+        one.sends(PacketType.TRANSFER, new Zxid(7), LeadTransfer.ask(new ServerId(2)).encode());
+        assertThat(one.got()).last().asString().startsWith("TRANSFER").doesNotContain("GO");
+
+        one.sends(PacketType.TRANSFER, new Zxid(8), LeadTransfer.ask(new ServerId(1)).encode());
         assertThat(one.got()).contains("TRANSFER GO 1");
     }
 }
