@@ -283,7 +283,8 @@ class LogRepairTest {
 
         assertThatThrownBy(() -> Histories.recover(files)).hasMessageContaining("records are missing");
         assertThat(repair(files, history())).isNull();
-        assertThat(Histories.recover(files).history()).isEqualTo(Histories.recover(history()).history());
+        assertThat(Histories.recover(files).history())
+                .isEqualTo(Histories.recover(history()).history());
     }
 
     /** Without its own record of an epoch's predecessor, a peer names one only where its logs provably have no gap. */

@@ -63,7 +63,9 @@ public final class DatagramFixture {
 
     /** These servers of 3.4 have connected to follow it. */
     public DatagramFixture awaitedBy(long... learners) {
-        attempt().awaitedBy(now(), LongStream.of(learners).mapToObj(ServerId::new).toList());
+        attempt()
+                .awaitedBy(
+                        now(), LongStream.of(learners).mapToObj(ServerId::new).toList());
         return this;
     }
 

@@ -43,7 +43,8 @@ class LookingServerTest {
     @Test
     void zab20_onlyARecoveredServerIgnoresALeaderOfEpochZero() {
         for (EnsembleId id : List.of(new EnsembleId(7), EnsembleId.ofRecovery(1, 8))) {
-            MemoryDisk disk = new MemoryDisk().epochs(1, 1).log(entries(1, 1, 2)).ofEnsemble(id);
+            MemoryDisk disk =
+                    new MemoryDisk().epochs(1, 1).log(entries(1, 1, 2)).ofEnsemble(id);
             PeerFixture server = new PeerFixture(1, 3, disk).says(3, PeerState.LEADING, 3, Zxid.ZERO, 0);
             assertThat(server.traced(TraceEvent.VoteReceived.class)).hasSize(id.recoveryEpoch() > 0 ? 0 : 1);
         }

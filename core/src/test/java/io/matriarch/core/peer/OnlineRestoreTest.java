@@ -256,7 +256,8 @@ class OnlineRestoreTest {
 
     @Test
     void aRestoreThatIsStillBeingWrittenIsReplacedByANewerOne() {
-        server.peer().step(server.now(), new Event.RestoreRequested(backup(40))); // the disk never responds to this step
+        server.peer()
+                .step(server.now(), new Event.RestoreRequested(backup(40))); // the disk never responds to this step
 
         server.step(new Event.RestoreRequested(backup(1)));
 

@@ -81,6 +81,8 @@ class PeerStatusTest {
         server.forget().step(new Event.TransferRequested(7, null));
         assertThat(server.effects(Effect.TransferAnswered.class))
                 .singleElement()
-                .matches(answer -> answer.ticket() == 7 && !answer.isDone() && answer.text().contains("leader"));
+                .matches(answer -> answer.ticket() == 7
+                        && !answer.isDone()
+                        && answer.text().contains("leader"));
     }
 }

@@ -34,13 +34,18 @@ class LearnerAdmissionClausesTest {
     void zab20_aLearnerOfAnotherEnsembleNeitherCountsNorRaisesTheEpoch() {
         PeerFixture leader = new PeerFixture(3, 3, disk().ofEnsemble(new EnsembleId(7))).elected();
         int capabilities = ScriptedLearner.OURS | Capabilities.IDENTIFIES;
-        LearnerInfo info = new LearnerInfo(new ServerId(1), LearnerInfo.PROTOCOL_VERSION, 0, capabilities, new EnsembleId(9));
+        LearnerInfo info =
+                new LearnerInfo(new ServerId(1), LearnerInfo.PROTOCOL_VERSION, 0, capabilities, new EnsembleId(9));
 
         ScriptedLearner foreign = leader.learner(1).sends(PacketType.FOLLOWERINFO, z(50, 0), info.encode());
 
         assertThat(foreign.got()).containsExactly("CLOSED");
         assertThat(leader.disk().acceptedEpoch()).isEqualTo(5);
-        assertThat(leader.learner(2).followerInfo(5).got()).containsExactly("LEADERINFO (6,0)");
+        ScriptedLearner own = leader.learner(1).followerInfo(5);
+        leader.learner(1).sends(PacketType.FOLLOWERINFO, z(50, 0), info.encode());
+        assertThat(own.got())
+                .as("nor does it evict a member with its server id")
+                .containsExactly("LEADERINFO (6,0)");
     }
 
     @ParameterizedTest
@@ -50,7 +55,9 @@ class LearnerAdmissionClausesTest {
         LogEntry last = entry(0, 0, z(5, 3), isCreate2 ? OpCode.CREATE2 : OpCode.CREATE, create);
         PeerFixture leader = new PeerFixture(3, 3, disk().log(List.of(last)));
         leader.leadsWith(2);
-        Bytes infoOf34 = new LearnerInfo(new ServerId(1), LearnerInfo.PROTOCOL_VERSION, 0, 0).encode().slice(0, 12);
+        Bytes infoOf34 = new LearnerInfo(new ServerId(1), LearnerInfo.PROTOCOL_VERSION, 0, 0)
+                .encode()
+                .slice(0, 12);
 
         ScriptedLearner old = leader.learner(1).sends(PacketType.FOLLOWERINFO, z(5, 0), infoOf34);
 
@@ -65,8 +72,7 @@ class LearnerAdmissionClausesTest {
             leader.afterMillis(PeerFixture.TICK);
             two.echoesLast();
         }
-        assertThat(leader.effects(Effect.CloseLink.class))
-                .singleElement()
-                .satisfies(close -> assertThat(close.reason()).contains("server 1", "silent"));
+        assertThat(leader.effects(Effect.CloseLink.class)).singleElement().satisfies(close -> assertThat(close.reason())
+                .contains("server 1", "silent"));
     }
 }

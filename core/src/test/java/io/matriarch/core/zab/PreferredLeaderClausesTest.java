@@ -95,10 +95,16 @@ class PreferredLeaderClausesTest {
         PeerFixture leader = new PeerFixture(3, 3).elected();
         ScriptedLearner one = joins(leader.learner(1).ofOursThatTransfers());
 
-        one.sends(PacketType.TRANSFER, new Zxid(7), LeadTransfer.ask(new ServerId(2)).encode());
+        one.sends(
+                PacketType.TRANSFER,
+                new Zxid(7),
+                LeadTransfer.ask(new ServerId(2)).encode());
         assertThat(one.got()).last().asString().startsWith("TRANSFER").doesNotContain("GO");
 
-        one.sends(PacketType.TRANSFER, new Zxid(8), LeadTransfer.ask(new ServerId(1)).encode());
+        one.sends(
+                PacketType.TRANSFER,
+                new Zxid(8),
+                LeadTransfer.ask(new ServerId(1)).encode());
         assertThat(one.got()).contains("TRANSFER GO 1");
     }
 }

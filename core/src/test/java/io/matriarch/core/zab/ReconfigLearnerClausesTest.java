@@ -436,7 +436,13 @@ class ReconfigLearnerClausesTest {
     void theConfigurationOfNewLeaderAppearsInTheConfigZnode() {
         PeerFixture follower = follower();
         Configuration next = configuration(z(2, 0), List.of(1L, 2L, 3L), 4L);
-        follower.turnsTo(3).accepts().leaderInfo(2).diff(Zxid.ZERO).newLeader(2, next).upToDate();
-        assertThat(follower.peer().tree().find("/zookeeper/config").data().asUtf8()).isEqualTo(next.text());
+        follower.turnsTo(3)
+                .accepts()
+                .leaderInfo(2)
+                .diff(Zxid.ZERO)
+                .newLeader(2, next)
+                .upToDate();
+        assertThat(follower.peer().tree().find("/zookeeper/config").data().asUtf8())
+                .isEqualTo(next.text());
     }
 }

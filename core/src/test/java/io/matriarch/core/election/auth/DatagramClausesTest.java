@@ -346,7 +346,8 @@ class DatagramClausesTest {
         assertThat(one.traced())
                 .contains(
                         new TraceEvent.QuorumAgreed(three, 2, 3),
-                        new TraceEvent.LeaderDecided(three, PeerState.FOLLOWING, TraceEvent.DecisionRule.LEADER_WORD, 7))
+                        new TraceEvent.LeaderDecided(
+                                three, PeerState.FOLLOWING, TraceEvent.DecisionRule.LEADER_WORD, 7))
                 .extracting(event -> event.getClass().getSimpleName())
                 .containsExactly(
                         "ElectionStarted",
@@ -385,10 +386,16 @@ class DatagramClausesTest {
         DatagramFixture three = beside34(Zxid.ZERO).awaitedBy();
         assertThat(last(three, 2, Kind.VOTE).round()).isZero();
 
-        // An abandoned round restarts the 10 s. The challenge then shifts the resends, so that none coincides with their end.
+        // An abandoned round restarts the 10 s. The challenges then shift the resends, so that none coincides with
+        // their end.
         three.abandonsRound().afterMillis(33);
-        long tag = last(three, 2, Kind.REQUEST).tag();
-        three.hears(2L, VoteDatagram.challenge(tag, PeerState.LOOKING, 1L << 32 | 8).encode());
+        for (long server = 1; server <= 2; server++) {
+            long tag = last(three, server, Kind.REQUEST).tag();
+            three.hears(server, VoteDatagram.request(SOME_TAG).encode());
+            three.hears(
+                    server,
+                    VoteDatagram.challenge(tag, PeerState.LOOKING, 1L << 32 | 8).encode());
+        }
         assertThat(three.afterMillis(10_000 - 33 - 1).millisUntilDeadline()).isOne();
     }
 }
