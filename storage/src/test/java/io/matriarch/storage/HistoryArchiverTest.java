@@ -138,4 +138,17 @@ class HistoryArchiverTest {
         assertThat(lane.lastLogged()).isEqualTo(zxid(4));
         assertThat(files.list(LOGS)).isEmpty();
     }
+
+    /** A snapshot contains only committed transactions. */
+    @Test
+    void aFewRecordsAreKeptIfASnapshotContainsThem() {
+        MemoryFileSystem files = Histories.directoryWith(200);
+        StorageLane lane = Histories.open(files);
+        Histories.writePieces(lane, 7, zxid(199), List.of("all"));
+        lane.finishSnapshot(new Effect.FinishSnapshot(7, zxid(199)));
+
+        lane.perform(new Effect.Truncate(1, zxid(198)));
+
+        assertThat(files.list(LOGS)).contains("log.100000001");
+    }
 }

@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.matriarch.core.port.Damage;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
+import io.matriarch.wire.Bytes;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.LogFormat;
 import io.matriarch.wire.election.RepairMessage;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -301,5 +304,100 @@ class LogRepairTest {
                 .respond(new RepairMessage.Request(Zxid.of(2, 1), Zxid.of(1, 3)));
 
         assertThat(response.predecessor()).isEqualTo(isNamed ? Zxid.of(1, 6) : Zxid.NONE);
+    }
+
+    @Test
+    void theEndOfTheNewestLogIsRepairedInPlace() {
+        MemoryFileSystem files = history();
+        zero(files, 11);
+
+        assertThat(repair(files, history())).isNull();
+
+        assertThat(files.list(Histories.LOG_DIR))
+                .filteredOn(name -> name.startsWith("log."))
+                .isEqualTo(LOGS);
+    }
+
+    /** A torn or corrupt slot must not claim records that were never written. */
+    @Test
+    void aDurableMarkWithAWrongChecksumIsIgnored() {
+        String marks = Histories.DIR + "/durable";
+        List<String> expected = Histories.recover(history()).history();
+        for (int at = 0; at < 24; at++) {
+            MemoryFileSystem files = history();
+            byte[] bytes = files.bytes(marks);
+            bytes[at] ^= 0x10;
+            files.put(marks, bytes);
+
+            assertThat(Histories.recover(files).history()).as("byte %d", at).isEqualTo(expected);
+        }
+    }
+
+    /** A counter of 0 labels the start of an epoch, which no record has. */
+    @ParameterizedTest
+    @CsvSource({"2, 0, true", "1, 7, false"})
+    void aLogIsTruncatedOnlyToOneOfItsRecordsOrToTheStartOfAnEpoch(long epoch, long counter, boolean isPossible) {
+        MemoryFileSystem files = history();
+        StorageLane lane = Histories.open(files);
+        lane.perform(new Effect.Truncate(1, Zxid.of(epoch, counter)));
+        lane.close();
+
+        RecoveredHistory found = Histories.recover(files);
+        assertThat(found.isTrusted).isEqualTo(isPossible);
+        assertThat(found.entries).hasSize(isPossible ? 6 : 0);
+    }
+
+    /** A newer log than the marker knows shows that ZooKeeper has used the directory and may have left a gap. */
+    @Test
+    void afterATruncationTheContiguityMarkerNamesTheNewestRemainingLog() {
+        MemoryFileSystem files = history();
+        Histories.open(files).perform(new Effect.Truncate(1, Zxid.of(1, 5)));
+
+        assertThat(Bytes.wrap(files.bytes(Histories.DIR + "/contiguous")).asUtf8())
+                .startsWith("0 100000001 100000004 0");
+    }
+
+    @Test
+    void aBrokenSnapshotAtTheStartOfAnEpochIsNotNeededIfTheLogLeadsIntoThatEpoch() {
+        MemoryFileSystem files = history();
+        files.put(Histories.DIR + "/snapshot.200000000", new byte[100]);
+
+        assertThat(Histories.recover(files).history())
+                .isEqualTo(Histories.recover(history()).history());
+    }
+
+    @Test
+    void recoveryAndTruncationCloseEveryFileThatTheyRead() {
+        List<String> open = new ArrayList<>();
+        List<String> closed = new ArrayList<>();
+        FileSystem files = new ForwardingFileSystem(history()) {
+            @Override
+            public FileSystem.ReadableFile openForReading(String path) throws IOException {
+                FileSystem.ReadableFile file = super.openForReading(path);
+                open.add(path);
+                return new FileSystem.ReadableFile() {
+                    @Override
+                    public long size() throws IOException {
+                        return file.size();
+                    }
+
+                    @Override
+                    public int read(long position, ByteBuffer target) throws IOException {
+                        return file.read(position, target);
+                    }
+
+                    @Override
+                    public void close() {
+                        closed.add(path);
+                    }
+                };
+            }
+        };
+
+        StorageLane lane = Histories.open(files);
+        lane.perform(new Effect.Truncate(1, Zxid.of(1, 5)));
+        lane.close();
+
+        assertThat(closed).contains(path(LOGS.get(0))).containsExactlyInAnyOrderElementsOf(open);
     }
 }

@@ -407,4 +407,20 @@ class TornLogTest {
             assertThat(reader.end().kind()).isEqualTo(kind);
         }
     }
+
+    @Test
+    void aCorruptLastRecordThatASnapshotContainsIsReportedAsInvalidAndNotAsTorn() {
+        byte[] log = log();
+        log[startOf(RECORDS) - 5] ^= 1;
+        MemoryFileSystem files = Histories.directoryWith(RECORDS);
+        StorageLane lane = Histories.open(files);
+        Histories.writePieces(lane, 1, zxid(RECORDS), List.of("all"));
+        lane.finishSnapshot(new Effect.FinishSnapshot(1, zxid(RECORDS)));
+        lane.close();
+        files.put(LOG, log);
+
+        assertThat(Histories.open(files).takeNotices())
+                .anySatisfy(notice -> assertThat(notice).contains("invalid bytes", "offset " + startOf(RECORDS - 1)))
+                .noneMatch(notice -> notice.contains("torn"));
+    }
 }

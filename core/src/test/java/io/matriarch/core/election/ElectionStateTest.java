@@ -55,4 +55,16 @@ class ElectionStateTest {
         assertThat(three.decidedFor()).as("server 1 has not voted in round 5").isNull();
         assertThat(three.looks(1, own, 5).decidedFor()).isEqualTo(3);
     }
+
+    @Test
+    void aServerThatResumesItsCandidacyNoLongerExcludesItself() {
+        ElectionFixture three = new ElectionFixture(3, 3);
+        three.election.reachability().wasNotJoined(three.now(), 4_000);
+        three.looking(ElectionFixture.vote(3, 9, 1));
+        assertThat(three.election.reachability().passedOver().contains(THREE)).isTrue();
+
+        three.looks(1, ElectionFixture.vote(1, 8, 1), 2);
+
+        assertThat(three.election.reachability().passedOver().contains(THREE)).isFalse();
+    }
 }

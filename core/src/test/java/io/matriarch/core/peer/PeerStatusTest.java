@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
+import io.matriarch.core.port.TraceEvent;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.election.PeerState;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -68,8 +70,9 @@ class PeerStatusTest {
         EnsembleId id = new EnsembleId(7);
         TreeMap<ServerId, EnsembleId> none = new TreeMap<>();
         TreeMap<ServerId, EnsembleId> foreign = new TreeMap<>(Map.of(new ServerId(2), new EnsembleId(9)));
-        assertThat(new IntegrityStatus(id, null, null, none).warnings()).isEmpty();
-        assertThat(new IntegrityStatus(id, "log.1 is damaged", z(1, 5), foreign).warnings())
+        assertThat(new IntegrityStatus(id, null, null, none, false, List.of()).warnings())
+                .isEmpty();
+        assertThat(new IntegrityStatus(id, "log.1 is damaged", z(1, 5), foreign, false, List.of()).warnings())
                 .satisfiesExactly(
                         warning -> assertThat(warning).contains("log.1 is damaged"),
                         warning -> assertThat(warning).contains("0x100000005"),
@@ -84,5 +87,21 @@ class PeerStatusTest {
                 .matches(answer -> answer.ticket() == 7
                         && !answer.isDone()
                         && answer.text().contains("leader"));
+    }
+
+    @Test
+    void aLeaderWithoutItsQuorumPortStepsDown_unlessAQuorumHasJoined() {
+        PeerFixture elected = new PeerFixture(3, 3).elected().step(new Event.QuorumPortChecked(null));
+        assertThat(elected.status().role()).isEqualTo(PeerState.LEADING);
+        elected.step(new Event.QuorumPortChecked("taken"));
+        assertThat(elected.status().role()).isEqualTo(PeerState.LOOKING);
+        assertThat(elected.step(new Event.QuorumPortChecked(null)).traced(TraceEvent.CandidacyChanged.class))
+                .containsExactly(
+                        new TraceEvent.CandidacyChanged(false, "taken"), new TraceEvent.CandidacyChanged(true, ""));
+
+        PeerFixture joined = new PeerFixture(3, 3);
+        joined.leadsWith(2);
+        assertThat(joined.step(new Event.QuorumPortChecked("taken")).status().isServing())
+                .isTrue();
     }
 }

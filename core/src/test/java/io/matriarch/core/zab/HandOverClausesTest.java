@@ -316,4 +316,24 @@ class HandOverClausesTest {
         twice.step(new Event.StopRequested());
         assertThat(hasStopped(twice.step(new Event.StopRequested()))).isTrue();
     }
+
+    @Test
+    void aWriteThatTheOldLeaderDidNotProposeIsSentToTheNextOne() {
+        PeerFixture follower = new PeerFixture(1, 3);
+        ScriptedLeader old = follower.turnsTo(3).accepts().ofOursThatTransfers();
+        old.leaderInfo(1).diff(Zxid.ZERO).newLeader(1).upToDate();
+        ScriptedClient client = follower.client();
+        long session = old.opensSession(client, 1000, z(1, 1));
+        client.asks(7, ScriptedClient.create("/a", 0));
+
+        old.sends(
+                PacketType.TRANSFER, Zxid.ZERO, LeadTransfer.go(new ServerId(2)).encode());
+        ScriptedLeader next = follower.dialed().accepts().ofOursThatTransfers();
+        next.leaderInfo(2).diff(z(1, 1)).newLeader(2).upToDate();
+
+        assertThat(next.forwarded())
+                .singleElement()
+                .matches(write -> write.sessionId() == session && write.cxid() == 7);
+        assertThat(client.answers()).isEmpty();
+    }
 }

@@ -5,13 +5,17 @@ import static io.matriarch.core.peer.Entries.entry;
 import static io.matriarch.core.peer.Entries.z;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.matriarch.core.database.MemoryBudget;
 import io.matriarch.core.peer.MemoryDisk;
 import io.matriarch.core.peer.PeerFixture;
 import io.matriarch.core.peer.ScriptedLeader;
 import io.matriarch.core.tree.DataTree;
+import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.quorum.PacketType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** ZAB-R21: a leader that sends an impossible history loses its connection. The learner stores none of it, and can follow again. */
@@ -71,5 +75,19 @@ class InvalidLeaderClausesTest {
         assertThat(follower.disk().last()).isEqualTo(z(1, 2));
         follower.afterMillis(1000).follows(3, 3).sendsCommitted(entries(3, 1, 1));
         assertThat(follower.hasApplied(z(3, 1))).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, false", "1, true"})
+    void packetsThatArriveDuringAReloadAreBounded(int excessBytes, boolean isClosed) {
+        MemoryBudget budget = new MemoryBudget(1_200_000, 100_000);
+        ScriptedLeader leader = follower.with(budget).turnsTo(3).accepts().leaderInfoOfOurs(2);
+        follower.holdStorage();
+        leader.trunc(z(1, 1)).newLeader(2);
+
+        byte[] data = new byte[(int) budget.transactionBufferBytes() + excessBytes];
+        leader.sends(PacketType.PING, Zxid.ZERO, Bytes.wrap(data));
+
+        assertThat(leader.got().contains("CLOSED")).isEqualTo(isClosed);
     }
 }

@@ -107,4 +107,13 @@ class PreferredLeaderClausesTest {
                 LeadTransfer.ask(new ServerId(1)).encode());
         assertThat(one.got()).contains("TRANSFER GO 1");
     }
+
+    @Test
+    void priorityComesBeforeTheServerId() {
+        PeerFixture leader = new PeerFixture(3, 3).with(new Standing(4, true)).elected();
+        ScriptedLearner one = joins(leader.learner(1).ofOursThatTransfers(9, true));
+        ScriptedLearner two = joins(leader.learner(2).ofOursThatTransfers(5, true));
+        pass(leader, STABLE_MILLIS, one, two);
+        assertThat(hasHandedOverTo(leader, 1)).isTrue();
+    }
 }

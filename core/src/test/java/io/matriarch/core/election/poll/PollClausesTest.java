@@ -149,11 +149,19 @@ class PollClausesTest {
         names(one, 3, 3, Zxid.ZERO);
         assertThat(one.traced())
                 .hasAtLeastOneElementOfType(TraceEvent.ElectionStarted.class)
+                .hasAtLeastOneElementOfType(TraceEvent.VoteReceived.class)
                 .hasAtLeastOneElementOfType(TraceEvent.VoteChanged.class)
                 .endsWith(new TraceEvent.LeaderDecided(
                         new TraceEvent.Vote(0, Zxid.ZERO, new ServerId(3), 1),
                         PeerState.FOLLOWING,
                         TraceEvent.DecisionRule.ALL_HEARD,
                         7));
+    }
+
+    @Test
+    void anAbandonedVoteIsTraced() {
+        assertThat(looking(1, 3).forget().abandonsRound().traced())
+                .extracting(event -> event.getClass().getSimpleName())
+                .containsExactly("DecisionDropped", "ElectionStarted");
     }
 }

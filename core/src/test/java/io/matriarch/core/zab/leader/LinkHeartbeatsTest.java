@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.zab.HeartbeatConfig;
 import io.matriarch.core.zab.Limits;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -21,5 +22,17 @@ class LinkHeartbeatsTest {
             heartbeats.echoed(beat, (beat * 100L + latencyMillis) * MILLI);
         }
         assertThat(heartbeats.typicalTimeoutMillis()).isEqualTo(timeoutMillis);
+    }
+
+    @Test
+    void theLearnerStaysForOneAndAHalfTypicalLatencies() {
+        LinkHeartbeats heartbeats =
+                new LinkHeartbeats(Limits.ofTicks(1000, 10, 4).withHeartbeat(new HeartbeatConfig(100, 200)));
+        for (int beat = 1; beat <= 4; beat++) {
+            heartbeats.sent(beat, beat * 1000 * MILLI, 200);
+            heartbeats.echoed(beat, (beat * 1000L + 300) * MILLI);
+        }
+        assertThat(heartbeats.minTimeoutMillis(1000)).isEqualTo(450);
+        assertThat(heartbeats.minTimeoutMillis(400)).isEqualTo(400);
     }
 }
