@@ -114,7 +114,7 @@ class SimulationTest {
     @Test
     void followersOfMixedEnsemblesServeObservers() {
         SimulationReport report = SimulationRunner.run(
-                SimulationOptions.of(40, 1).withDurationMillis(DURATION_MILLIS),
+                SimulationOptions.of(60, 1).withDurationMillis(DURATION_MILLIS),
                 WorldParts.CORRECT.withBias(WorldParts.Bias.MIXED_OBSERVED),
                 SimulationProgress.NONE);
         assertThat(report.failures()).isEmpty();

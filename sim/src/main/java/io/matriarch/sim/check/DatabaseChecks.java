@@ -26,7 +26,7 @@ final class DatabaseChecks {
 
     /** Checks an effect. A snapshot finishes several steps after it starts, so any committed content is already recorded as delivered. */
     void emitted(Effect effect) {
-        if (effect instanceof Effect.Truncate) {
+        if (effect instanceof Effect.Truncate || effect instanceof Effect.DiscardHistory) {
             isCut = true;
         } else if (effect instanceof Effect.ReloadDatabase) {
             require(

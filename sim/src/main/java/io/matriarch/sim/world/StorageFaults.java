@@ -184,16 +184,18 @@ final class StorageFaults {
                 && plan.quorums().isQuorum(voter -> voter != host.sid());
     }
 
+    /** A server that has never been synchronized may abstain (ZAB-21), so it cannot stand in for the victim. */
     private boolean isSafe(SimHost host) {
         return host.isUp() && !host.isForeign() && host.server().isServing();
     }
 
+    /** An ensemble that has never had znodes would give way to the foreign data (ZAB-23). */
     private boolean isIdentified() {
         return world.hosts().stream()
                 .allMatch(each -> each.isUp()
                         && each.server().isServing()
                         && each.peer().status().integrity().ensemble().isKnown()
-                        && !each.peer().tree().isEmpty());
+                        && each.peer().tree().hasEverHadZnodes());
     }
 
     /** Returns the host's own configuration files with a foreign data directory. */
