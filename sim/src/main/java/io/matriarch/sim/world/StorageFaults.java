@@ -186,7 +186,10 @@ final class StorageFaults {
 
     /** A server that has never been synchronized may abstain (ZAB-21), so it cannot stand in for the victim. */
     private boolean isSafe(SimHost host) {
-        return host.isUp() && !host.isForeign() && host.server().isServing();
+        return host.isUp()
+                && !host.isForeign()
+                && host.server().isServing()
+                && world.hosts().stream().allMatch(each -> each.seenEpoch() > 0);
     }
 
     /** An ensemble that has never had znodes would give way to the foreign data (ZAB-23). */
