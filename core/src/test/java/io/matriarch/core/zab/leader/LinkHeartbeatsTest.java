@@ -18,7 +18,7 @@ class LinkHeartbeatsTest {
         LinkHeartbeats heartbeats =
                 new LinkHeartbeats(Limits.ofTicks(100, 10, 4).withHeartbeat(new HeartbeatConfig(100, 200)));
         for (int beat = 1; beat <= slowBeats; beat++) {
-            heartbeats.sent(beat, beat * 100 * MILLI, 200);
+            heartbeats.sent(beat, beat * 100L * MILLI, 200);
             heartbeats.echoed(beat, (beat * 100L + latencyMillis) * MILLI);
         }
         assertThat(heartbeats.typicalTimeoutMillis()).isEqualTo(timeoutMillis);
@@ -29,7 +29,7 @@ class LinkHeartbeatsTest {
         LinkHeartbeats heartbeats =
                 new LinkHeartbeats(Limits.ofTicks(1000, 10, 4).withHeartbeat(new HeartbeatConfig(100, 200)));
         for (int beat = 1; beat <= 4; beat++) {
-            heartbeats.sent(beat, beat * 1000 * MILLI, 200);
+            heartbeats.sent(beat, beat * 1000L * MILLI, 200);
             heartbeats.echoed(beat, (beat * 1000L + 300) * MILLI);
         }
         assertThat(heartbeats.minTimeoutMillis(1000)).isEqualTo(450);
