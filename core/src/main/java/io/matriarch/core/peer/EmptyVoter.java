@@ -86,6 +86,7 @@ final class EmptyVoter {
      */
     Map<ServerId, Notification> unrepeatedVotes() {
         Map<ServerId, Notification> votes = new TreeMap<>(heard);
+        votes.keySet().retainAll(zab.verifier().voters());
         votes.values().removeIf(n -> !zab.isEmpty() || n.claim() != null || n.state() != PeerState.LOOKING);
         return votes;
     }

@@ -109,7 +109,9 @@ public final class VoteChecks {
             return;
         }
         // A non-voter that voted for no candidate is bound neither to a vote nor to that round.
-        boolean isFree = last != null && isAbstention(last) && !quorums.isVoter(sid);
+        // Neither is an empty voter, whose abstention carries the newest history that it has heard of (ZAB-21).
+        boolean isEmpty = epochs.current() == 0 && log.lastForced() == 0;
+        boolean isFree = last != null && isAbstention(last) && (isEmpty || !quorums.isVoter(sid));
         Notification before = isFree ? null : last;
         // A voter that has not voted for a candidate yet may join the others' round, with a vote no lower than its own
         // history.
@@ -129,10 +131,7 @@ public final class VoteChecks {
                 vote.leader().value() != sid || quorums.isVoter(sid),
                 Invariant.NO_INVENTED_VOTE,
                 () -> "server " + sid + " votes for itself, " + vote + ", as one of " + quorums);
-        // An empty server abstains with the newest history that it has heard of, so that it supports no older one
-        // (ZAB-21).
-        boolean isBorrowed = isAbstention(vote) && epochs.current() == 0 && log.lastForced() == 0;
-        if (isOwn && quorums.isVoter(sid) && !isBorrowed) {
+        if (isOwn && quorums.isVoter(sid) && !(isEmpty && isAbstention(vote))) {
             require(
                     (vote.zxid().value() == log.lastForced() || vote.zxid().value() == -1 || beginsAnEpoch(vote))
                             && vote.peerEpoch() <= Math.max(epochs.current(), Zxids.epoch(log.lastForced())),
