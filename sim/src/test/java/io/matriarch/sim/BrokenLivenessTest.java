@@ -7,14 +7,14 @@ import org.junit.jupiter.api.Test;
 
 /** Defects that leave a healthy quorum without a leader for too long. */
 class BrokenLivenessTest {
-    private static DefectAssertions exceedsTheBound() {
-        return DefectAssertions.in(Focus.FAILOVERS).by(Invariant.PROGRESS);
+    private static DefectAssertions exceedsTheBound(Focus focus) {
+        return DefectAssertions.in(focus).by(Invariant.PROGRESS);
     }
 
     /** ELECTION-F14: a slow handshake never completes. */
     @Test
     void aJoinTimeoutThatDoesNotGrowIsCaught() {
-        exceedsTheBound().isCaught(Defect.skips("zab.role.JoinTimeout.failed"));
+        exceedsTheBound(Focus.SLOW_FAILOVERS).isCaught(Defect.skips("zab.role.JoinTimeout.failed"));
     }
 
     /** ELECTION-F7: a reset at the ACK of NEWLEADER costs initLimit. */
@@ -37,6 +37,6 @@ class BrokenLivenessTest {
     /** ZAB-R31. */
     @Test
     void aLearnerThatWaitsForASilentLeaderIsCaught() {
-        exceedsTheBound().isCaught(Defect.answers("zab.learner.Learner.expectsEchoes", false));
+        exceedsTheBound(Focus.FAILOVERS).isCaught(Defect.answers("zab.learner.Learner.expectsEchoes", false));
     }
 }

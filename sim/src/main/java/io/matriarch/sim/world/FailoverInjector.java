@@ -1,5 +1,6 @@
 package io.matriarch.sim.world;
 
+import io.matriarch.wire.Zxid;
 import static io.matriarch.wire.quorum.PacketType.ACK;
 import static io.matriarch.wire.quorum.PacketType.ACKEPOCH;
 import static io.matriarch.wire.quorum.PacketType.FOLLOWERINFO;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Injects the faults of a {@link FailoverPlan} run. It crashes one leader after another, often with a second fault at a message of the
- * failover. Each fault gets its full time to play out, so the tight bounds of the {@link LivenessMonitor} apply. In about half of the runs,
+ * failover. Each fault gets its full time to play out, so the tight bounds of the {@link LivenessMonitor} apply. In the slow runs,
  * the links, disks, CPUs or handshakes are slow from the start.
  */
 final class FailoverInjector implements MessageFate.Interceptor {
@@ -27,7 +28,9 @@ final class FailoverInjector implements MessageFate.Interceptor {
     private static final long WATCH_NANOS = 20 * MILLI;
     private static final int CRASH_TRIES = 400;
     private static final List<Integer> PACKETS =
-            List.of(FOLLOWERINFO, LEADERINFO, ACKEPOCH, NEWLEADER, ACK, ACK, UPTODATE, PING);
+            List.of(FOLLOWERINFO, LEADERINFO, ACKEPOCH, NEWLEADER, NEWLEADER, ACK, ACK, UPTODATE, PING);
+
+    private static final List<FailoverFault> OF_CONNECTION = List.of(FailoverFault.RESET, FailoverFault.LOSS);
 
     private final World world;
     private final RandomSource random;
@@ -41,8 +44,10 @@ final class FailoverInjector implements MessageFate.Interceptor {
         this.random = random;
     }
 
-    void begin() {
-        slowDown();
+    void begin(@Nullable Focus focus) {
+        if (focus == null ? random.hits(0.5) : focus == Focus.SLOW_FAILOVERS) {
+            slowDown();
+        }
         world.conditions().intercept(this);
         awaitNextCrash();
     }
@@ -53,26 +58,25 @@ final class FailoverInjector implements MessageFate.Interceptor {
     }
 
     private void slowDown() {
-        switch (random.weighted(5, 1, 1, 1, 2)) {
-            case 0 -> {}
-            case 1 -> {
+        switch (random.weighted(1, 1, 1, 6)) {
+            case 0 -> {
                 count("slow links");
                 world.conditions().fixLatency(random.between(5, 150) * MILLI);
             }
-            case 2 -> {
+            case 1 -> {
                 count("slow disks");
                 double factor = (double) (random.between(20, 1_000) * MILLI)
                         / world.plan().forceNanos();
                 world.hosts().forEach(host -> host.slowDisk(factor));
             }
-            case 3 -> {
+            case 2 -> {
                 count("slow CPUs");
                 long waitNanos = random.between(1, 45) * MILLI;
                 world.hosts().forEach(host -> host.cpuLoad().set(waitNanos));
             }
             default -> {
                 count("slow handshakes");
-                world.conditions().slowHandshakes(random.between(500, 16_000) * MILLI);
+                world.conditions().slowHandshakes((random.hits(0.2) ? random.between(500, 5_000) : random.between(5_000, 16_000)) * MILLI);
             }
         }
     }
@@ -112,7 +116,7 @@ final class FailoverInjector implements MessageFate.Interceptor {
             return;
         }
         crash(leader, random.hits(0.75) ? FailoverFault.KILL : FailoverFault.POWER_LOSS);
-        trigger = random.hits(0.6) ? drawTrigger() : null;
+        trigger = random.hits(0.8) ? drawTrigger() : null;
         whenAvailable(() -> {
             trigger = null;
             world.liveness().afterTimeouts(this::restartAll);
@@ -132,7 +136,10 @@ final class FailoverInjector implements MessageFate.Interceptor {
                     (message instanceof Notification || message instanceof MessageFate.Opening) && random.hits(0.25);
         }
         int type = random.pick(PACKETS);
-        return message -> message instanceof QuorumPacket packet && packet.type() == type;
+        // The old leader's followers still acknowledge its proposals. The ACK of the failover is that of NEWLEADER.
+        return message -> message instanceof QuorumPacket packet
+                && packet.type() == type
+                && (type != ACK || new Zxid(packet.zxid()).counter() == 0);
     }
 
     @Override
@@ -143,7 +150,7 @@ final class FailoverInjector implements MessageFate.Interceptor {
         }
         trigger = null;
         world.liveness().allowTimeouts();
-        FailoverFault fault = random.hits(0.3) ? FailoverFault.RESET : random.pick(List.of(FailoverFault.values()));
+        FailoverFault fault = random.pick(random.hits(0.6) ? OF_CONNECTION : List.of(FailoverFault.values()));
         if (fault.isCrash()) {
             SimHost victim = world.hosts().get((random.hits(0.5) ? from : to) - 1);
             world.heap().after(0, () -> crashSecond(victim, fault));

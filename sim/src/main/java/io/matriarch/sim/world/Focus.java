@@ -82,7 +82,9 @@ public enum Focus {
     /** Disks that hang. */
     HANGING(Bias.HANGING),
     /** Crashes of the leader under the default timeouts, where the liveness bound is tight. */
-    FAILOVERS(Bias.FAILOVERS);
+    FAILOVERS(Bias.FAILOVERS),
+    /** The same with lasting slowness, mostly of handshakes. */
+    SLOW_FAILOVERS(Bias.FAILOVERS);
 
     private static final int UNFOCUSED_EVERY = 4;
 

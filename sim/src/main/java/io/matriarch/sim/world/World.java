@@ -167,7 +167,7 @@ public final class World {
             case USUAL -> {}
             case QUIET -> stalls.begin();
             case HANGING -> hangs.begin();
-            case FAILOVERS -> failovers.begin();
+            case FAILOVERS -> failovers.begin(focus);
         }
         liveness.begin();
         operator.begin();
