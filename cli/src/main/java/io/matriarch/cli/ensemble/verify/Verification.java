@@ -96,7 +96,11 @@ final class Verification {
             report.notCompared((memberCount - serversCompared) + " of the " + memberCount
                     + " members are not serving or have no known client address: list all servers with --servers");
         }
-        isIncomplete |= serversCompared < memberCount;
+        }
+
+    /** The number of servers whose tree was read. */
+    int serversCompared() {
+        return serversCompared;
     }
 
     /** Returns whether everything compared was equal, or null if the comparison was incomplete. */

@@ -34,7 +34,8 @@ import picocli.CommandLine.Spec;
                     + " keep writing during the check.%n",
             "The observer does not vote, does not count toward a quorum and writes nothing to disk. The command opens"
                     + " and closes client sessions but does not write any znode.%n",
-            "Exit code: 0 if equal, 1 if not equal, 2 if verification was not possible."
+            "Exit code: 0 if equal, 1 if not equal, 2 if verification was not possible or a listed server could not be"
+                    + " read. A member that is neither listed nor found is reported, and does not change the exit code."
         },
         optionListHeading = "%nOptions:%n",
         footerHeading = "%nExamples:%n",
@@ -175,9 +176,17 @@ public final class VerifyCommand implements Callable<Integer> {
         }
         verification.compareServers(memberCount);
         Boolean isEqual = verification.isEqual();
-        report.result(isEqual, shadow);
-        if (isEqual == null) {
+        int compared = verification.serversCompared();
+        if (compared == 0 && isEqual != null && !isFull && shadow.comparedCount() > 0 && shadow.mismatch() == null) {
+            report.leaderConsistent(shadow);
+            return ExitCode.OK;
+        } else if (isEqual == null || compared == 0) {
+            report.result(null, shadow);
             return ExitCode.USAGE;
+        } else if (isEqual && compared < memberCount) {
+            report.partlyEqual(compared, memberCount, shadow);
+        } else {
+            report.result(isEqual, shadow);
         }
         return isEqual ? ExitCode.OK : ExitCode.SOFTWARE;
     }

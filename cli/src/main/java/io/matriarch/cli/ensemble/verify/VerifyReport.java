@@ -144,6 +144,11 @@ final class VerifyReport {
         result(isEqual == null ? "not verified" : isEqual ? "equal" : "NOT EQUAL", isEqual, shadow);
     }
 
+    /** Reports equal trees when some members were neither listed nor found. */
+    void partlyEqual(int compared, int memberCount, ShadowTree shadow) {
+        result("equal on only %d of %d servers".formatted(compared, memberCount), true, shadow);
+    }
+
     /** Reports the result of {@code --leader-only}, which says nothing about equality. */
     void leaderConsistent(ShadowTree shadow) {
         result("leader consistent", null, shadow);

@@ -50,8 +50,10 @@ class VerifyCommandTest {
     @Test
     void theLeadersDigestsAloneAreNotEqual() throws Exception {
         try (FakeLeader leader = FakeLeader.of(history(), List.of(told(new DataTree(), 1, "/a", 0)))) {
-            assertThat(verify("--config", leader.config(directory), "--for", 1)).isEqualTo(2);
-            assertThat(out.toString()).contains("no client address is known", "not verified");
+            assertThat(verify("--config", leader.config(directory), "--for", 1)).isZero();
+            assertThat(out.toString())
+                    .contains("no client address is known", "leader consistent")
+                    .doesNotContain("equal at");
         }
     }
 
