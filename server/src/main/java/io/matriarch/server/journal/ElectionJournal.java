@@ -1,5 +1,6 @@
 package io.matriarch.server.journal;
 
+import java.io.File;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.port.Recovered;
 import io.matriarch.core.port.TraceEvent;
@@ -9,7 +10,6 @@ import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.Notification;
 import io.matriarch.wire.election.PeerState;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,9 +114,17 @@ public final class ElectionJournal {
                 dataDir.resolve(JournalFiles.DIRECTORY), JournalFiles.MAX_FILE_BYTES, self, version, clock, later);
     }
 
-    /** Whether {@code dataDir} has a journal. A standalone server writes none. */
+    /**
+     * Whether {@code dataDir} has a journal that concerns its database. A standalone server writes none. A journal that ends before a
+     * young database was created is left over from an earlier one.
+     */
     public static boolean existsIn(Path dataDir) {
-        return Files.exists(dataDir.resolve(JournalFiles.DIRECTORY));
+        File journal = dataDir.resolve(JournalFiles.DIRECTORY).toFile();
+        File data = dataDir.resolve("version-2").toFile();
+        String[] snapshots = data.list((directory, name) -> name.startsWith("snapshot."));
+        long endMillis = new File(journal, JournalFiles.NEWER).lastModified();
+        boolean isYoung = snapshots != null && snapshots.length == 1;
+        return journal.exists() && !(isYoung && endMillis > 0 && endMillis < new File(data, "snapshot.0").lastModified());
     }
 
     /** Like {@link #in}, with a different file size limit. */

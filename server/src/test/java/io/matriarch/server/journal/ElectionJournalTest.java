@@ -1,5 +1,6 @@
 package io.matriarch.server.journal;
 
+import java.nio.file.attribute.FileTime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -39,6 +40,19 @@ class ElectionJournalTest {
     private long nanos;
     private long wallMillis = 1_000_000;
     private ElectionJournal journal;
+
+    @Test
+    void aJournalThatEndsBeforeTheDatabaseWasCreatedIsNotItsJournal() throws IOException {
+        assertThat(ElectionJournal.existsIn(dataDir)).isFalse();
+        Path lines = Files.createDirectory(dataDir.resolve(JournalFiles.DIRECTORY)).resolve(JournalFiles.NEWER);
+        Path snapshot = Files.createDirectory(dataDir.resolve("version-2")).resolve("snapshot.0");
+        Files.setLastModifiedTime(Files.createFile(snapshot), FileTime.fromMillis(20_000));
+
+        Files.setLastModifiedTime(Files.createFile(lines), FileTime.fromMillis(30_000));
+        assertThat(ElectionJournal.existsIn(dataDir)).isTrue();
+        Files.setLastModifiedTime(lines, FileTime.fromMillis(10_000));
+        assertThat(ElectionJournal.existsIn(dataDir)).isFalse();
+    }
 
     @AfterEach
     void end() {
