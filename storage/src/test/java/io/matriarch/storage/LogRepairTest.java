@@ -313,6 +313,7 @@ class LogRepairTest {
 
         assertThat(repair(files, history())).isNull();
 
+        assertThat(files.list(Histories.DIR)).noneMatch(name -> name.startsWith(DataDirLayout.INCOMING_PREFIX));
         assertThat(files.list(Histories.LOG_DIR))
                 .filteredOn(name -> name.startsWith("log."))
                 .isEqualTo(LOGS);

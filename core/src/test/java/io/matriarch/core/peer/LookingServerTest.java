@@ -100,4 +100,14 @@ class LookingServerTest {
         assertThat(server.learner(2).got()).containsExactly("CLOSED");
         assertThat(server.observer(4).got()).containsExactly("CLOSED");
     }
+
+    @Test
+    void f5_atMostAThousandLearnersWaitForThisServerToLead() {
+        PeerFixture server = new PeerFixture(2, 3, new MemoryDisk().epochs(1, 1).log(entries(1, 1, 2))).votesForUs(1);
+        for (int i = 0; i < 1_000; i++) {
+            server.learner(1);
+        }
+        assertThat(server.effects(Effect.CloseLink.class)).isEmpty();
+        assertThat(server.learner(1).got()).containsExactly("CLOSED");
+    }
 }
