@@ -382,4 +382,18 @@ class LearnerSyncClausesTest {
         follower.stored();
         assertThat(follower.toldTo(2)).containsExactly("LOOKING (1, (1,4), 2)");
     }
+
+    @Test
+    void packetsThatArriveDuringAReloadAreHandledAfterItInOrder() {
+        PeerFixture follower = follower();
+        ScriptedLeader leader = follower.turnsTo(3).accepts().leaderInfoOfOurs(2);
+        follower.holdStorage();
+        leader.trunc(z(1, 1)).newLeader(2).sendsCommitted(entries(2, 1, 2));
+
+        follower.stored().stored();
+        leader.upToDate();
+
+        assertThat(follower.hasApplied(z(1, 2))).isFalse();
+        assertThat(follower.hasApplied(z(2, 2))).isTrue();
+    }
 }

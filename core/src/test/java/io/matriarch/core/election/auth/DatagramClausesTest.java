@@ -398,4 +398,11 @@ class DatagramClausesTest {
         }
         assertThat(three.afterMillis(10_000 - 33 - 1).millisUntilDeadline()).isOne();
     }
+
+    @Test
+    void aSingleVoterLeadsAtOnce_andEachDecisionEndsItsRound() {
+        DatagramFixture alone = looking(1, 1);
+        assertThat(alone.decidedFor()).isEqualTo(1);
+        assertThat(alone.settles().election().round()).isEqualTo(2);
+    }
 }
