@@ -1,5 +1,6 @@
 package io.matriarch.sim.world;
 
+import java.util.stream.IntStream;
 import io.matriarch.core.election.ElectionAlgorithm;
 import io.matriarch.sim.check.DigestChecks;
 import io.matriarch.sim.check.Invariant;
@@ -57,7 +58,10 @@ final class TreeFaults {
 
     /** Changes a tree, once per run. */
     void inject() {
-        if (isBegun) {
+        // A voter that has never been synchronized cannot break a tie, and may not vote (ZAB-21).
+        boolean isFormed = IntStream.rangeClosed(1, world.plan().voters())
+                .allMatch(sid -> world.observed().epochOf(sid) > 0);
+        if (isBegun || !isFormed) {
             return;
         }
         isBegun = true;
