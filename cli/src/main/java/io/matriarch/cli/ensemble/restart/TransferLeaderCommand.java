@@ -86,6 +86,10 @@ public final class TransferLeaderCommand implements Callable<Integer> {
         long beganNanos = System.nanoTime();
         String answer =
                 FourLetterWord.ask(network, server, "lead " + target + "\n").strip();
+        if (answer.equals(REFUSED + "server " + target + " is already the leader")) {
+            spec.commandLine().getOut().println(answer.substring(REFUSED.length()));
+            return ExitCode.OK;
+        }
         if (answer.startsWith(REFUSED)) {
             spec.commandLine().getErr().println(answer.substring(REFUSED.length()));
             return ExitCode.SOFTWARE;
