@@ -57,8 +57,7 @@ import org.slf4j.LoggerFactory;
 /** The lines that the manual says to alert on, against what servers in trouble write. */
 @Timeout(120)
 class AlertLinesTest {
-    /** More than a leader leaves behind that did not get them committed. */
-    private static final int MANY_WRITES = 20;
+    
 
     private static final String HEADING = "Lines to alert on";
     private static final Pattern ROW = Pattern.compile("\\| (`.+?`) \\|.*");
@@ -144,7 +143,7 @@ class AlertLinesTest {
     }
 
     private void getIntoTrouble() throws Exception {
-        restoreABackupTooLate();
+        joinAfterTestingAStandaloneServer();
         callTwoServersByOneId();
         hangADisk();
         closeAQuorumPort();
@@ -187,22 +186,23 @@ class AlertLinesTest {
         traces.trace(new TraceEvent.Warning(TraceEvent.Topic.ELECTION, losses.headline(12)));
     }
 
-    private void restoreABackupTooLate() throws Exception {
-        Path backup = dir.resolve("backup");
+    private void joinAfterTestingAStandaloneServer() throws Exception {
+        Path tested = dir.resolve("tested");
         MatriarchServer alone = MatriarchServer.start(ServerConfig.builder()
-                .dataDir(backup)
+                .dataDir(tested)
                 .clientAddress("127.0.0.1", 0)
                 .build());
         started.add(alone);
         BlockingClient client = new BlockingClient(alone.clientPort(), 10_000);
-        for (int i = 0; i < MANY_WRITES; i++) {
-            create(client, "/" + i);
-        }
+        create(client, "/test");
+        client.ask(new Request.Delete("/test", -1));
         alone.close();
         List<MemberConfig> members = List.of(ports.voter(1), ports.voter(2), ports.voter(3));
         start(2, members);
-        assertThat(start(3, members).awaitServing(Duration.ofSeconds(30))).isTrue();
-        start(1, members, config -> config.dataDir(backup), null, new RealFileSystem());
+        MatriarchServer three = start(3, members, config -> config.clientAddress("127.0.0.1", 0));
+        assertThat(three.awaitServing(Duration.ofSeconds(30))).isTrue();
+        create(new BlockingClient(three.clientPort(), 10_000), "/data");
+        start(1, members, config -> config.dataDir(tested), null, new RealFileSystem());
     }
 
     private void callTwoServersByOneId() throws Exception {

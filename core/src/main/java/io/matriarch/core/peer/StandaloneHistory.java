@@ -2,16 +2,16 @@ package io.matriarch.core.peer;
 
 import io.matriarch.core.port.HistoryOrigin.StandaloneMark;
 import io.matriarch.core.port.TraceEvent;
-import io.matriarch.core.tree.DataTree;
+
 import io.matriarch.core.zab.log.EnsembleIdentity;
 import io.matriarch.core.zab.role.ZabContext;
-import io.matriarch.wire.EnsembleId;
+
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.HistoryClaim;
 import io.matriarch.wire.election.Notification;
 import io.matriarch.wire.election.PeerState;
-import java.util.TreeSet;
+
 
 /**
  * Keeps a history that was written standalone apart from other histories, whose zxids can be the same (ZAB-22).
@@ -20,7 +20,7 @@ import java.util.TreeSet;
  * content. Exact copies therefore form one ensemble, and all other histories are foreign to each other.
  */
 final class StandaloneHistory {
-    private static final long ODD_MULTIPLIER = 0x9E3779B97F4A7C15L;
+    
 
     private final ZabContext zab;
     private final EnsembleIdentity identity;
@@ -59,6 +59,9 @@ final class StandaloneHistory {
      * it, so that they can catch up from it.
      */
     void heard(ServerId from, Notification n) {
+        if (isMerging() && followsAnother(n) && zab.verifier().isVoter(from)) {
+            identity.setLeaderUnverified(!hasId(n) && !n.zxid().equals(zab.history().lastLogged()));
+        }
         if (hasSeparated || !isMerging() || !zab.verifier().isVoter(from)) {
             return;
         }
@@ -72,14 +75,17 @@ final class StandaloneHistory {
     /** Whether a notification comes from a different history that has no ID to show it, such as that of a ZooKeeper server. */
     boolean conflictsWith(Notification n) {
         HistoryClaim claim = n.claim();
-        if (!isMerging()
-                || identity.mark().isGuessed()
-                || (claim != null && claim.ensemble().isKnown())) {
+        if (!isMerging() || identity.mark().isGuessed() || hasId(n)) {
             return false;
         }
         Zxid own = zab.history().lastLogged();
         if (followsAnother(n)) {
-            return !n.zxid().equals(own); // an ensemble that was elected with exactly this history started from a copy
+            // An ensemble that was elected with exactly this history started from a copy. Any other may have done so earlier, which its
+            // snapshot shows. That of a former member's ensemble shows nothing, because it is related in any case.
+            boolean mayCompare = identity.mark().sharedUpTo().equals(Zxid.ZERO)
+                    && !identity.hasRefusedSnapshot()
+                    && !zab.history().tree().isBare();
+            return !n.zxid().equals(own) && !mayCompare;
         } else if (claim != null && claim.isBlank()) {
             return false; // its vote only repeats that of another server
         }
@@ -106,6 +112,10 @@ final class StandaloneHistory {
                 && !zab.history().isReloading();
     }
 
+    private static boolean hasId(Notification n) {
+        return n.claim() != null && n.claim().ensemble().isKnown();
+    }
+
     private boolean isOnlyMember() {
         return zab.membership().lastSeen().members().size() == 1
                 && zab.membership().isVoter();
@@ -124,17 +134,6 @@ final class StandaloneHistory {
 
     private void separate() {
         hasSeparated = true;
-        DataTree tree = zab.history().tree();
-        long hash = mix(mix(0, zab.history().lastLogged().value()), tree.digest());
-        for (long session : new TreeSet<>(tree.sessions().keySet())) {
-            hash = mix(hash, session);
-        }
-        long recoveryEpoch = identity.id().recoveryEpoch();
-        identity.adopt(recoveryEpoch > 0 ? EnsembleId.ofRecovery(recoveryEpoch, (int) hash) : new EnsembleId(hash | 1));
-    }
-
-    private static long mix(long hash, long value) {
-        long product = (hash ^ value) * ODD_MULTIPLIER;
-        return product ^ (product >>> Integer.SIZE);
+        identity.separate(zab.history().lastLogged(), zab.history().tree());
     }
 }

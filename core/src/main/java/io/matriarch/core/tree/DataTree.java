@@ -201,6 +201,21 @@ public final class DataTree {
         return hasAny;
     }
 
+    /**
+     * Whether {@code other} cannot be a later state of this tree: it has none of the persistent top-level znodes, and has not deleted as many.
+     */
+    public boolean cannotLeadTo(DataTree other) {
+        if (!isUnrelatedTo(other) || RestoredTree.marker(other).isAfter(lastApplied())) {
+            return false;
+        }
+        long persistent = root.childNames().stream()
+                .map(name -> find("/" + name))
+                .filter(node -> node != null && node.owner() == 0)
+                .count();
+        // Both counts include /zookeeper, which is not among the created children.
+        return other.root.createdChildren() - other.root.childCount() + 1 < persistent - 1;
+    }
+
     public int ephemeralCount() {
         return ephemerals.count();
     }

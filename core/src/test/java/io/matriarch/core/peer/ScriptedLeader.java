@@ -1,5 +1,6 @@
 package io.matriarch.core.peer;
 
+import io.matriarch.wire.EnsembleId;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
@@ -62,6 +63,12 @@ public final class ScriptedLeader {
 
     public ScriptedLeader leaderInfo(long epoch) {
         LeaderInfo info = new LeaderInfo(LearnerInfo.PROTOCOL_VERSION, capabilities);
+        return sends(PacketType.LEADERINFO, Zxid.of(epoch, 0), info.encode());
+    }
+
+    /** The LEADERINFO of a Matriarch leader with this ensemble ID. */
+    public ScriptedLeader leaderInfo(long epoch, EnsembleId ensemble) {
+        LeaderInfo info = new LeaderInfo(LearnerInfo.PROTOCOL_VERSION, Capabilities.IDENTIFIES, ensemble);
         return sends(PacketType.LEADERINFO, Zxid.of(epoch, 0), info.encode());
     }
 

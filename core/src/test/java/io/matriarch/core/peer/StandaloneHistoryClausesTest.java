@@ -1,5 +1,8 @@
 package io.matriarch.core.peer;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.matriarch.core.port.LogEntry;
 import static io.matriarch.core.peer.Entries.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -97,13 +100,48 @@ class StandaloneHistoryClausesTest {
         assertThat(one.status().integrity().foreignPeers()).containsValue(FORMER);
     }
 
-    @Test
-    void itDoesNotFollowZooKeeperServersWithAnotherHistory() {
-        PeerFixture one = new PeerFixture(1, 3, standalone(1)).hearsOf(3, 5);
+    private static void sendsSnapshot(ScriptedLeader leader, List<LogEntry> entries) {
+        leader.snap(Zxid.of(5, 1), MemoryDisk.tree(entries)).newLeader(5);
+    }
 
-        assertThat(one.effects(Effect.ConnectToLeader.class)).isEmpty();
+    @Test
+    void itRefusesTheSnapshotOfZooKeeperServersWithAnotherHistoryAndThenStaysOut() {
+        PeerFixture one = new PeerFixture(1, 3, standalone(1)).hearsOf(3, 5);
+        sendsSnapshot(one.dialed().accepts().leaderInfo(5), List.of(entry(5, 1)));
+        assertThat(one.effects(Effect.InstallSnapshot.class)).isEmpty();
+
+        assertThat(one.forget().hearsOf(3, 5).effects(Effect.ConnectToLeader.class)).isEmpty();
         assertThat(one.effects(Effect.Trace.class))
                 .anyMatch(trace -> trace.event().sentence().contains("belongs to another ensemble"));
+    }
+
+    @Test
+    void itTakesTheSnapshotOfZooKeeperServersThatHaveContinuedACopy() {
+        PeerFixture one = new PeerFixture(1, 3, standalone(1)).hearsOf(3, 5);
+        ScriptedLeader three = one.dialed().accepts().leaderInfo(5);
+        assertThat(three.got()).endsWith("ACKEPOCH -1 of -1");
+
+        sendsSnapshot(three, List.of(entry(1, 1), entry(5, 1)));
+        assertThat(one.effects(Effect.InstallSnapshot.class)).singleElement().matches(Effect.InstallSnapshot::keepsCopy);
+    }
+
+    @Test
+    void aFormerMemberDoesNotFollowZooKeeperServersThatHaveContinued() {
+        assertThat(formerMember().hearsOf(3, 5).effects(Effect.ConnectToLeader.class)).isEmpty();
+    }
+
+    /** The data comes from a ZooKeeper ensemble, so nothing marks it. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void dataWithoutAnIdIsReplacedOnlyByASnapshotThatCanContinueIt(boolean isContinued) {
+        PeerFixture one = new PeerFixture(1, 3, new MemoryDisk().log(List.of(entry(1, 1))).epochs(1, 1)).hearsOf(3, 5);
+        sendsSnapshot(
+                one.dialed().accepts().leaderInfo(5, OTHER),
+                isContinued ? List.of(entry(1, 1), entry(5, 1)) : List.of(entry(5, 1)));
+
+        assertThat(one.effects(Effect.InstallSnapshot.class)).hasSize(isContinued ? 1 : 0);
+        assertThat(idOf(one).isKnown()).isTrue();
+        assertThat(idOf(one).equals(OTHER)).isEqualTo(isContinued);
     }
 
     @Test

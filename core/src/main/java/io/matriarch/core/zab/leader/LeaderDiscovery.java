@@ -79,7 +79,9 @@ final class LeaderDiscovery {
         }
         boolean isSameId = link.ensemble.equals(
                 hasAdoptedId ? EnsembleId.NONE : history.identity().id());
-        link.isOfUnknownHistory = link.has(Capabilities.IDENTIFIES) && !isSameId;
+        // A backup connects as an observer that is not a member. It compares the IDs itself, and needs every transaction.
+        boolean isTool = link.isObserver && membership.lastSeen().member(link.sid) == null;
+        link.isOfUnknownHistory = link.has(Capabilities.IDENTIFIES) && !isSameId && !isTool;
         link.becomeAwaitingEpoch();
         support.came(link);
         if (!isSettled) {

@@ -1,5 +1,6 @@
 package io.matriarch.core.zab.learner;
 
+import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.LinkId;
@@ -62,6 +63,9 @@ final class LearnerSynchronization {
     private boolean isLeaderOf34;
     private EnsembleId leaderEnsemble = EnsembleId.NONE;
     private boolean isBlank;
+
+    /** Whether this server has a standalone history, and asks for a snapshot to see if the leader continues it (ZAB-22). */
+    private boolean isUnverified;
 
     private SynchronizationBuffer buffer;
     private String method = "";
@@ -196,10 +200,12 @@ final class LearnerSynchronization {
                     link, new TreeLimit(zab.self(), history.memory().budget().treeLimitBytes()).packet());
         }
         // The leader must not count an untrusted history (ZAB-R3), or an epoch that was already promised (ZAB-7.1).
-        boolean isCounted = epoch > epochs.promisedBefore(end.leader()) && history.isTrusted();
+        isUnverified = zab.isHistoryUnshared() && history.identity().isLeaderUnverified() && !leaderEnsemble.isKnown();
+        boolean isComparable = history.isTrusted() && !isUnverified;
+        boolean isCounted = epoch > epochs.promisedBefore(end.leader()) && isComparable;
         epochs.accept(epoch);
         int reported = isCounted ? (int) epochs.current() : AckEpoch.DO_NOT_COUNT;
-        Zxid last = history.isTrusted() ? history.lastLogged() : Zxid.NONE;
+        Zxid last = isComparable ? history.lastLogged() : Zxid.NONE;
         gate.promise(new Effect.SendPacket(
                 link, new QuorumPacket(PacketType.ACKEPOCH, last.value(), new AckEpoch(reported).encode(), null)));
         phase = Phase.SYNCHRONIZATION;
@@ -234,6 +240,11 @@ final class LearnerSynchronization {
             throw new MalformedException(
                     "NEWLEADER " + new Zxid(packet.zxid()) + " before the history of epoch " + epoch);
         }
+        if (isSnapshotOfAnotherHistory()) {
+            history.identity().refuseSnapshot(history.lastLogged(), history.tree());
+            exit.because(end + " belongs to another ensemble: its snapshot has none of this server's top-level znodes");
+            return;
+        }
         Bytes configuration = packet.data();
         isLeaderOf34 = configuration == null && leaderCapabilities == 0;
         if (configurations.mayChange() && configuration != null && configuration.length() > 1) {
@@ -255,6 +266,13 @@ final class LearnerSynchronization {
             }
         }
         takeOver();
+    }
+
+    /** Whether a snapshot shows what the ensemble IDs cannot, because one side has none (ZAB-20). */
+    private boolean isSnapshotOfAnotherHistory() {
+        DataTree received = buffer.tree();
+        boolean lacksId = leaderEnsemble.isKnown() && !history.identity().id().isKnown() && history.isTrusted();
+        return received != null && (lacksId || isUnverified) && history.tree().cannotLeadTo(received);
     }
 
     /** ZAB-R14: stores the history, then currentEpoch, and then acknowledges NEWLEADER. */

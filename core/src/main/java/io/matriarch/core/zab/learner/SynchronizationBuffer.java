@@ -156,6 +156,12 @@ final class SynchronizationBuffer {
         }
     }
 
+    /** The tree of the complete snapshot; null if there is none. */
+    @Nullable
+    DataTree tree() {
+        return tree;
+    }
+
     /** Logs the committed proposals that are not in the log yet. Uncommitted proposals stay in the buffer. */
     void logCommitted() {
         while (!proposals.isEmpty() && !proposals.peekFirst().zxid().isAfter(committed)) {

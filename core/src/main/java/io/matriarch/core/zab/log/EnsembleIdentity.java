@@ -1,15 +1,22 @@
 package io.matriarch.core.zab.log;
 
+import java.util.TreeSet;
+import io.matriarch.wire.Zxid;
+import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.port.HistoryOrigin.StandaloneMark;
 import io.matriarch.wire.EnsembleId;
 
 /** The ensemble that this server's history belongs to, and the servers that it is shared with (ZAB-20 to ZAB-22). */
 public final class EnsembleIdentity {
+    private static final long ODD_MULTIPLIER = 0x9E3779B97F4A7C15L;
+
     private final DurabilityGate gate;
     private final Newcomers newcomers = new Newcomers();
     private EnsembleId id;
     private StandaloneMark mark;
     private boolean isShared;
+    private boolean isLeaderUnverified;
+    private boolean hasRefusedSnapshot;
     private EnsembleId spare = EnsembleId.NONE;
 
     EnsembleIdentity(DurabilityGate gate, EnsembleId stored, StandaloneMark mark) {
@@ -58,6 +65,40 @@ public final class EnsembleIdentity {
     /** Sets the random ID that {@link #create} uses. A server without one, such as a standalone server, creates none. */
     public void setSpare(EnsembleId random) {
         spare = random;
+    }
+
+    /** Takes an ID that is derived from the history's content, so that only exact copies share it. A recovery epoch stays (ZAB-22). */
+    public void separate(Zxid last, DataTree tree) {
+        long hash = mix(mix(0, last.value()), tree.digest());
+        for (long session : new TreeSet<>(tree.sessions().keySet())) {
+            hash = mix(hash, session);
+        }
+        long recoveryEpoch = id.recoveryEpoch();
+        adopt(recoveryEpoch > 0 ? EnsembleId.ofRecovery(recoveryEpoch, (int) hash) : new EnsembleId(hash | 1));
+    }
+
+    private static long mix(long hash, long value) {
+        long product = (hash ^ value) * ODD_MULTIPLIER;
+        return product ^ (product >>> Integer.SIZE);
+    }
+
+    /** Records whether only a snapshot can show if the leader continues this standalone history. */
+    public void setLeaderUnverified(boolean isUnverified) {
+        isLeaderUnverified = isUnverified;
+    }
+
+    public boolean isLeaderUnverified() {
+        return isLeaderUnverified;
+    }
+
+    /** Records that a leader's snapshot came from another history, from which this one now separates. */
+    public void refuseSnapshot(Zxid last, DataTree tree) {
+        hasRefusedSnapshot = true;
+        separate(last, tree);
+    }
+
+    public boolean hasRefusedSnapshot() {
+        return hasRefusedSnapshot;
     }
 
     /** Gives the ensemble a new ID. */

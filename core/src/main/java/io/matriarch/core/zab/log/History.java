@@ -357,7 +357,9 @@ public final class History {
 
     /** Replaces the whole history with a snapshot from the leader. {@code zxid} is its label (ZAB-R13, ZAB-R16). */
     public void replace(Now now, DataTree newTree, long snapshotId, Zxid zxid) {
-        gate.installSnapshot(snapshotId, zxid, isRejected || tree().isUnrelatedTo(newTree));
+        boolean keepsCopy = isRejected || identity.isLeaderUnverified() || tree().isUnrelatedTo(newTree);
+        identity.setLeaderUnverified(false);
+        gate.installSnapshot(snapshotId, zxid, keepsCopy);
         takeSnapshot(now, newTree, zxid);
     }
 
