@@ -364,6 +364,11 @@ public final class Peer {
         }
 
         @Override
+        public void on(Event.PacketArriving event) {
+            ownerOf(event.link()).packetArriving(event.link());
+        }
+
+        @Override
         public void on(Event.QuorumPortChecked event) {
             election.quorumPortChecked(zab.now(), event.problem());
             role().quorumPortChecked(event.problem() == null);

@@ -109,6 +109,14 @@ public sealed interface Event {
         }
     }
 
+    /** Bytes of an incomplete packet are arriving slowly on a connection that this server opened. The host limits the event's rate. */
+    record PacketArriving(LinkId link) implements Event {
+        @Override
+        public void deliverTo(Handler handler) {
+            handler.on(this);
+        }
+    }
+
     /**
      * The host checked whether it can listen on the quorum port, or failed to perform {@link Effect.ListenForLearners}.
      *
@@ -383,6 +391,8 @@ public sealed interface Event {
         void on(ObserverLinkUp event);
 
         void on(PacketReceived event);
+
+        void on(PacketArriving event);
 
         void on(QuorumPortChecked event);
 

@@ -38,6 +38,8 @@ import org.jspecify.annotations.Nullable;
 public final class QuorumLink extends ChannelInboundHandlerAdapter implements Link, PlainSocket.Taker {
     /** The budget is checked when a buffer is larger than this. */
     private static final int SMALL_BUFFER_BYTES = 64 << 10;
+    /** The minimum interval between PacketArriving events, and the delay before the first. */
+    private static final long ARRIVING_INTERVAL_NANOS = 50_000_000;
 
     private final LinkId id;
     private final Origin origin;
@@ -54,6 +56,10 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
     private @Nullable SnapshotDecoder snapshot;
     private final LearnerTraffic traffic = new LearnerTraffic();
     private long mostWaitingBytes;
+    /** Whether the last read ended inside a packet. If so, {@code arrivingNanos} is the start of the current interval. */
+    private boolean isInPacket;
+
+    private long arrivingNanos;
     private boolean isClosed;
     private boolean isHeld;
     private @Nullable Runnable giveUp;
@@ -264,9 +270,26 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
         if (!isClosed) {
             received.append(bytes);
             decode();
+            reportSlowPacket();
             if (received.length() > SMALL_BUFFER_BYTES) {
                 backlogs.enforce();
             }
+        }
+    }
+
+    /** Notifies the core while reads from a leader keep ending inside a packet (ZAB-R33). */
+    private void reportSlowPacket() {
+        if (origin != Origin.DIALLED || isClosed || snapshot != null || received.length() == 0) {
+            isInPacket = false;
+            return;
+        }
+        long nowNanos = System.nanoTime();
+        if (!isInPacket) {
+            isInPacket = true;
+            arrivingNanos = nowNanos;
+        } else if (nowNanos - arrivingNanos >= ARRIVING_INTERVAL_NANOS) {
+            arrivingNanos = nowNanos;
+            events.add(new Event.PacketArriving(id));
         }
     }
 

@@ -30,9 +30,12 @@ public final class RecordedEvents implements EventQueue {
         traces.add(event);
     }
 
-    /** The next event, which must be of this kind. */
+    /** The next event, which must be of this kind. Skips an unexpected PacketArriving, which depends on timing. */
     public <E extends Event> E next(Class<E> kind) throws InterruptedException {
         Event event = events.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        while (event instanceof Event.PacketArriving && !kind.isInstance(event)) {
+            event = events.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        }
         if (!kind.isInstance(event)) {
             throw new AssertionError("expected " + kind.getSimpleName() + ", not " + event);
         }

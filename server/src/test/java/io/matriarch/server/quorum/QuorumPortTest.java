@@ -147,6 +147,28 @@ class QuorumPortTest {
     }
 
     @Test
+    void aSlowPacketFromTheLeaderIsReportedBeforeItIsComplete() throws Exception {
+        QuorumPacket large = QuorumPacket.of(PacketType.PROPOSAL, 1, Bytes.wrap(new byte[1_000_000]));
+        byte[] bytes = large.encode().toByteArray();
+        try (ServerSocket leader = new ServerSocket(own.quorumPort(), 1, InetAddress.getLoopbackAddress())) {
+            LinkId link = new LinkId(-1);
+            onLoop(() -> quorum.connect(link, own.sid()));
+            try (Socket socket = leader.accept()) {
+                events.next(Event.LeaderLinkUp.class);
+                socket.setTcpNoDelay(true);
+                int sent = 0;
+                while (events.isEmpty() && sent < bytes.length / 10) {
+                    socket.getOutputStream().write(bytes[sent++]);
+                    onLoop(() -> {});
+                }
+                assertThat(events.next(Event.PacketArriving.class).link()).isEqualTo(link);
+                socket.getOutputStream().write(bytes, sent, bytes.length - sent);
+                assertThat(events.next(Event.PacketReceived.class).packet()).isEqualTo(large);
+            }
+        }
+    }
+
+    @Test
     void lengthThatNoPacketHasClosesBeforeAnythingOfItArrives() throws Exception {
         onLoop(quorum::listen);
         try (Socket learner = dial()) {

@@ -4,6 +4,7 @@ import io.matriarch.core.port.Now;
 import io.matriarch.core.zab.Limits;
 import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.wire.Zxid;
+import org.jspecify.annotations.Nullable;
 
 /** The state of an up-to-date learner: UPTODATE has been sent, and it receives the broadcast (ZAB-R6). */
 final class ActiveLearner implements LearnerState {
@@ -25,6 +26,9 @@ final class ActiveLearner implements LearnerState {
     long owesSinceNanos;
     /** The highest ping round that the learner has answered. */
     long echoedRound;
+    /** When the learner last reported a slowly arriving packet (ZAB-R33); null if it never did. */
+    @Nullable
+    Now receivingAt;
 
     EpochRollOver.Step rollOver = EpochRollOver.Step.NONE;
 
@@ -37,6 +41,11 @@ final class ActiveLearner implements LearnerState {
         heartbeats.heardSince(
                 before.heardNanos); // its ACK of NEWLEADER shows that it received a packet sent after that time
         this.sinceNanos = now.nanos();
+    }
+
+    /** Whether the learner has reported a slowly arriving packet within the last {@code millis}. */
+    boolean isReceiving(Now now, long millis) {
+        return receivingAt != null && now.millisSince(receivingAt.nanos()) < millis;
     }
 
     /** Restarts the timer for an outstanding acknowledgment. */

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * heartbeats bypass the disk meanwhile. The leader proposes nothing during that time, and the bypass is bounded.
  */
 public final class LeaderHeartbeats {
+    /** The zxid field of a KEEPALIVE that reports a slowly arriving packet, which delays the heartbeats behind it (ZAB-R33). */
+    public static final long RECEIVING = 1;
+
     /** A snapshot installation may take this long, or {@code initLimit} if that is longer, before the disk counts as hung. */
     private static final int MIN_INSTALL_TIMEOUT_MILLIS = 60_000;
 

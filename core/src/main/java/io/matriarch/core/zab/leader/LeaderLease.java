@@ -135,9 +135,17 @@ final class LeaderLease {
             exit.because("fewer than a quorum of servers are connected");
         } else if (!isAwaitingDisk
                 && millis >= mostMillis
-                && links.isQuorumWith(follower -> follower.hasShortHeartbeats)) {
+                && links.isQuorumWith(follower -> follower.hasShortHeartbeats)
+                && !isQuorumReceiving(now, mostMillis)) {
             exit.because("no quorum of servers has answered heartbeats for more than " + millis + " ms");
         }
+    }
+
+    /** Whether a quorum still follows, although slow packets delay the heartbeats of some of its members (ZAB-R33). */
+    private boolean isQuorumReceiving(Now now, long millis) {
+        return links.active().stream().anyMatch(learner -> learner.isReceiving(now, millis))
+                && links.isQuorumWith(follower -> follower.isReceiving(now, millis)
+                        || (follower.heartbeats.isBound() && !now.isAtOrAfter(follower.heartbeats.boundNanos())));
     }
 
     /** The longest timeout that any learner's typical latency calls for. A learner may be slow even if the leader is not. */

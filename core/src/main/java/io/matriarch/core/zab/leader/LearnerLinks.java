@@ -280,6 +280,9 @@ final class LearnerLinks {
         LearnerLink sender = links.get(id);
         if (packet.type() == PacketType.KEEPALIVE && sender != null && sender.has(Capabilities.KEEPS_ALIVE)) {
             sender.echo(packet); // this is not progress, so the learner's own timeout keeps running
+            if (packet.zxid() == LeaderHeartbeats.RECEIVING && sender.state() instanceof ActiveLearner learner) {
+                learner.receivingAt = clock.now();
+            }
             return;
         }
         LearnerLink link = heard(id);

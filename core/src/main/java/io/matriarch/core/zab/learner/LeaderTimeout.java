@@ -38,6 +38,7 @@ public final class LeaderTimeout {
     private long heard;
     private long heardNanos;
     private int timeoutMillis;
+    private int minTimeoutMillis;
     private long deadlineNanos = Long.MAX_VALUE;
     private boolean isJudging;
     private boolean hasLookedAgain;
@@ -56,18 +57,24 @@ public final class LeaderTimeout {
 
     /** Handles a fast heartbeat. The response is sent once earlier writes are durable or an fsync has completed. */
     void heard(QuorumPacket ping) {
-        heard++;
-        heardNanos = clock.now().nanos();
         Heartbeat heartbeat = Heartbeat.decode(ping.data());
         timeoutMillis = heartbeat.silenceLimitMillis();
-        deadlineNanos = boundNanos();
-        machine.askFrom(clock.now().plusMillis(heartbeat.minTimeoutMillis()));
-        hasLookedAgain = false;
+        minTimeoutMillis = heartbeat.minTimeoutMillis();
+        restart();
         newestZxid = ping.zxid();
         if (!isEchoHeld) {
             isEchoHeld = true;
             gate.whenResponsive(this::echo);
         }
+    }
+
+    /** Restarts the timeouts of the last heartbeat. */
+    void restart() {
+        heard++;
+        heardNanos = clock.now().nanos();
+        deadlineNanos = boundNanos();
+        machine.askFrom(clock.now().plusMillis(minTimeoutMillis));
+        hasLookedAgain = false;
     }
 
     /** Whether a fast heartbeat has arrived, so that this timeout is running. */

@@ -8,6 +8,7 @@ import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.request.ClientService;
 import io.matriarch.core.request.KeeperService;
 import io.matriarch.core.zab.Limits;
+import io.matriarch.core.zab.leader.LeaderHeartbeats;
 import io.matriarch.core.zab.leader.ObserverMaster;
 import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.core.zab.role.Forwarding;
@@ -205,6 +206,19 @@ public final class Learner implements ZabRole {
         // Pings arrive even if nothing reaches the leader.
         if (packet.type() != PacketType.PING || watch.hasHeard()) {
             keepAlives.heard(expectsEchoes());
+        }
+    }
+
+    /** A large packet on a slow link delays the heartbeats and echoes behind it, so its bytes count as contact (ZAB-R33). */
+    @Override
+    public void packetArriving(LinkId from) {
+        lastHeardNanos = clock.now().nanos();
+        keepAlives.heard(expectsEchoes());
+        if (watch.hasHeard()) {
+            watch.restart();
+        }
+        if (synchronization.leaderSupports(Capabilities.KEEPS_ALIVE) && !end.isObserverMaster()) {
+            packets.send(link, PacketType.KEEPALIVE, LeaderHeartbeats.RECEIVING, null);
         }
     }
 

@@ -11,6 +11,9 @@ public interface LinkOwner {
 
     default void received(LinkId link, QuorumPacket packet) {}
 
+    /** Called repeatedly while an incomplete packet is arriving slowly. */
+    default void packetArriving(LinkId link) {}
+
     /** Handles the next chunk of the snapshot that follows a SNAP packet. */
     default void snapshotPieceReceived(LinkId link, SnapshotPiece piece) {}
 

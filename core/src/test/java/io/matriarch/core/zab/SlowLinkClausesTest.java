@@ -1,0 +1,102 @@
+package io.matriarch.core.zab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.matriarch.core.peer.PeerFixture;
+import io.matriarch.core.peer.ScriptedClient;
+import io.matriarch.core.peer.ScriptedLeader;
+import io.matriarch.core.peer.ScriptedLearner;
+import io.matriarch.core.port.Event;
+import io.matriarch.wire.Zxid;
+import io.matriarch.wire.client.Request;
+import io.matriarch.wire.election.PeerState;
+import io.matriarch.wire.quorum.PacketType;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** ZAB-R33: the bytes of an incomplete packet count as contact. */
+class SlowLinkClausesTest {
+    private static final HeartbeatConfig HEARTBEAT = new HeartbeatConfig(100, 200);
+    private static final Zxid RECEIVING = new Zxid(1);
+
+    private final PeerFixture follower = new PeerFixture(1, 3).with(HEARTBEAT);
+    private final PeerFixture leader = new PeerFixture(3, 3).with(HEARTBEAT);
+
+    private void receivesSlowly(ScriptedLeader from) {
+        for (int i = 0; i < 40; i++) {
+            follower.afterMillis(50).step(new Event.PacketArriving(from.link()));
+        }
+    }
+
+    private void assertLeavesOnlyAfterTheLastBytes(ScriptedLeader from, int timeoutMillis) {
+        receivesSlowly(from);
+        assertThat(follower.afterMillis(timeoutMillis - 1).status().role()).isEqualTo(PeerState.FOLLOWING);
+        assertThat(from.packets())
+                .anyMatch(packet -> packet.type() == PacketType.KEEPALIVE && packet.zxid() == RECEIVING.value());
+        assertThat(follower.afterMillis(1).status().role()).isEqualTo(PeerState.LOOKING);
+    }
+
+    @Test
+    void r33_bytesRestartTheKeepAliveTimeout() {
+        assertLeavesOnlyAfterTheLastBytes(
+                follower.turnsTo(3).accepts().ofOursThatEchoes().leaderInfo(1), HeartbeatConfig.DEFAULT.maxMillis());
+    }
+
+    @Test
+    void r33_bytesRestartTheHeartbeatTimeout() {
+        ScriptedLeader from = follower.turnsTo(3).accepts().ofOursThatEchoes().leaderInfo(1);
+        assertLeavesOnlyAfterTheLastBytes(
+                from.diff(Zxid.ZERO).newLeader(1).upToDate().beats(1, 200), 200);
+    }
+
+    @Test
+    void r33_aZooKeeperLeaderGetsNoReport() {
+        ScriptedLeader from = follower.turnsTo(3).accepts().leaderInfo(1);
+        receivesSlowly(from);
+        assertThat(follower.status().role()).isEqualTo(PeerState.FOLLOWING);
+        assertThat(from.packets()).noneMatch(packet -> packet.type() == PacketType.KEEPALIVE);
+    }
+
+    private List<ScriptedLearner> led() {
+        leader.elected();
+        List<ScriptedLearner> followers = List.of(
+                leader.learner(1).ofOursThatKeepsAlive().synchronizes(0, 0, Zxid.ZERO),
+                leader.learner(2).ofOursThatKeepsAlive().synchronizes(0, 0, Zxid.ZERO));
+        leader.afterMillis(25);
+        followers.forEach(ScriptedLearner::echoesLast);
+        return followers;
+    }
+
+    private void keepsAlive(ScriptedLearner learner, Zxid zxid) {
+        for (int i = 0; i < 8; i++) {
+            leader.afterMillis(50);
+            learner.sends(PacketType.KEEPALIVE, zxid, null);
+        }
+    }
+
+    @Test
+    void r33_reportsKeepTheLeaderButDoNotRenewItsLease() {
+        List<ScriptedLearner> followers = led();
+        ScriptedClient client = leader.client().connects(4000);
+        followers.forEach(each -> each.ack(Zxid.of(1, 1)));
+        keepsAlive(followers.get(0), RECEIVING);
+        client.asks(1, new Request.Exists("/", false));
+        assertThat(leader.status().role()).isEqualTo(PeerState.LEADING);
+        assertThat(client.answers()).isEmpty();
+        followers.get(0).echoesLast();
+        assertThat(client.answers()).containsExactly("1 0");
+    }
+
+    @Test
+    void r33_theLeaderStepsDownWhenTheReportsStop() {
+        keepsAlive(led().get(0), RECEIVING);
+        assertThat(leader.afterMillis(HEARTBEAT.maxMillis() + 25).status().role())
+                .isEqualTo(PeerState.LOOKING);
+    }
+
+    @Test
+    void r33_aLearnerThatReceivesNothingDoesNotKeepTheLeader() {
+        keepsAlive(led().get(0), Zxid.ZERO);
+        assertThat(leader.status().role()).isEqualTo(PeerState.LOOKING);
+    }
+}
