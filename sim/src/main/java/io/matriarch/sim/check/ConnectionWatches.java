@@ -41,6 +41,8 @@ public final class ConnectionWatches {
     /** Compat: setWatches reports a deletion once for the data watch and once for the child watch of a path. */
     private final Set<String> deletedTwice = new TreeSet<>();
 
+    private boolean isReclaiming;
+
     ConnectionWatches(int client, DeliveredHistory history, ClientHistory seen) {
         this.client = client;
         this.history = history;
@@ -87,6 +89,7 @@ public final class ConnectionWatches {
             armed.put(watch, zxid);
         }
         persistent.claim(old.persistent);
+        isReclaiming = true;
         old.existPaths().forEach(path -> reclaiming.add(new Watch(path, false)));
     }
 
@@ -100,7 +103,8 @@ public final class ConnectionWatches {
         boolean isOfChildren = event.type() == WatchEvent.NODE_CHILDREN_CHANGED;
         boolean isKnown = take(new Watch(event.path(), isOfChildren), zxid, event);
         if (event.type() == WatchEvent.NODE_DELETED) {
-            boolean hadChildWatch = take(new Watch(event.path(), true), zxid, event);
+            // A sliced setWatches may not have restored the child watch yet, and then reports the deletion later (seed 203682).
+            boolean hadChildWatch = take(new Watch(event.path(), true), isKnown && isReclaiming ? -1 : zxid, event);
             if (isKnown && hadChildWatch) {
                 deletedTwice.add(event.path());
             }
@@ -134,6 +138,7 @@ public final class ConnectionWatches {
         Iterator<Map.Entry<Watch, Long>> entries = armed.entrySet().iterator();
         boolean isReclaim = operation.request() instanceof Request.SetWatches;
         if (isReclaim) {
+            isReclaiming = false;
             reclaiming.clear();
             deletedTwice.clear();
         }
