@@ -70,8 +70,9 @@ final class CandidateFilter {
      * that configuration (ADR 7).
      */
     boolean beats(Vote vote, Vote other) {
-        return isCandidate(vote.leader())
-                && (isFree(other) || vote.isGreaterThan(other))
+        // Others may still vote for the history that an empty server had before it lost its disk (ZAB-21).
+        boolean isFormerSelf = vote.leader().equals(self) && ownVote.isAbstention();
+        return !isFormerSelf && isCandidate(vote.leader()) && (isFree(other) || vote.isGreaterThan(other))
                 && !isPassedOver(vote.leader());
     }
 

@@ -136,6 +136,14 @@ class EmptyVoterClausesTest {
         assertThat(one.toldTo(2)).endsWith("LOOKING (3, (2,9), 2)");
     }
 
+    /** Simulator seed 203328. */
+    @Test
+    void itDoesNotAdoptAVoteForItsOwnLostHistory() {
+        PeerFixture one = new PeerFixture(1, 3).looks(2, 1, OLDER, 2).looks(3, 3, Zxid.ZERO, 0);
+
+        assertThat(one.toldTo(2)).doesNotContain("LOOKING (1, (2,1), 2)");
+    }
+
     @Test
     void aDamagedVoterIsWaitedForBecauseItMayBeRepaired() {
         PeerFixture one = new PeerFixture(1, 3);
