@@ -150,6 +150,9 @@ final class Leading implements Role {
                     // against this server.
                 } else if (zab.membership().committed().isParticipant(from)
                         || zab.verifier().isVoter(n.leader())) {
+                    if (n.claim() != null && !n.zxid().equals(Zxid.NONE)) {
+                        leader.canElectAnother(from);
+                    }
                     leader.votedElsewhere(from);
                 }
             }

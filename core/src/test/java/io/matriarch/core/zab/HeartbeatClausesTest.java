@@ -1,5 +1,7 @@
 package io.matriarch.core.zab;
 
+import io.matriarch.wire.election.HistoryClaim;
+import io.matriarch.wire.EnsembleId;
 import static io.matriarch.core.peer.Entries.z;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -201,6 +203,23 @@ class HeartbeatClausesTest {
                 .anyMatch(event -> event instanceof TraceEvent.RoleChanged changed
                         && changed.reason().contains("the disk has not answered for 200 ms"));
         assertThat(leader.toldTo(1)).as("its vote waits for its disk").isEmpty();
+    }
+
+    /** Simulator seed 200741: one follower has left, and the other is still synchronizing behind the disk. */
+    @Test
+    void aLookingVoterCountsTowardTheQuorumThatCouldReplaceTheLeader() {
+        leader.elected();
+        ScriptedLearner one = joins(leader.learner(1).ofOursWithHeartbeats());
+        leader.holdStorage();
+        one.forwards(0x100, 0, new Request.CreateSession(1000));
+        leader.learner(2).ofOursWithHeartbeats().followerInfo(0);
+        leader.afterMillis(2 * INTERVAL).step(new Event.LinkDown(one.link(), "closed"));
+        leader.claims(1, PeerState.LOOKING, 1, z(1, 1), new HistoryClaim(EnsembleId.NONE, false, Zxid.ZERO, null));
+
+        assertThat(leader.afterMillis(HEARTBEAT.maxMillis()).effects(Effect.Trace.class))
+                .extracting(Effect.Trace::event)
+                .anyMatch(event -> event instanceof TraceEvent.RoleChanged changed
+                        && changed.reason().contains("the disk has not answered"));
     }
 
     /** It would be their turn to give way soon. */

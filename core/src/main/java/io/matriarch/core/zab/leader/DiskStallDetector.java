@@ -1,5 +1,7 @@
 package io.matriarch.core.zab.leader;
 
+import java.util.TreeSet;
+import java.util.Set;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.quorum.Membership;
 import io.matriarch.core.zab.Limits;
@@ -19,7 +21,7 @@ import io.matriarch.wire.Zxid;
  * because they could not have elected a leader without this server.
  *
  * <p>A server counts toward a replacement quorum if it has already stored the entries that this leader is waiting for, or if it is waiting
- * to join. The leader therefore does not step down when a shared disk stalls. It also ignores servers whose disks were recently almost as
+ * to join or looking for a leader. The leader therefore does not step down when a shared disk stalls. It also ignores servers whose disks were recently almost as
  * slow, because they are likely to stall next.
  */
 final class DiskStallDetector {
@@ -29,6 +31,9 @@ final class DiskStallDetector {
     private final Membership membership;
     private final LearnerLinks links;
     private final RoleExit exit;
+
+    /** The voters that have voted for another server during the current wait. */
+    private final Set<ServerId> looking = new TreeSet<>();
 
     private long sinceNanos;
     private Zxid awaited = Zxid.ZERO;
@@ -54,8 +59,13 @@ final class DiskStallDetector {
     void begin(Now now) {
         sinceNanos = now.nanos();
         awaited = history.lastLogged();
+        looking.clear();
         hasLookedAgain = false;
         deadlineNanos = now.plusMillis(limitMillis());
+    }
+
+    void votedForAnother(ServerId voter) {
+        looking.add(voter);
     }
 
     /** Stops waiting because the disk has responded. */
@@ -97,7 +107,7 @@ final class DiskStallDetector {
     private boolean couldTakePart(ServerId sid, Now now) {
         ActiveLearner follower = links.follower(sid);
         return follower == null
-                ? links.all().stream().anyMatch(link -> link.isOf(sid) && link.has(Capabilities.HEARTBEATS))
+                ? looking.contains(sid) || links.all().stream().anyMatch(link -> link.isOf(sid) && link.has(Capabilities.HEARTBEATS))
                 : follower.hasShortHeartbeats && !awaited.isAfter(follower.ackedThrough) && isFaster(follower, now);
     }
 

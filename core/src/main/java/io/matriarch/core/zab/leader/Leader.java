@@ -342,6 +342,13 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
         resignIfHopeless();
     }
 
+    /** Records that a voter is running and can help to elect another leader. */
+    public void canElectAnother(ServerId voter) {
+        if (broadcast != null) {
+            broadcast.votedForAnother(voter);
+        }
+    }
+
     /** Records that a voter may be down. This leader does not wait for it unless it connects or votes for this server. */
     public void unheard(ServerId voter) {
         support.unheard(voter);

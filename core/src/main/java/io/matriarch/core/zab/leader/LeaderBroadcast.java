@@ -16,6 +16,7 @@ import io.matriarch.core.zab.log.Proposal;
 import io.matriarch.core.zab.role.RoleExit;
 import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.quorum.PacketType;
@@ -179,6 +180,10 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
             proposer.hold();
         }
         return isSettled;
+    }
+
+    void votedForAnother(ServerId voter) {
+        heartbeats.votedForAnother(voter);
     }
 
     boolean isLeaseExpired() {

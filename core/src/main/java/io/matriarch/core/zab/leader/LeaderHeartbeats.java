@@ -1,5 +1,6 @@
 package io.matriarch.core.zab.leader;
 
+import io.matriarch.wire.ServerId;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.zab.Limits;
 import io.matriarch.core.zab.log.DurabilityGate;
@@ -95,6 +96,11 @@ public final class LeaderHeartbeats {
         }
         disk.timePassed(now);
         lease.stepDownIfExpired(now, isAwaitingDisk);
+    }
+
+    /** Records a looking voter, which could help to replace this leader if its disk is stalled. */
+    void votedForAnother(ServerId voter) {
+        disk.votedForAnother(voter);
     }
 
     private boolean bypassesDisk(Now now) {
