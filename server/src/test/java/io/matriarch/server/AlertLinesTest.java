@@ -208,7 +208,9 @@ class AlertLinesTest {
     private void callTwoServersByOneId() throws Exception {
         List<MemberConfig> members = List.of(ports.voter(1), ports.voter(2), ports.voter(3));
         start(2, members);
-        assertThat(start(1, members).awaitServing(Duration.ofSeconds(30))).isTrue();
+        start(1, members);
+        // The duplicate is empty, so it joins only a leader that has a quorum without a server 1.
+        assertThat(start(3, members).awaitServing(Duration.ofSeconds(30))).isTrue();
         start(1, List.of(ports.voter(1), members.get(1), members.get(2)));
     }
 
