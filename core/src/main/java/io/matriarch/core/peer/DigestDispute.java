@@ -40,6 +40,7 @@ final class DigestDispute {
     private final Election election;
     private final Snapshots snapshots;
     private final DigestAlarm alarm;
+    private final TreeDrift drift;
 
     /** The dispute that this server has raised, until it loses or serves again. */
     private @Nullable Case current;
@@ -81,6 +82,7 @@ final class DigestDispute {
         this.election = election;
         this.snapshots = snapshots;
         this.alarm = zab.history().digestAlarm();
+        this.drift = new TreeDrift(zab, election);
     }
 
     boolean isOpen() {
@@ -102,6 +104,7 @@ final class DigestDispute {
     /** Returns the transition that {@code role} requests, unless a dispute requires an election. */
     Role.Next next(Role role) {
         leader = role.leader() == null ? leader : role.leader();
+        drift.stepped(role);
         String reason = exitReason;
         exitReason = null;
         if (reason != null && !(role instanceof Looking)) {
@@ -141,6 +144,13 @@ final class DigestDispute {
     void heardInRole(ServerId from, Notification n) {
         if (zab.verifier().isVoter(from) && losesTo(disputeIn(n))) {
             exitReason = "a quorum of voters has another tree than this server";
+        } else if (zab.verifier().isVoter(from) && drift.heard(from, n)) {
+            current = null;
+            zab.history().reject();
+            warn(
+                    "this server's tree keeps differing from the leader's digests, and the other voters form a quorum; it will"
+                            + " keep a copy of its files and take a snapshot from the leader");
+            exitReason = "the tree keeps differing from the leader's digests";
         }
     }
 
@@ -175,14 +185,21 @@ final class DigestDispute {
             known.warnNanos = now.plusMillis(6L * WARN_MILLIS);
             warn(
                     "no quorum agrees with either tree after the digest mismatch, so this server keeps its data and does not"
-                            + " serve. Start the missing voters. If there are none, stop the server with the wrong tree, replace its"
-                            + " version-2 directory with a copy from the other, and restart both");
+                            + " serve. Start the missing voters, which decide. If there are none, find the right tree: start a"
+                            + " standalone server on a copy of each data directory, and check the znodes that differ against"
+                            + " your applications. Then stop the servers, replace version-2 of each wrong one with a copy from"
+                            + " the right one, and start them");
         }
         return false;
     }
 
     long deadlineNanos() {
         return current != null && isOpen() ? current.pollNanos : Long.MAX_VALUE;
+    }
+
+    /** The time at which a follower must next poll the voters about a ZooKeeper leader's digests. */
+    long driftDeadlineNanos() {
+        return drift.deadlineNanos();
     }
 
     private void poll(Case known) {

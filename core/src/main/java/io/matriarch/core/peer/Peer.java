@@ -170,6 +170,7 @@ public final class Peer {
         if (role instanceof Looking) {
             roleDeadline = Math.min(roleDeadline, integrity.repair().deadlineNanos());
         }
+        roleDeadline = Math.min(roleDeadline, integrity.dispute().driftDeadlineNanos());
         long ownDeadline =
                 Math.min(Math.min(oracle.deadlineNanos(), preparation.deadlineNanos()), restoration.deadlineNanos());
         return Math.min(Math.min(roleDeadline, clientService.deadlineNanos()), ownDeadline);

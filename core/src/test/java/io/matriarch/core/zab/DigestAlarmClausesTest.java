@@ -128,6 +128,64 @@ class DigestAlarmClausesTest {
         assertThat(warnings(follower)).singleElement().asString().contains("0x200000001", "ensemble verify");
     }
 
+    /** Sends wrong digests one second apart, so that the follower polls the voters. */
+    private static void keepsDiffering(PeerFixture follower, ScriptedLeader leader, int first, int last) {
+        for (int counter = first; counter <= last; counter++) {
+            leader.sendsCommitted(List.of(withDigest(entry(2, counter), WRONG)));
+            for (int pings = 0; pings < 10; pings++) {
+                follower.afterMillis(100);
+                leader.pings(0);
+            }
+        }
+    }
+
+    @Test
+    void aTreeThatKeepsDifferingFromAZooKeeperLeadersIsReplacedOncePerEpoch() {
+        PeerFixture follower = follower();
+        keepsDiffering(follower, follower.follows(3, 2), 1, 3);
+        assertThat(follower.toldTo(2)).endsWith("LOOKING (1, -1, -1)");
+
+        othersKeepTheirLeader(follower);
+        assertThat(follower.status().isServing()).isFalse();
+        othersKeepTheirLeader(follower);
+        ScriptedLeader again = follower.dialed().accepts().leaderInfo(2);
+        again.snap(z(2, 3), MemoryDisk.tree(entries(1, 1, 3))).newLeader(2).upToDate();
+        assertThat(follower.effects(Effect.InstallSnapshot.class))
+                .singleElement()
+                .matches(Effect.InstallSnapshot::keepsCopy);
+
+        keepsDiffering(follower, again, 4, 8);
+        othersKeepTheirLeader(follower);
+        assertThat(follower.status().isServing()).isTrue();
+    }
+
+    @Test
+    void aTreeIsNotReplacedWhileAVoterIsMissingOrInDoubtItself() {
+        PeerFixture follower = follower();
+        keepsDiffering(follower, follower.follows(3, 2), 1, 3);
+
+        follower.says(3, PeerState.LEADING, 3, Zxid.ZERO, 2);
+        follower.claims(2, PeerState.FOLLOWING, 3, Zxid.ZERO, verified(Zxid.NONE));
+        follower.claims(2, PeerState.LOOKING, 2, z(2, 3), verified(z(2, 3)));
+        follower.says(3, PeerState.LEADING, 3, Zxid.ZERO, 2);
+        assertThat(follower.status().isServing()).isTrue();
+
+        follower.claims(2, PeerState.FOLLOWING, 3, Zxid.ZERO, verified(z(2, 3)));
+        assertThat(follower.status().isServing()).isFalse();
+    }
+
+    @Test
+    void oneMismatchReplacesATreeOnlyIfTheDigestMatchesOnAnotherServer() {
+        PeerFixture follower = follower();
+        keepsDiffering(follower, follower.follows(3, 2), 1, 1);
+
+        othersKeepTheirLeader(follower);
+        assertThat(follower.status().isServing()).isTrue();
+
+        follower.claims(2, PeerState.FOLLOWING, 3, Zxid.ZERO, verified(z(2, 1)));
+        assertThat(follower.status().isServing()).isFalse();
+    }
+
     @Test
     void aDigestOfAnEarlierLeaderIsAHint_andTheCurrentLeadersIsProof() {
         PeerFixture follower = follower();
