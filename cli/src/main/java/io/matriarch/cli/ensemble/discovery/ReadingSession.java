@@ -85,6 +85,11 @@ public final class ReadingSession implements Closeable {
         return id;
     }
 
+    /** The low byte of the id of the server that created this session. It is the top byte of every session ID. */
+    public int serverIdByte() {
+        return (int) (id >>> 56);
+    }
+
     public Address server() {
         return server;
     }

@@ -6,7 +6,9 @@ import io.matriarch.cli.ensemble.discovery.CannotVerifyException;
 import io.matriarch.cli.ensemble.discovery.ReadingSession;
 import io.matriarch.cli.terminal.Progress;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the comparisons of one {@code verify} run and combines their results. */
@@ -21,7 +23,9 @@ final class Verification {
     private final Progress progress;
     private boolean isDifferent;
     private boolean isIncomplete;
-    private int serversCompared;
+
+    /** The servers whose tree was read, by id, because several addresses can lead to one server. */
+    private final Set<Integer> serversCompared = new HashSet<>();
 
     Verification(
             MemoryObserver observer,
@@ -85,22 +89,22 @@ final class Verification {
                 ServerComparison comparison = new ServerComparison(observer, session, progress);
                 Collection<Difference> differences = comparison.run();
                 isDifferent |= !differences.isEmpty();
-                serversCompared++;
+                serversCompared.add(session.serverIdByte());
                 String zxid = observer.shadow().tree().lastApplied().toString();
                 report.server(address, comparison, differences, zxid);
             }
         }
         if (clientAddresses.isEmpty()) {
             report.notCompared("no client address is known: list the servers with --servers");
-        } else if (serversCompared < memberCount && !isIncomplete) {
-            report.notCompared((memberCount - serversCompared) + " of the " + memberCount
+        } else if (serversCompared() < memberCount && !isIncomplete) {
+            report.notCompared((memberCount - serversCompared()) + " of the " + memberCount
                     + " members are not serving or have no known client address: list all servers with --servers");
         }
-        }
+    }
 
-    /** The number of servers whose tree was read. */
+    /** The number of distinct servers whose tree was read. */
     int serversCompared() {
-        return serversCompared;
+        return serversCompared.size();
     }
 
     /** Returns whether everything compared was equal, or null if the comparison was incomplete. */

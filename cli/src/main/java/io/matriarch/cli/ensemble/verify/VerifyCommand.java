@@ -140,7 +140,8 @@ public final class VerifyCommand implements Callable<Integer> {
         EnsembleMembers members =
                 configFile != null ? EnsembleMembers.read(configFile) : EnsembleMembers.query(clientAddresses, network);
         if (clientAddresses.isEmpty()) {
-            clientAddresses = List.copyOf(members.clientAddresses().values());
+            clientAddresses =
+                    members.clientAddresses().values().stream().distinct().toList();
         } else {
             clientAddresses = EnsembleDiscovery.withServingMembers(network, clientAddresses);
         }

@@ -111,6 +111,24 @@ class VerifySecuredEnsembleTest {
     }
 
     @Test
+    void membersWithOneClientAddress_countAsOneServer() throws IOException {
+        String port = settings.substring(settings.lastIndexOf(':') + 1).strip();
+        assertThat(verify(settings.replaceAll(";127.0.0.1:\\d+", "") + "clientPort=" + port))
+                .as(out.toString())
+                .isZero();
+        assertThat(out.toString()).containsOnlyOnce(port + " equal").contains("equal on only 1 of 2 servers");
+    }
+
+    @Test
+    void twoAddressesOfOneServer_countAsOneServer() throws IOException {
+        String port = settings.substring(settings.lastIndexOf(':') + 1).strip();
+        assertThat(verify(settings.replaceFirst(";127.0.0.1:\\d+", ";localhost:" + port)))
+                .as(out.toString())
+                .isZero();
+        assertThat(out.toString()).contains("equal on only 1 of 2 servers");
+    }
+
+    @Test
     void backup_joinsWithTheSameSettings() throws IOException {
         Path zooCfg = Files.writeString(directory.resolve("backup.cfg"), settings);
         int exit = new CommandLine(new BackupCommand())
