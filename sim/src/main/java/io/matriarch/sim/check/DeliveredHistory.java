@@ -58,6 +58,10 @@ public final class DeliveredHistory {
         return tree;
     }
 
+    boolean hasWrongDigests() {
+        return proposals.hasWrongDigests();
+    }
+
     boolean isClosing(long sessionId) {
         return proposals.isClosing(sessionId);
     }

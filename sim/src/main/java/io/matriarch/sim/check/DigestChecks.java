@@ -28,6 +28,8 @@ public final class DigestChecks {
 
     private Zxid changedAfter = Zxid.NONE;
     private boolean hasHeldChange;
+    private boolean hasInheritedChange;
+    private boolean hasLostDispute;
     private @Nullable DataTree served;
 
     DigestChecks(int sid, DeliveredHistory history) {
@@ -67,8 +69,20 @@ public final class DigestChecks {
         return hasHeldChange;
     }
 
+    /** Whether this server received the changed tree without having lost a dispute, so that its vote for that tree is no defect. */
+    public boolean hasInheritedChange() {
+        return hasInheritedChange;
+    }
+
     void stepped(DataTree tree) {
-        hasHeldChange |= isProof != null && isChanged(tree);
+        if (!hasHeldChange && isProof != null && isChanged(tree)) {
+            hasHeldChange = true;
+            hasInheritedChange = !hasLostDispute;
+        }
+    }
+
+    void lostDispute() {
+        hasLostDispute = true;
     }
 
     /** Checks that the server disputes a digest only for a reason. Its repair would otherwise hide the defect behind the mismatch. */
@@ -81,6 +95,11 @@ public final class DigestChecks {
 
     /** Checks a tree after recovery or after it applied transactions. */
     void applied(DataTree tree) {
+        // A later match clears the mismatch, but not the count.
+        require(
+                tree.digestMismatches() == 0 || isProof != null || history.hasWrongDigests(),
+                Invariant.DIGESTS_AGREE,
+                () -> "server " + sid + " had a tree that differed from the leader's before " + tree.lastApplied());
         Zxid first = tree.digestMismatch();
         require(
                 first == null || isProof != null || loggedDigest(first, 0) < 0,

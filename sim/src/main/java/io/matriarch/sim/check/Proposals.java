@@ -1,5 +1,6 @@
 package io.matriarch.sim.check;
 
+import io.matriarch.wire.txn.TxnDigest;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.client.OpCode;
@@ -19,6 +20,7 @@ public final class Proposals {
     private final Set<Long> closing = new HashSet<>();
     private final TreeSet<Long> reconfigurations = new TreeSet<>();
     private final TxnBounds bounds;
+    private boolean hasWrongDigests;
 
     Proposals(TxnBounds bounds) {
         this.bounds = bounds;
@@ -35,6 +37,8 @@ public final class Proposals {
                     () -> Zxids.show(zxid) + " " + where + " carries the header of "
                             + txn.header().zxid());
             decoded.put(zxid, txn);
+            TxnDigest digest = txn.digest();
+            hasWrongDigests |= digest != null && digest.value() < 0;
             if (txn.header().type() == OpCode.RECONFIG) {
                 reconfigurations.add(zxid);
             }
@@ -82,6 +86,11 @@ public final class Proposals {
     long reconfigurationUpTo(long zxid) {
         Long newest = reconfigurations.floor(zxid);
         return newest == null ? 0 : newest;
+    }
+
+    /** Whether a ZooKeeper leader has logged a digest from {@link DigestChecks#withWrongDigest}. */
+    boolean hasWrongDigests() {
+        return hasWrongDigests;
     }
 
     /** Whether a leader ever proposed to close the session. */

@@ -368,6 +368,8 @@ public final class ServerChecks {
             digests.disputed(mismatch.zxid());
         } else if (event instanceof TraceEvent.LeadHandedOver handed) {
             handedOverAt = handed.last().counter() > 0 ? handed.last().value() : 0;
+        } else if (event instanceof TraceEvent.Warning warning && warning.text().startsWith("a quorum disagrees")) {
+            digests.lostDispute();
         } else if (event instanceof TraceEvent.ReadOnlyChanged) {
             readOnly.ended();
         } else if (event instanceof TraceEvent.PhaseEntered entered) {

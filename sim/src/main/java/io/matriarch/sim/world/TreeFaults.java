@@ -128,7 +128,9 @@ final class TreeFaults {
         }
         boolean hasSpread = world.hosts().stream()
                 .anyMatch(
-                        host -> host != changed && host.serverChecks().digests().hasHeldChange());
+                        host -> host != changed
+                                && host.sid() <= world.plan().voters()
+                                && host.serverChecks().digests().hasInheritedChange());
         boolean mayWin = hasSpread || !world.plan().apache().isEmpty();
         boolean hasWon = DigestChecks.isChanged(leader.server().tree());
         for (SimHost host : world.hosts()) {
