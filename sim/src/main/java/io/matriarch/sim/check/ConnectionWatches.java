@@ -103,7 +103,8 @@ public final class ConnectionWatches {
         boolean isOfChildren = event.type() == WatchEvent.NODE_CHILDREN_CHANGED;
         boolean isKnown = take(new Watch(event.path(), isOfChildren), zxid, event);
         if (event.type() == WatchEvent.NODE_DELETED) {
-            // A sliced setWatches may not have restored the child watch yet, and then reports the deletion later (seed 203682).
+            // A sliced setWatches may not have restored the child watch yet, and then reports the deletion later (seed
+            // 203682).
             boolean hadChildWatch = take(new Watch(event.path(), true), isKnown && isReclaiming ? -1 : zxid, event);
             if (isKnown && hadChildWatch) {
                 deletedTwice.add(event.path());

@@ -111,7 +111,8 @@ public final class DigestChecks {
     void serves(DataTree tree, long epoch) {
         Zxid last = tree.lastApplied();
         boolean isNew = last.isAfter(changedAfter) && last.epoch() == epoch && last.counter() > 0;
-        // A snapshot without a trailer may be fuzzy, so the digests that bring its tree up to date are not compared (seed 101781).
+        // A snapshot without a trailer may be fuzzy, so the digests that bring its tree up to date are not compared
+        // (seed 101781).
         boolean isFirstUse = served != tree && tree.digestMismatches() == 0;
         served = tree;
         if (isProof != null && isNew && !isFirstUse && isProof.test(epoch)) {

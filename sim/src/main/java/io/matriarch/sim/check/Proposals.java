@@ -1,10 +1,10 @@
 package io.matriarch.sim.check;
 
-import io.matriarch.wire.txn.TxnDigest;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.txn.Txn;
+import io.matriarch.wire.txn.TxnDigest;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

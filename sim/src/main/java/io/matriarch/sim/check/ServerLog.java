@@ -53,6 +53,7 @@ public final class ServerLog {
     private Effect.@Nullable StorageEffect inFlight;
     private long storedConfiguration;
     private boolean mayBeDamaged;
+    private boolean hasLostSnapshot;
 
     /** Whether recovery found damage, so that it is unknown which of the records without an fsync have survived. */
     private boolean isTailUnknown;
@@ -145,6 +146,7 @@ public final class ServerLog {
             // ZAB-R17: truncation removes a snapshot that includes truncated transactions, so recovery may then find an
             // older one. Matriarch refuses such a truncation. ZooKeeper performs it for snapshots of an uncommitted
             // tail (ZAB-D21).
+            hasLostSnapshot |= extent.base > truncate.to().value();
             extent.base = Math.min(extent.base, truncate.to().value());
             extent.entries.cutAbove(truncate.to().value());
         } else if (effect instanceof Effect.InstallSnapshot install) {
@@ -194,6 +196,7 @@ public final class ServerLog {
         requireNothingLost(found.base, isInstalling, entries);
         requireNothingRisen(found.base, entries);
         isTailUnknown = false;
+        hasLostSnapshot = false;
         for (Extent extent : List.of(ordered, written, forced)) {
             extent.base = found.base;
             extent.entries = entries.copy();
@@ -204,7 +207,7 @@ public final class ServerLog {
     private void requireNothingLost(long base, boolean isInstalling, ZxidList entries) {
         // A leader with no transaction in its epoch can send a snapshot with a lower label than an earlier such leader.
         require(
-                base >= forced.base || isInstalling || mayBeDamaged,
+                base >= forced.base || isInstalling || mayBeDamaged || hasLostSnapshot,
                 Invariant.RECOVERY,
                 () -> "server " + sid + " recovers from snapshot " + Zxids.show(base) + ", older than "
                         + Zxids.show(forced.base) + " that it had installed");

@@ -155,6 +155,8 @@ public final class SimClient {
     /** The server to which the client connects next, or 0 for a random one. */
     private int nextSid;
 
+    private int failedSid;
+
     private long readsUntilNanos;
     private boolean readsWithSyncs;
 
@@ -261,7 +263,9 @@ public final class SimClient {
     private void reconnectAfter(long nanos) {
         heap.after(nanos, () -> {
             if (connection == null && !isSilent) {
-                int sid = nextSid > 0 ? nextSid : 1 + random.below(servers.count());
+                int drawn = 1 + random.below(servers.count());
+                // Like ZooKeeper's client, do not try a server again directly after it has granted no session.
+                int sid = nextSid > 0 ? nextSid : drawn == failedSid ? drawn % servers.count() + 1 : drawn;
                 nextSid = 0;
                 serverSid = sid;
                 connection = new Connection();
@@ -282,6 +286,7 @@ public final class SimClient {
         if (connection != old) {
             return;
         }
+        failedSid = old.isEstablished ? 0 : serverSid;
         connection = null;
         if (old.isEstablished && !old.isReadOnly) {
             oldWatches = old.watches;

@@ -1,6 +1,5 @@
 package io.matriarch.sim.world;
 
-import io.matriarch.wire.Zxid;
 import static io.matriarch.wire.quorum.PacketType.ACK;
 import static io.matriarch.wire.quorum.PacketType.ACKEPOCH;
 import static io.matriarch.wire.quorum.PacketType.FOLLOWERINFO;
@@ -12,6 +11,7 @@ import static io.matriarch.wire.quorum.PacketType.UPTODATE;
 import io.matriarch.sim.client.SimClient;
 import io.matriarch.sim.net.MessageFate;
 import io.matriarch.sim.time.RandomSource;
+import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.Notification;
 import io.matriarch.wire.quorum.QuorumPacket;
 import java.util.List;
@@ -76,7 +76,9 @@ final class FailoverInjector implements MessageFate.Interceptor {
             }
             default -> {
                 count("slow handshakes");
-                world.conditions().slowHandshakes((random.hits(0.2) ? random.between(500, 5_000) : random.between(5_000, 16_000)) * MILLI);
+                world.conditions()
+                        .slowHandshakes((random.hits(0.2) ? random.between(500, 5_000) : random.between(5_000, 16_000))
+                                * MILLI);
             }
         }
     }

@@ -1,6 +1,5 @@
 package io.matriarch.sim.world;
 
-import java.util.stream.IntStream;
 import io.matriarch.core.election.ElectionAlgorithm;
 import io.matriarch.sim.check.DigestChecks;
 import io.matriarch.sim.check.Invariant;
@@ -10,6 +9,7 @@ import io.matriarch.wire.Zxid;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,14 +69,14 @@ final class TreeFaults {
                 .filter(host ->
                         host.isMatriarch() && host.isUp() && host.server().isServing())
                 .toList();
-        if (!serving.isEmpty() && random.hits(0.5)) {
+        if (!serving.isEmpty() && random.hits(0.35)) {
             change(random.pick(serving));
             return;
         }
         // A tree that changes before its server leads yields wrong digests that are consistent with it.
         SimHost leader = world.leader();
         if (leader != null) {
-            leader.killFor(random.between(5, 6_000) * MILLI);
+            leader.killFor(random.between(5, random.hits(0.7) ? 2_000 : 6_000) * MILLI);
         }
         changeNextLeader();
     }
@@ -127,10 +127,9 @@ final class TreeFaults {
             return;
         }
         boolean hasSpread = world.hosts().stream()
-                .anyMatch(
-                        host -> host != changed
-                                && host.sid() <= world.plan().voters()
-                                && host.serverChecks().digests().hasInheritedChange());
+                .anyMatch(host -> host != changed
+                        && host.sid() <= world.plan().voters()
+                        && host.serverChecks().digests().hasInheritedChange());
         boolean mayWin = hasSpread || !world.plan().apache().isEmpty();
         boolean hasWon = DigestChecks.isChanged(leader.server().tree());
         for (SimHost host : world.hosts()) {
