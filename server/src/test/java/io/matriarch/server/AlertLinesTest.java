@@ -57,7 +57,6 @@ import org.slf4j.LoggerFactory;
 /** The lines that the manual says to alert on, against what servers in trouble write. */
 @Timeout(120)
 class AlertLinesTest {
-    
 
     private static final String HEADING = "Lines to alert on";
     private static final Pattern ROW = Pattern.compile("\\| (`.+?`) \\|.*");

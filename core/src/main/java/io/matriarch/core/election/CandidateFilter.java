@@ -72,7 +72,9 @@ final class CandidateFilter {
     boolean beats(Vote vote, Vote other) {
         // Others may still vote for the history that an empty server had before it lost its disk (ZAB-21).
         boolean isFormerSelf = vote.leader().equals(self) && ownVote.isAbstention();
-        return !isFormerSelf && isCandidate(vote.leader()) && (isFree(other) || vote.isGreaterThan(other))
+        return !isFormerSelf
+                && isCandidate(vote.leader())
+                && (isFree(other) || vote.isGreaterThan(other))
                 && !isPassedOver(vote.leader());
     }
 

@@ -2,16 +2,13 @@ package io.matriarch.core.peer;
 
 import io.matriarch.core.port.HistoryOrigin.StandaloneMark;
 import io.matriarch.core.port.TraceEvent;
-
 import io.matriarch.core.zab.log.EnsembleIdentity;
 import io.matriarch.core.zab.role.ZabContext;
-
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.HistoryClaim;
 import io.matriarch.wire.election.Notification;
 import io.matriarch.wire.election.PeerState;
-
 
 /**
  * Keeps a history that was written standalone apart from other histories, whose zxids can be the same (ZAB-22).
@@ -20,7 +17,6 @@ import io.matriarch.wire.election.PeerState;
  * content. Exact copies therefore form one ensemble, and all other histories are foreign to each other.
  */
 final class StandaloneHistory {
-    
 
     private final ZabContext zab;
     private final EnsembleIdentity identity;
@@ -60,7 +56,8 @@ final class StandaloneHistory {
      */
     void heard(ServerId from, Notification n) {
         if (isMerging() && followsAnother(n) && zab.verifier().isVoter(from)) {
-            identity.setLeaderUnverified(!hasId(n) && !n.zxid().equals(zab.history().lastLogged()));
+            identity.setLeaderUnverified(
+                    !hasId(n) && !n.zxid().equals(zab.history().lastLogged()));
         }
         if (hasSeparated || !isMerging() || !zab.verifier().isVoter(from)) {
             return;
@@ -80,7 +77,8 @@ final class StandaloneHistory {
         }
         Zxid own = zab.history().lastLogged();
         if (followsAnother(n)) {
-            // An ensemble that was elected with exactly this history started from a copy. Any other may have done so earlier, which its
+            // An ensemble that was elected with exactly this history started from a copy. Any other may have done so
+            // earlier, which its
             // snapshot shows. That of a former member's ensemble shows nothing, because it is related in any case.
             boolean mayCompare = identity.mark().sharedUpTo().equals(Zxid.ZERO)
                     && !identity.hasRefusedSnapshot()

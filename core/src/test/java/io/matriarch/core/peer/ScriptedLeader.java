@@ -1,6 +1,5 @@
 package io.matriarch.core.peer;
 
-import io.matriarch.wire.EnsembleId;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
@@ -9,6 +8,7 @@ import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.SnapshotPiece;
 import io.matriarch.wire.quorum.ForwardedRequest;

@@ -1,13 +1,11 @@
 package io.matriarch.core.peer;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.matriarch.core.port.LogEntry;
 import static io.matriarch.core.peer.Entries.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.HistoryOrigin.StandaloneMark;
+import io.matriarch.core.port.LogEntry;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.HistoryClaim;
@@ -15,6 +13,8 @@ import io.matriarch.wire.election.HistoryClaim.Presence;
 import io.matriarch.wire.election.PeerState;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** ZAB-22 and ZAB-23: a history that was written standalone, and a history that gives way. */
 class StandaloneHistoryClausesTest {
@@ -110,7 +110,8 @@ class StandaloneHistoryClausesTest {
         sendsSnapshot(one.dialed().accepts().leaderInfo(5), List.of(entry(5, 1)));
         assertThat(one.effects(Effect.InstallSnapshot.class)).isEmpty();
 
-        assertThat(one.forget().hearsOf(3, 5).effects(Effect.ConnectToLeader.class)).isEmpty();
+        assertThat(one.forget().hearsOf(3, 5).effects(Effect.ConnectToLeader.class))
+                .isEmpty();
         assertThat(one.effects(Effect.Trace.class))
                 .anyMatch(trace -> trace.event().sentence().contains("belongs to another ensemble"));
     }
@@ -122,19 +123,23 @@ class StandaloneHistoryClausesTest {
         assertThat(three.got()).endsWith("ACKEPOCH -1 of -1");
 
         sendsSnapshot(three, List.of(entry(1, 1), entry(5, 1)));
-        assertThat(one.effects(Effect.InstallSnapshot.class)).singleElement().matches(Effect.InstallSnapshot::keepsCopy);
+        assertThat(one.effects(Effect.InstallSnapshot.class))
+                .singleElement()
+                .matches(Effect.InstallSnapshot::keepsCopy);
     }
 
     @Test
     void aFormerMemberDoesNotFollowZooKeeperServersThatHaveContinued() {
-        assertThat(formerMember().hearsOf(3, 5).effects(Effect.ConnectToLeader.class)).isEmpty();
+        assertThat(formerMember().hearsOf(3, 5).effects(Effect.ConnectToLeader.class))
+                .isEmpty();
     }
 
     /** The data comes from a ZooKeeper ensemble, so nothing marks it. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void dataWithoutAnIdIsReplacedOnlyByASnapshotThatCanContinueIt(boolean isContinued) {
-        PeerFixture one = new PeerFixture(1, 3, new MemoryDisk().log(List.of(entry(1, 1))).epochs(1, 1)).hearsOf(3, 5);
+        PeerFixture one =
+                new PeerFixture(1, 3, new MemoryDisk().log(List.of(entry(1, 1))).epochs(1, 1)).hearsOf(3, 5);
         sendsSnapshot(
                 one.dialed().accepts().leaderInfo(5, OTHER),
                 isContinued ? List.of(entry(1, 1), entry(5, 1)) : List.of(entry(5, 1)));

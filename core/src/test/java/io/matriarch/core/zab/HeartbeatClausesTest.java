@@ -1,7 +1,5 @@
 package io.matriarch.core.zab;
 
-import io.matriarch.wire.election.HistoryClaim;
-import io.matriarch.wire.EnsembleId;
 import static io.matriarch.core.peer.Entries.z;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,9 +14,11 @@ import io.matriarch.core.zab.leader.LeaderHeartbeats;
 import io.matriarch.core.zab.leader.LinkHeartbeats;
 import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.client.Request;
+import io.matriarch.wire.election.HistoryClaim;
 import io.matriarch.wire.election.PeerState;
 import io.matriarch.wire.quorum.ForwardedRequest;
 import io.matriarch.wire.quorum.Heartbeat;

@@ -1,6 +1,5 @@
 package io.matriarch.server.journal;
 
-import java.io.File;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.port.Recovered;
 import io.matriarch.core.port.TraceEvent;
@@ -9,6 +8,7 @@ import io.matriarch.server.json.JsonLine;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.election.Notification;
 import io.matriarch.wire.election.PeerState;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -124,7 +124,8 @@ public final class ElectionJournal {
         String[] snapshots = data.list((directory, name) -> name.startsWith("snapshot."));
         long endMillis = new File(journal, JournalFiles.NEWER).lastModified();
         boolean isYoung = snapshots != null && snapshots.length == 1;
-        return journal.exists() && !(isYoung && endMillis > 0 && endMillis < new File(data, "snapshot.0").lastModified());
+        return journal.exists()
+                && !(isYoung && endMillis > 0 && endMillis < new File(data, "snapshot.0").lastModified());
     }
 
     /** Like {@link #in}, with a different file size limit. */

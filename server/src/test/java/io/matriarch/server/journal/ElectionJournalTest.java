@@ -1,6 +1,5 @@
 package io.matriarch.server.journal;
 
-import java.nio.file.attribute.FileTime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -16,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -44,7 +44,8 @@ class ElectionJournalTest {
     @Test
     void aJournalThatEndsBeforeTheDatabaseWasCreatedIsNotItsJournal() throws IOException {
         assertThat(ElectionJournal.existsIn(dataDir)).isFalse();
-        Path lines = Files.createDirectory(dataDir.resolve(JournalFiles.DIRECTORY)).resolve(JournalFiles.NEWER);
+        Path lines =
+                Files.createDirectory(dataDir.resolve(JournalFiles.DIRECTORY)).resolve(JournalFiles.NEWER);
         Path snapshot = Files.createDirectory(dataDir.resolve("version-2")).resolve("snapshot.0");
         Files.setLastModifiedTime(Files.createFile(snapshot), FileTime.fromMillis(20_000));
 

@@ -1,7 +1,5 @@
 package io.matriarch.core.zab.leader;
 
-import java.util.TreeSet;
-import java.util.Set;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.quorum.Membership;
 import io.matriarch.core.zab.Limits;
@@ -12,6 +10,8 @@ import io.matriarch.core.zab.role.RoleExit;
 import io.matriarch.core.zab.role.TimerLateness;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Makes a leader step down if its disk stalls and the other servers could replace it. The disk counts as stalled if an fsync takes longer
@@ -107,7 +107,8 @@ final class DiskStallDetector {
     private boolean couldTakePart(ServerId sid, Now now) {
         ActiveLearner follower = links.follower(sid);
         return follower == null
-                ? looking.contains(sid) || links.all().stream().anyMatch(link -> link.isOf(sid) && link.has(Capabilities.HEARTBEATS))
+                ? looking.contains(sid)
+                        || links.all().stream().anyMatch(link -> link.isOf(sid) && link.has(Capabilities.HEARTBEATS))
                 : follower.hasShortHeartbeats && !awaited.isAfter(follower.ackedThrough) && isFaster(follower, now);
     }
 

@@ -1,11 +1,11 @@
 package io.matriarch.core.zab.leader;
 
-import io.matriarch.wire.ServerId;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.zab.Limits;
 import io.matriarch.core.zab.log.DurabilityGate;
 import io.matriarch.core.zab.role.StepClock;
 import io.matriarch.core.zab.role.TimerLateness;
+import io.matriarch.wire.ServerId;
 import io.matriarch.wire.quorum.Heartbeat;
 import io.matriarch.wire.quorum.PacketType;
 import org.jspecify.annotations.Nullable;

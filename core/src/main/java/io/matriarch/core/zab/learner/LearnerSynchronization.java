@@ -1,11 +1,11 @@
 package io.matriarch.core.zab.learner;
 
-import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.quorum.Configuration;
+import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.zab.log.Configurations;
 import io.matriarch.core.zab.log.DurabilityGate;
 import io.matriarch.core.zab.log.Epochs;

@@ -1,10 +1,10 @@
 package io.matriarch.core.zab.log;
 
-import java.util.TreeSet;
-import io.matriarch.wire.Zxid;
-import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.port.HistoryOrigin.StandaloneMark;
+import io.matriarch.core.tree.DataTree;
 import io.matriarch.wire.EnsembleId;
+import io.matriarch.wire.Zxid;
+import java.util.TreeSet;
 
 /** The ensemble that this server's history belongs to, and the servers that it is shared with (ZAB-20 to ZAB-22). */
 public final class EnsembleIdentity {
