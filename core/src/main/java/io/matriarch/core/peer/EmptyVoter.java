@@ -81,8 +81,8 @@ final class EmptyVoter {
     }
 
     /**
-     * The votes that a restarted election must be given again. Compat: a looking ZooKeeper server does not respond to a vote for nobody, and
-     * can take a minute to repeat its own.
+     * The votes that a restarted election must be given again. Compat: a looking ZooKeeper server does not respond to a vote for nobody,
+     * and can take a minute to repeat its own.
      */
     Map<ServerId, Notification> unrepeatedVotes() {
         Map<ServerId, Notification> votes = new TreeMap<>(heard);
@@ -126,7 +126,7 @@ final class EmptyVoter {
     List<ServerId> awaited() {
         QuorumVerifier verifier = zab.verifier();
         // Every acknowledged write reached a quorum. Without a quorum among the others, a voter with known data has it.
-        if (!isInDoubt() || !verifier.isQuorum(voter -> dataOf(voter) != Data.KNOWN)) {
+        if (!isInDoubt() || !zab.membership().isQuorumOfEither(voter -> dataOf(voter) != Data.KNOWN)) {
             return List.of();
         }
         return verifier.voters().stream()
@@ -161,7 +161,7 @@ final class EmptyVoter {
         return hasJoined(n) ? Data.KNOWN : Data.NONE;
     }
 
-    /** Whether the sender has heard from this incarnation. A new connection first repeats the last notification, however old (ELECTION-1.6). */
+    /** Whether the sender has heard from this incarnation. A new connection first repeats an old notification (ELECTION-1.6). */
     private boolean isCurrent(Notification n) {
         HistoryClaim.Presence presence = presenceIn(n);
         return presence == null || presence.heardIncarnation() == incarnation;

@@ -88,6 +88,11 @@ public final class Membership {
         return other.verifier(majority).isQuorum(has);
     }
 
+    /** Whether the servers for which {@code has} holds are a quorum of the committed configuration or of the pending one. */
+    public boolean isQuorumOfEither(Predicate<ServerId> has) {
+        return ofCommitted.isQuorum(has) || ofLastSeen.isQuorum(has);
+    }
+
     /** Whether this server is an observer. A server that is not a member at all acts as a non-voting follower (ZAB-4). */
     public boolean isObserver() {
         return committed.isObserver(self);

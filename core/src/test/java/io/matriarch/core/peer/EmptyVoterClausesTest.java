@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
+import io.matriarch.core.quorum.Configuration;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
@@ -142,6 +143,18 @@ class EmptyVoterClausesTest {
         PeerFixture one = new PeerFixture(1, 3).looks(2, 1, OLDER, 2).looks(3, 3, Zxid.ZERO, 0);
 
         assertThat(one.toldTo(2)).doesNotContain("LOOKING (1, (2,1), 2)");
+    }
+
+    /** Simulator seed 304377: the writes before the change needed only a quorum of the old members. */
+    @Test
+    void itWaitsForAVoterThatAPendingConfigurationRemoves() {
+        Configuration pending =
+                Configuration.of(5, List.of(PeerFixture.member(1, true), PeerFixture.member(2, true)), null);
+        MemoryDisk disk = new MemoryDisk().configurations(PeerFixture.configuration(3, 3), pending);
+        PeerFixture one = PeerFixture.reconfigurable(1, 3, disk);
+        one.claims(2, PeerState.LOOKING, 2, OLDER, member(one, OLDER, false));
+
+        assertThat(awaited(one)).containsExactly(3L);
     }
 
     @Test
