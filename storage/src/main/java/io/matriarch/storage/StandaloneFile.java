@@ -10,7 +10,7 @@ import java.util.zip.CRC32;
  * The file {@code standalone}, which shows that no other server has the end of this history (ZAB-22).
  *
  * <pre>
- * 3 100000005 5e1c07aa     hexadecimal: the last epoch in which the server ran alone; the last shared zxid; the CRC-32 of the text before it
+ * 3 100000005 5e1c07aa     hexadecimal: the last epoch in which the server ran alone; the last shared zxid; the CRC-32 of both
  * </pre>
  */
 final class StandaloneFile {
@@ -25,7 +25,7 @@ final class StandaloneFile {
     }
 
     /**
-     * Returns the mark of a history. ZooKeeper and older releases write no mark, so their standalone histories are recognized by other signs.
+     * Returns the mark of a history. ZooKeeper and older releases write none, so other signs identify their standalone histories.
      *
      * @param isOfOlderStandalone whether Matriarch wrote the history last, with no ensemble ID and no sign of an election
      */

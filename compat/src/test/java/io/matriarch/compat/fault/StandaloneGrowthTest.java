@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Executes docs/standalone.md on three hosts that each run a standalone server with a znode of its own, as after installing the package. */
+/** Executes docs/standalone.md on three hosts that each run a standalone server with a znode of its own. */
 @Timeout(300)
 class StandaloneGrowthTest {
     @RegisterExtension

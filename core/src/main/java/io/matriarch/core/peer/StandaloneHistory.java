@@ -42,7 +42,7 @@ final class StandaloneHistory {
         }
     }
 
-    /** Marks the history if this server has accepted an epoch alone. The mark is then stored before currentEpoch. Called after each step. */
+    /** Called after each step. Marks the history if this server has accepted an epoch alone, so that the mark precedes currentEpoch. */
     void stepped() {
         long epoch = zab.epochs().accepted();
         if (identity.mark().epoch() < epoch && epoch > 0 && !identity.isShared() && isOnlyMember()) {

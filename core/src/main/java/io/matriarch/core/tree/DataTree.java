@@ -201,9 +201,7 @@ public final class DataTree {
         return hasAny;
     }
 
-    /**
-     * Whether {@code other} cannot be a later state of this tree: it has none of the persistent top-level znodes, and has not deleted as many.
-     */
+    /** Whether {@code other} cannot be a later state: it has none of the persistent top-level znodes, and has deleted fewer. */
     public boolean cannotLeadTo(DataTree other) {
         if (!isUnrelatedTo(other) || RestoredTree.marker(other).isAfter(lastApplied())) {
             return false;

@@ -21,8 +21,8 @@ import java.util.TreeSet;
  * because they could not have elected a leader without this server.
  *
  * <p>A server counts toward a replacement quorum if it has already stored the entries that this leader is waiting for, or if it is waiting
- * to join or looking for a leader. The leader therefore does not step down when a shared disk stalls. It also ignores servers whose disks were recently almost as
- * slow, because they are likely to stall next.
+ * to join or looking for a leader. The leader therefore does not step down when a shared disk stalls. It also ignores servers whose disks
+ * were recently almost as slow, because they are likely to stall next.
  */
 final class DiskStallDetector {
     private final Limits limits;

@@ -58,12 +58,11 @@ final class EmptyLearners {
     void warnIfWaiting() {
         if (!held.isEmpty() && !awaited().isEmpty()) {
             zab.out()
-                    .trace(
-                            new TraceEvent.Warning(
-                                    TraceEvent.Topic.ELECTION,
-                                    "servers " + held + " have no data, and do not count until servers " + awaited()
-                                            + " have connected, which may have"
-                                            + " the only copy of some writes. Start those servers. If they are lost, use 'matriarch recover'"));
+                    .trace(new TraceEvent.Warning(
+                            TraceEvent.Topic.ELECTION,
+                            "servers " + held + " have no data, and do not count until servers " + awaited()
+                                    + " have connected, which may have the only copy of some writes. Start those servers."
+                                    + " If they are lost, use 'matriarch recover'"));
         }
     }
 }
