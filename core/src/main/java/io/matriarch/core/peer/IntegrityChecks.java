@@ -55,6 +55,7 @@ record IntegrityChecks(
     void forget(ServerId peer) {
         foreign.forget(peer);
         empty.forget(peer);
+        unused.forget(peer);
     }
 
     /** The claim that a server with this history appends to its notifications. */

@@ -149,6 +149,7 @@ public final class Peer {
         oracle.stepped(zab.now(), roles.role());
         if (!isHalted) {
             integrity.standalone().stepped();
+            integrity.unused().stepped(roles.role().zabRole().isServing());
         }
         if (roles.role().zabRole().isServing()) {
             if (!restoration.isInstalling()) {

@@ -5,9 +5,12 @@ import io.matriarch.core.zab.log.History;
 import io.matriarch.core.zab.log.Proposal;
 import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.wire.ServerId;
+import io.matriarch.wire.Zxid;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.election.HistoryClaim;
 import io.matriarch.wire.election.Notification;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +20,12 @@ import org.jspecify.annotations.Nullable;
 final class UnusedHistory {
     private final ZabContext zab;
     private final StandaloneHistory standalone;
+
+    /** The connected voters that have no znodes, and those that have the znodes of another ensemble. */
+    private final Set<ServerId> bare = new TreeSet<>();
+
+    private final Set<ServerId> foreign = new TreeSet<>();
+    private boolean isServing;
 
     /** Why the history is to be discarded; null if it is not. */
     private @Nullable String reason;
@@ -37,17 +46,51 @@ final class UnusedHistory {
 
     /** Handles a notification. Called in every role. */
     void heard(ServerId from, Notification n) {
+        if (!zab.verifier().isVoter(from)) {
+            return;
+        }
         HistoryClaim claim = n.claim();
+        HistoryClaim.Presence presence = claim == null ? null : claim.presence();
         boolean isForeign = claim != null
                 && claim.ensemble().conflictsWith(zab.history().identity().id());
-        boolean hasZnodes =
-                claim != null && claim.presence() != null && claim.presence().hasZnodes();
-        boolean givesWay = standalone.isMerging()
-                ? (isForeign && !claim.isBlank()) || standalone.conflictsWith(n)
-                : isForeign && hasZnodes;
-        if (givesWay && zab.verifier().isVoter(from) && isUnused()) {
-            reason = "server " + from + " has other data";
+        forget(from);
+        if (claim != null && presence != null && !claim.verified().equals(Zxid.NONE)) {
+            if (!presence.hasZnodes()) {
+                bare.add(from);
+            } else if (isForeign) {
+                foreign.add(from);
+            }
         }
+        if (standalone.isMerging()) {
+            boolean hasOtherHistory = (claim != null && isForeign && !claim.isBlank()) || standalone.conflictsWith(n);
+            if (hasOtherHistory && isUnused()) {
+                reason = "server " + from + " has other data";
+            }
+        } else if (!foreign.isEmpty() && isEnsembleUnused() && isUnused()) {
+            reason = "server " + foreign.iterator().next() + " has other data";
+        }
+    }
+
+    /** Forgets a disconnected voter. */
+    void forget(ServerId peer) {
+        bare.remove(peer);
+        foreign.remove(peer);
+    }
+
+    /** Called after each step. What the voters reported before an election says nothing about the time after it. */
+    void stepped(boolean isNowServing) {
+        if (isNowServing != isServing) {
+            bare.clear();
+            foreign.clear();
+        }
+        isServing = isNowServing;
+    }
+
+    /** A server that only lags has no znodes either, and must not leave its ensemble for one foreign server. */
+    private boolean isEnsembleUnused() {
+        return isServing
+                || zab.verifier().isQuorum(voter -> voter.equals(zab.self()) || bare.contains(voter))
+                || zab.verifier().isQuorum(foreign::contains);
     }
 
     /** Why this server must leave its role in order to discard its history; null if it need not. */
@@ -67,6 +110,7 @@ final class UnusedHistory {
                 .trace(new TraceEvent.Notice(
                         TraceEvent.Topic.STORAGE,
                         "this server has no znodes, and starts over with an empty database, because " + why));
+        foreign.clear();
         zab.epochs().forgetCurrent();
         zab.history().discard(zab.out());
         return true;

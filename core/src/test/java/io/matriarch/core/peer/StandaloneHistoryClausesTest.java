@@ -177,6 +177,18 @@ class StandaloneHistoryClausesTest {
         assertThat(idOf(three)).isEqualTo(EnsembleId.NONE);
     }
 
+    /** Simulator seed 500611. */
+    @Test
+    void aLookingServerGivesWayOnlyIfAQuorumHasNoZnodes() {
+        PeerFixture one = new PeerFixture(1, 3, new MemoryDisk().epochs(1, 1).ofEnsemble(FORMER));
+        one.claims(2, PeerState.LOOKING, 2, SHARED, other(true));
+        assertThat(one.effects(Effect.DiscardHistory.class)).isEmpty();
+
+        HistoryClaim bare = new HistoryClaim(FORMER, true, Zxid.ZERO, null, new Presence(0, 0, false, false));
+        one.claims(3, PeerState.LOOKING, 3, Zxid.ZERO, bare);
+        assertThat(one.effects(Effect.DiscardHistory.class)).hasSize(1);
+    }
+
     @Test
     void aHistoryWithZnodesNeverGivesWay() {
         PeerFixture one = new PeerFixture(1, 3, standalone(1)).claims(2, PeerState.LOOKING, 2, SHARED, other(true));
