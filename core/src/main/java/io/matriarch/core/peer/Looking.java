@@ -175,6 +175,7 @@ final class Looking implements Role {
 
     @Override
     public void notified(Now now, ServerId from, Notification n) {
+        earlyVotes.remove(from); // superseded, also if this notification starts the attempt
         if (integrity.foreign().excludes(from, n)) {
             if (integrity.foreign().areQuorum()) {
                 readOnlyNanos = Long.MAX_VALUE;
