@@ -110,6 +110,9 @@ public final class ConnectionWatches {
                 deletedTwice.add(event.path());
             }
             isKnown = isKnown || hadChildWatch || (zxid == -1 && deletedTwice.remove(event.path()));
+        } else if (isOfChildren && zxid == -1 && !isKnown) {
+            // The znode was created again between two slices of a setWatches (seed 49001227).
+            isKnown = deletedTwice.remove(event.path());
         }
         require(
                 isKnown,
