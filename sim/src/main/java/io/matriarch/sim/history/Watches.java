@@ -68,6 +68,9 @@ final class Watches {
                 deletedTwice.add(event.path());
             }
             isKnown = isKnown || hadChildWatch || (zxid == -1 && deletedTwice.remove(event.path()));
+        } else if (ofChildren && zxid == -1 && !isKnown) {
+            // The znode was created again between two slices of a setWatches.
+            isKnown = deletedTwice.remove(event.path());
         }
         if (!isKnown) {
             report(HistoryRule.TRUE_WATCH_EVENT, "receives " + event + " but watches only " + armed);
