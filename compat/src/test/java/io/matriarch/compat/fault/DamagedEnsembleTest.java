@@ -156,6 +156,7 @@ class DamagedEnsembleTest {
             ensemble.server(2).stop();
             moveDataAway(ensemble, "unwanted");
             ensemble.server(1).start();
+            ensemble.server(2).start();
             assertThat(dump(ensemble.server(1))).isEqualTo(tree);
         }
     }
