@@ -10,7 +10,7 @@ import io.matriarch.wire.election.PeerState;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What the parts of an election keep and discard. */
+/** Tests the state that the parts of an election keep and discard. */
 class ElectionStateTest {
     private static final Now NOW = new Now(0, 0);
     private static final ServerId TWO = new ServerId(2);

@@ -19,7 +19,7 @@ import io.matriarch.wire.election.RepairMessage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How a looking server handles events other than votes, and what it cleans up when the election ends. */
+/** Tests a looking server's handling of events other than votes, and its cleanup after the election. */
 class LookingServerTest {
     @Test
     void f2_aPeerThatConnectsAgainIsAwaited() {

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** What a server reports to operators in each role and phase. */
+/** Tests the status that a server reports in each role and phase. */
 class PeerStatusTest {
     @Test
     void aLeaderReportsEachPhase_andRefusesATransferUntilItServes() {

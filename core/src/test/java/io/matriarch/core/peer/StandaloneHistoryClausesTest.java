@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** ZAB-22 and ZAB-23: a history that was written standalone, and a history that gives way. */
+/** ZAB-22 and ZAB-23: protection of a standalone history, and replacement of an unused history. */
 class StandaloneHistoryClausesTest {
     private static final EnsembleId FORMER = new EnsembleId(11);
     private static final EnsembleId OTHER = new EnsembleId(13);

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which learners a leader admits, how it synchronizes those of ZooKeeper 3.4, and why it disconnects them. */
+/** Tests a leader's admission and disconnection of learners, and its synchronization of ZooKeeper 3.4 learners. */
 class LearnerAdmissionClausesTest {
     private static MemoryDisk disk() {
         return new MemoryDisk().epochs(5, 5).log(entries(5, 1, 2));
