@@ -69,7 +69,7 @@ public final class DigestChecks {
         return hasHeldChange;
     }
 
-    /** Whether this server received the changed tree without having lost a dispute, so that its vote for that tree is no defect. */
+    /** Whether this server received the changed tree without having lost a dispute, so its vote for that tree is not a defect. */
     public boolean hasInheritedChange() {
         return hasInheritedChange;
     }
