@@ -20,6 +20,11 @@ public interface ElectionAttempt {
         return now.nanos();
     }
 
+    /** The server that this server votes for; null if the algorithm has no standing vote. */
+    default @Nullable ServerId candidate() {
+        return null;
+    }
+
     /** Whether this server may be elected at any moment, so that its quorum port should already be open. */
     boolean isLikelyToLead();
 

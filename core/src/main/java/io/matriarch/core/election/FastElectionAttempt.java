@@ -503,6 +503,11 @@ public final class FastElectionAttempt implements ElectionAttempt {
     }
 
     @Override
+    public ServerId candidate() {
+        return preferred.leader();
+    }
+
+    @Override
     public boolean isAmongMatriarchVoters() {
         return countsVotes()
                 && verifier.voters().stream().noneMatch(roundVotes::isOfZooKeeper)

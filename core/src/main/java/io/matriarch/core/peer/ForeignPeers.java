@@ -10,6 +10,7 @@ import io.matriarch.wire.election.PeerState;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Tracks the members whose history belongs to another ensemble, and keeps their votes out of this server's elections (ZAB-20). */
 final class ForeignPeers {
@@ -78,6 +79,11 @@ final class ForeignPeers {
                         || isForeign(n.leader())
                         || predatesRecovery(n)
                         || standalone.conflictsWith(n));
+    }
+
+    /** Whether this server must not vote for {@code candidate}. A vote that others pass on can arrive before the candidate's own ID. */
+    boolean excludes(@Nullable ServerId candidate) {
+        return candidate != null && !zab.history().isBlank() && isForeign(candidate);
     }
 
     /** Needs no recorded claim, so it also covers a non-member, whose configuration this server would otherwise adopt. */

@@ -111,8 +111,7 @@ final class Looking implements Role {
         attempt = start(trigger);
         actOnDecision(attempt);
         earlyVotes.take().forEach((from, n) -> {
-            // Non-voters poll. A notification with another configuration may come from a server that is no voter
-            // anymore.
+            // Non-voters poll. A notification with another configuration may come from a former voter.
             String members = zab.membership().committed().text();
             if (zab.verifier().isVoter(from) && (!zab.configurations().mayChange() || members.equals(n.config()))) {
                 notified(zab.now(), from, n);
@@ -204,12 +203,16 @@ final class Looking implements Role {
         }
     }
 
-    /** Restarts the election if this server's own vote or its ensemble is no longer the one that it announced. */
+    /** Restarts the election if this server's own vote or its ensemble has changed, or if its candidate belongs to another ensemble. */
     void reconsiderVote() {
+        if (attempt == null || next != Next.STAY) {
+            return;
+        }
         boolean isUnchanged = integrity.unused().reason() == null
                 && ownVote().equals(announced)
-                && announcedId.equals(zab.history().identity().id());
-        if (attempt != null && next == Next.STAY && !isUnchanged) {
+                && announcedId.equals(zab.history().identity().id())
+                && !integrity.foreign().excludes(attempt.candidate());
+        if (!isUnchanged) {
             withdraw("this server's own vote has changed");
             begin();
             integrity.empty().unrepeatedVotes().forEach((voter, vote) -> notified(zab.now(), voter, vote));

@@ -76,6 +76,31 @@ class ForeignPeersTest {
                 .noneMatch(sent -> sent.to().value() == 4);
     }
 
+    /** A server without an ID passes on a vote that does not show the candidate's ensemble. */
+    @Test
+    void aVoteIsWithdrawnWhenItsCandidateTurnsOutToBeForeign() {
+        PeerFixture server = new PeerFixture(
+                1, 5, new MemoryDisk().snapshot(LAST, List.of()).epochs(2, 2).ofEnsemble(OWN));
+        HistoryClaim own = new HistoryClaim(OWN, false, LAST, null);
+        server.looks(2, 5, LAST, 2).claims(5, PeerState.LOOKING, 5, LAST, new HistoryClaim(OTHER, false, LAST, null));
+
+        server.forget().claims(3, PeerState.LOOKING, 4, LAST, own).claims(4, PeerState.LOOKING, 4, LAST, own);
+
+        assertThat(server.toldTo(3)).last().isEqualTo("LOOKING (4, (2,1), 2)");
+    }
+
+    @Test
+    void aForeignLeaderIsNotReportedAsUnreachable() {
+        one.looks(2, 3, LAST, 2).afterMillis(500);
+        ScriptedLeader leader = one.dialed().accepts();
+
+        one.claims(3, PeerState.LEADING, 3, LAST, new HistoryClaim(OTHER, false, LAST, null));
+
+        assertThat(leader.got()).endsWith("CLOSED");
+        assertThat(one.afterMillis(5000).traced(TraceEvent.LeaderUnreachable.class))
+                .isEmpty();
+    }
+
     @Test
     void aLookingServerWithOtherDataIsForeign() {
         one.claims(2, PeerState.LOOKING, 2, LAST, new HistoryClaim(OTHER, false, LAST, null));
