@@ -22,7 +22,7 @@ class BrokenDigestsTest {
 
     @Test
     void anyVoterConfirmsTheLeader() {
-        DefectAssertions.in(Focus.DISPUTES)
+        DefectAssertions.in(Focus.LONE_DISPUTES)
                 .by(Invariant.RIGHT_TREE_WINS, Invariant.PROGRESS)
                 .isCaught(Defect.answers("peer.DigestDispute.confirmsLeader", true));
     }

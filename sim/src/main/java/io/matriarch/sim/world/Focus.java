@@ -75,6 +75,8 @@ public enum Focus {
     MIXED_TAILS(Bias.ONE_ZOOKEEPER, STRAY_TAIL),
     /** Digest disputes, also while a voter is down or lags. */
     DISPUTES(Bias.STATIC, CHANGED_TREE, KILL, LAGGARD, PARTITION),
+    /** Digest disputes that no other fault interrupts. */
+    LONE_DISPUTES(Bias.STATIC, CHANGED_TREE),
     /** Digest disputes in which a ZooKeeper server takes part. */
     MIXED_DISPUTES(Bias.ONE_ZOOKEEPER, CHANGED_TREE, KILL),
     /** Pauses and delays that must not end a leadership. */

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,14 +70,20 @@ final class TreeFaults {
                 .filter(host ->
                         host.isMatriarch() && host.isUp() && host.server().isServing())
                 .toList();
-        if (!serving.isEmpty() && random.hits(0.35)) {
+        if (!serving.isEmpty() && random.hits(0.25)) {
             change(random.pick(serving));
             return;
         }
         // A tree that changes before its server leads yields wrong digests that are consistent with it.
         SimHost leader = world.leader();
         if (leader != null) {
-            leader.killFor(random.between(5, random.hits(0.7) ? 2_000 : 6_000) * MILLI);
+            // If only a bare quorum remains, the dispute must wait for a voter that has not seen the digest.
+            int absent = random.hits(0.7) ? (world.plan().voters() - 1) / 2 : 1;
+            Stream<SimHost> followers = serving.stream()
+                    .filter(host -> host != leader && host.sid() <= world.plan().voters());
+            Stream.concat(Stream.of(leader), followers)
+                    .limit(absent)
+                    .forEach(host -> host.killFor(random.between(5, random.hits(0.7) ? 2_000 : 6_000) * MILLI));
         }
         changeNextLeader();
     }
