@@ -90,8 +90,8 @@ final class Recovery {
         OptionalLong epoch = new EpochFile(files, layout, EpochFile.CURRENT).read(new Notices());
         storedEpoch = epoch.orElse(0);
         boolean startsAgain = hasInitializeMarker() && layout.snapshots().isEmpty();
-        // Provisioning scripts put the marker on replaced disks too. Next to an existing database, it can only be
-        // deliberate.
+        // Provisioning scripts put the marker on replaced disks too. Next to an existing database, it is
+        // always deliberate.
         boolean isDeclaredNew = hasInitializeMarker() && !startsAgain;
         marks.load(startsAgain ? OptionalLong.empty() : epoch);
         sink.verifiedAt(marks.verified());

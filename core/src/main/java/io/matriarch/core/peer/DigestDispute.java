@@ -224,8 +224,7 @@ final class DigestDispute {
                     "a quorum agrees with this server's tree, so the digests of the previous leader were wrong; this server"
                             + " keeps its tree");
         } else if (isQuorum(known, false, n -> confirmsLeader(n, own))) {
-            // If a snapshot from this leader did not help, the next one is unlikely to, so do not ask for them in a
-            // tight loop.
+            // If a snapshot from this leader did not help, the next one is unlikely to, so it is delayed.
             if (own.epoch() == lostEpoch && openMillis < WARN_MILLIS && isOpen()) {
                 return false;
             }

@@ -77,9 +77,9 @@ final class StandaloneHistory {
         }
         Zxid own = zab.history().lastLogged();
         if (followsAnother(n)) {
-            // An ensemble that was elected with exactly this history started from a copy. Any other may have done so
-            // earlier, which its
-            // snapshot shows. That of a former member's ensemble shows nothing, because it is related in any case.
+            // An ensemble that was elected with exactly this history started from a copy. Any other may have
+            // done so earlier, which its snapshot shows. The snapshot of a former member's ensemble shows
+            // nothing, because it is related in any case.
             boolean mayCompare = identity.mark().sharedUpTo().equals(Zxid.ZERO)
                     && !identity.hasRefusedSnapshot()
                     && !zab.history().tree().isBare();

@@ -124,8 +124,8 @@ final class UnusedHistory {
                 || !history.tree().isBare()) {
             return false;
         }
-        // An ensemble whose users have deleted all znodes is in use. On a standalone server, that was a test of the
-        // installation.
+        // An ensemble whose users have deleted all znodes is in use. On a standalone server, such znodes
+        // only tested the installation.
         return (standalone.isMerging() || !history.tree().hasEverHadZnodes())
                 && history.pending().stream().allMatch(UnusedHistory::isOfSession);
     }

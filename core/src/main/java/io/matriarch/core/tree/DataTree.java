@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Source: CLIENT-9, DISK-7 to DISK-9. Paths are absolute. Both "/" and "" name the root.
  */
 public final class DataTree {
+    /** The root, {@code /zookeeper} and its two children. */
+    private static final int RESERVED_ZNODES = 4;
+
     static final String ZOOKEEPER = "/zookeeper";
     static final String QUOTA = "/zookeeper/quota";
 
@@ -38,9 +41,6 @@ public final class DataTree {
 
     private final Znode root = Znode.root();
     private final PathIndex index = new PathIndex();
-    /** The root, {@code /zookeeper} and its two children. */
-    private static final int RESERVED_ZNODES = 4;
-
     private final NodeDigest digests = new NodeDigest();
     private final Ephemerals ephemerals = new Ephemerals();
     private final Set<Znode> containers = new LinkedHashSet<>();

@@ -79,8 +79,8 @@ final class LeaderDiscovery {
         }
         boolean isSameId = link.ensemble.equals(
                 hasAdoptedId ? EnsembleId.NONE : history.identity().id());
-        // A backup connects as an observer that is not a member. It compares the IDs itself, and needs every
-        // transaction.
+        // A backup connects as an observer that is not a member. It compares the IDs itself, and needs
+        // every transaction.
         boolean isTool = link.isObserver && membership.lastSeen().member(link.sid) == null;
         link.isOfUnknownHistory = link.has(Capabilities.IDENTIFIES) && !isSameId && !isTool;
         link.becomeAwaitingEpoch();
