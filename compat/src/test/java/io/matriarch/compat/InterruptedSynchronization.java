@@ -72,7 +72,9 @@ final class InterruptedSynchronization {
 
         kill(victims);
         ensemble.gate().cut();
-        if (victims != Victims.BOTH) {
+        // An empty learner does not help to elect a leader while the previous one is down (ZAB-21).
+        boolean hasQuorum = victims == Victims.LEARNER || (victims == Victims.LEADER && lag != Lag.EMPTY);
+        if (hasQuorum) {
             write("meanwhile"); // two are left, and take no harm from how they were left
         }
         ensemble.startAll();
