@@ -51,6 +51,9 @@ public final class ServerLog {
     private Extent lost = new Extent();
 
     private Effect.@Nullable StorageEffect inFlight;
+    /** The last zxid that storage has reported as durable. The high-water mark covers no later record. */
+    private long reported;
+
     private long storedConfiguration;
     private boolean mayBeDamaged;
     private boolean hasLostSnapshot;
@@ -114,7 +117,7 @@ public final class ServerLog {
         if (effect instanceof Effect.Append) {
             return;
         }
-        forced();
+        fsynced();
         cutOrInstall(written, effect);
         cutOrInstall(forced, effect);
         isTailUnknown &= !(effect instanceof Effect.InstallSnapshot);
@@ -131,8 +134,13 @@ public final class ServerLog {
         return newest == 0 || !hasForced(newest) || storedConfiguration >= newest;
     }
 
-    /** Records that all completed effects were fsynced. */
+    /** Records that all completed effects were fsynced and are reported as durable. */
     public void forced() {
+        fsynced();
+        reported = forced.last();
+    }
+
+    private void fsynced() {
         if (isTailUnknown) {
             return;
         }
@@ -155,9 +163,10 @@ public final class ServerLog {
         }
     }
 
-    /** Files were damaged, so that recovery may start from an older snapshot. It must still find every record after that. */
+    /** Files were damaged, so that recovery may start from an older snapshot. It must still find every reported record after that. */
     void filesDamaged() {
         mayBeDamaged = true;
+        forced.entries.cutAbove(Math.max(reported, forced.base));
     }
 
     /** Records that a start found the log damaged. Later fsyncs do not cover what the previous process had only buffered. */
@@ -201,6 +210,7 @@ public final class ServerLog {
             extent.base = found.base;
             extent.entries = entries.copy();
         }
+        reported = forced.last();
         inFlight = null;
     }
 

@@ -176,7 +176,7 @@ public final class World {
         long writesBefore = observed.clients().acknowledgedWrites();
         await(
                 "all servers to serve and accept writes",
-                () -> isServedEverywhere()
+                () -> hosts.stream().allMatch(host -> isServing(host) || plan.rejoinsInEveryEpoch(host.sid()))
                         && observed.clients().acknowledgedWrites() >= writesBefore + WRITES_AFTER_HEALING);
         clients.forEach(SimClient::quiesce);
         await("all servers to converge on the same tree", this::isAtRest);
@@ -244,17 +244,12 @@ public final class World {
         }
     }
 
-    private boolean isServedEverywhere() {
-        for (SimHost host : hosts) {
-            if (!host.isUp() || !host.server().isServing()) {
-                return false;
-            }
-        }
-        return true;
+    private static boolean isServing(SimHost host) {
+        return host.isUp() && host.server().isServing();
     }
 
     private boolean isAtRest() {
-        if (!isServedEverywhere()) {
+        if (!hosts.stream().allMatch(World::isServing)) {
             return false;
         }
         for (SimClient client : clients) {

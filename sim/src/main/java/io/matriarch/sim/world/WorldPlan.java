@@ -378,6 +378,17 @@ record WorldPlan(
         return sid > voters && releaseOf(sid) == null && !observing.isLogging();
     }
 
+    /**
+     * Returns whether this is a ZooKeeper observer that needs most of a short epoch to find an observer master again. Under load, two of
+     * them can take turns forever (seed 58103049), so they must serve only once the clients are idle.
+     */
+    boolean rejoinsInEveryEpoch(int sid) {
+        return sid > voters
+                && releaseOf(sid) != null
+                && observing.isServed()
+                && replication.rollOverAt() != ReplicationConfig.DEFAULT.rollOverAt();
+    }
+
     /** Returns the ZooKeeper release of a server, or null for Matriarch. */
     @Nullable
     ApacheRelease releaseOf(int sid) {

@@ -1,5 +1,8 @@
 package io.matriarch.sim.check;
 
+import io.matriarch.core.port.LogEntry;
+import io.matriarch.wire.Bytes;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -56,6 +59,38 @@ class ServerLogTest {
         log.begun(cut);
         log.done(cut);
         assertThatCode(() -> log.recovered(snapshotAt(OLDER))).doesNotThrowAnyException();
+    }
+
+    /** Seed 58102068: the process died after an effect had fsynced a record, and before the high-water mark covered it. */
+    @Test
+    void damageMayTakeARecordThatWasNeverReportedAsDurable() {
+        appendsAndStoresAnEpoch();
+        log.filesDamaged();
+        assertThatCode(() -> log.recovered(snapshotAt(NEWER))).doesNotThrowAnyException();
+    }
+
+    @Test
+    void damageMustNotTakeARecordThatWasReportedAsDurable() {
+        appendsAndStoresAnEpoch();
+        log.forced();
+        log.filesDamaged();
+        assertThatThrownBy(() -> log.recovered(snapshotAt(NEWER))).isInstanceOf(InvariantViolation.class);
+    }
+
+    @Test
+    void aCrashMustNotTakeARecordThatAnEffectHasFsynced() {
+        appendsAndStoresAnEpoch();
+        assertThatThrownBy(() -> log.recovered(snapshotAt(NEWER))).isInstanceOf(InvariantViolation.class);
+    }
+
+    private void appendsAndStoresAnEpoch() {
+        installs(NEWER);
+        for (Effect.StorageEffect effect : List.of(
+                new Effect.Append(2, new LogEntry(NEWER.next(), Bytes.utf8("record"))),
+                new Effect.StoreAcceptedEpoch(3, NEWER.epoch() + 1))) {
+            log.begun(effect);
+            log.done(effect);
+        }
     }
 
     @Test
