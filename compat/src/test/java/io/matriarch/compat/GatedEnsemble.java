@@ -1,5 +1,6 @@
 package io.matriarch.compat;
 
+import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.harness.ensemble.EnsembleOptions;
@@ -109,6 +110,12 @@ final class GatedEnsemble implements AutoCloseable {
 
     void awaitServing() {
         ensemble.awaitServing(BOUND);
+    }
+
+    /** Waits until the log of a running server contains {@code text}. */
+    void awaitLogged(String text) {
+        await(text).atMost(BOUND).until(() -> ensemble.running().stream()
+                .anyMatch(server -> server.logTail().contains(text)));
     }
 
     void killAll() {

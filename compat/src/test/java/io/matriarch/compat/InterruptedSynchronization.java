@@ -72,9 +72,10 @@ final class InterruptedSynchronization {
 
         kill(victims);
         ensemble.gate().cut();
-        // An empty learner does not help to elect a leader while the previous one is down (ZAB-21).
-        boolean hasQuorum = victims == Victims.LEARNER || (victims == Victims.LEADER && lag != Lag.EMPTY);
-        if (hasQuorum) {
+        if (victims == Victims.LEADER && lag == Lag.EMPTY) {
+            // An empty learner does not help to elect a leader while the previous one is down (ZAB-21).
+            ensemble.awaitLogged("has no data");
+        } else if (victims != Victims.BOTH) {
             write("meanwhile"); // two are left, and take no harm from how they were left
         }
         ensemble.startAll();

@@ -1,5 +1,8 @@
 package io.matriarch.core.peer;
 
+import io.matriarch.core.zab.leader.Leader;
+import org.jspecify.annotations.Nullable;
+import java.util.List;
 import io.matriarch.core.election.Election;
 import io.matriarch.core.port.Damage;
 import io.matriarch.core.zab.log.History;
@@ -77,7 +80,7 @@ record IntegrityChecks(
         unused.heard(from, n);
     }
 
-    IntegrityStatus status() {
+    IntegrityStatus status(@Nullable Leader leader) {
         Damage damage = zab.history().damage();
         return new IntegrityStatus(
                 zab.history().identity().id(),
@@ -85,6 +88,7 @@ record IntegrityChecks(
                 dispute.undecided(),
                 foreign.all(),
                 empty.isInDoubt(),
-                empty.awaited());
+                empty.awaited(),
+                leader == null ? List.of() : leader.uncountedVoters());
     }
 }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param foreignPeers the members that belong to another ensemble, with its ID
  * @param isEmptyMember whether this server has no data, and may be a former member that has lost its disk
  * @param awaitedVoters the voters that this empty server must hear from before it votes (ZAB-21)
+ * @param uncountedVoters the empty voters that this elected server does not count until the other voters have connected (ZAB-21)
  */
 public record IntegrityStatus(
         EnsembleId ensemble,
@@ -24,7 +25,8 @@ public record IntegrityStatus(
         @Nullable Zxid disputedZxid,
         SortedMap<ServerId, EnsembleId> foreignPeers,
         boolean isEmptyMember,
-        List<ServerId> awaitedVoters) {
+        List<ServerId> awaitedVoters,
+        List<ServerId> uncountedVoters) {
     /** One sentence for each condition that needs an operator's attention. */
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>();
@@ -45,12 +47,22 @@ public record IntegrityStatus(
 
     /** Explains {@link #awaitedVoters}, without a subject. */
     public String awaitedSentence() {
-        String names = (awaitedVoters.size() == 1 ? "server " : "servers ")
-                + String.join(
-                        ", ", awaitedVoters.stream().map(ServerId::toString).toList());
+        String names = names(awaitedVoters);
         return "has no data, but its ensemble has. It does not vote until it has heard from " + names
                 + ", which may have the only copy of some writes. Start " + names
                 + ", or use 'matriarch recover' on a server with"
                 + " data. Only if this server has never had data, create an empty file named initialize in its dataDir and restart it";
+    }
+
+    /** Explains {@link #uncountedVoters}. */
+    public String uncountedSentence() {
+        return names(uncountedVoters) + (uncountedVoters.size() == 1 ? " has" : " have")
+                + " no data. An empty server counts only once all voters have connected, because a missing one may have the"
+                + " only copy of some writes. Start the missing voters. If they are lost, use 'matriarch recover' on this server";
+    }
+
+    private static String names(List<ServerId> servers) {
+        return (servers.size() == 1 ? "server " : "servers ")
+                + String.join(", ", servers.stream().map(ServerId::toString).toList());
     }
 }

@@ -217,7 +217,7 @@ public final class Peer {
                 zab.membership().committed(),
                 history.digestMismatches(),
                 clients.stats(),
-                integrity.status(),
+                integrity.status(leader),
                 clientService.keeper().status());
     }
 

@@ -217,8 +217,10 @@ class EmptyVoterClausesTest {
         PeerFixture three = withData().elected();
         ScriptedLearner one = three.learner(1).followerInfo(0).ackEpoch(0, Zxid.ZERO);
         assertThat(one.got()).noneMatch(packet -> packet.startsWith("NEWLEADER"));
+        assertThat(three.status().integrity().uncountedSentence()).startsWith("server 1 has no data");
 
         three.learner(2).followerInfo(0).ackEpoch(0, Zxid.ZERO);
+        assertThat(three.status().integrity().uncountedVoters()).isEmpty();
         assertThat(one.got()).anyMatch(packet -> packet.startsWith("NEWLEADER"));
     }
 

@@ -157,18 +157,23 @@ final class WaitReport {
     private String headline(long seconds) {
         return switch (status.role()) {
             case LEADING ->
-                "elected, and not able to lead for " + seconds + " s: " + needed() + " are needed, and "
-                        + (status.learners() == 0
-                                ? "no other server has connected"
-                                : "too few of the " + status.learners() + " connected servers have synchronized")
-                        + "; the other servers must be able to reach its quorum port"
-                        + ownQuorumPort();
+                "elected, and not able to lead for " + seconds + " s: " + needed() + " are needed, and " + whyNotJoined();
             case FOLLOWING, OBSERVING ->
                 "not up to date for " + seconds + " s: server " + status.leader()
                         + " is the leader, and this server is still synchronizing (" + status.phase()
                         + "); a large snapshot takes time, otherwise check the network and the disks of both servers";
             case LOOKING -> "no leader for " + seconds + " s: " + count();
         };
+    }
+
+    private String whyNotJoined() {
+        if (!status.integrity().uncountedVoters().isEmpty()) {
+            return status.integrity().uncountedSentence();
+        }
+        return (status.learners() == 0
+                        ? "no other server has connected"
+                        : "too few of the " + status.learners() + " connected servers have synchronized")
+                + "; the other servers must be able to reach its quorum port" + ownQuorumPort();
     }
 
     private String count() {

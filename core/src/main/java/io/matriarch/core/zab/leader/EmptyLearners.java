@@ -1,6 +1,5 @@
 package io.matriarch.core.zab.leader;
 
-import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.wire.ServerId;
@@ -54,15 +53,8 @@ final class EmptyLearners {
                 .toList();
     }
 
-    /** Explains the wait. Called when a leader gives up in discovery. */
-    void warnIfWaiting() {
-        if (!held.isEmpty() && !awaited().isEmpty()) {
-            zab.out()
-                    .trace(new TraceEvent.Warning(
-                            TraceEvent.Topic.ELECTION,
-                            "servers " + held + " have no data, and do not count until servers " + awaited()
-                                    + " have connected, which may have the only copy of some writes. Start those servers."
-                                    + " If they are lost, use 'matriarch recover'"));
-        }
+    /** The voters whose ACKEPOCH does not count, because others are still awaited. */
+    List<ServerId> uncounted() {
+        return awaited().isEmpty() ? List.of() : List.copyOf(held);
     }
 }

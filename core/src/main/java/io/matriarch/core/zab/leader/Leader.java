@@ -85,6 +85,11 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
         return phase == Phase.SYNCHRONIZATION || phase == Phase.BROADCAST;
     }
 
+    /** The connected voters that have no data, and do not count in discovery until the other voters have connected (ZAB-21). */
+    public List<ServerId> uncountedVoters() {
+        return phase == Phase.HISTORIES ? emptyLearners.uncounted() : List.of();
+    }
+
     /** Whether a voter reported a newer history than this leader's, and the leader is not established. */
     public boolean isOutdone() {
         return support.isOutdone() && !isServing();
@@ -400,9 +405,6 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
 
     /** Ends the role and closes all learner connections. */
     public void leave(String reason) {
-        if (phase == Phase.HISTORIES) {
-            emptyLearners.warnIfWaiting();
-        }
         links.dropAllBut(link -> false, reason);
         zab.history().memory().applyOwn();
     }
