@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * slot: key long | zxid long | CRC-32 of both long | extra long
- * slot 0: key = currentEpoch; zxid = the high-water mark; extra = the verified zxid, or 0
+ * slot 0: key = currentEpoch; zxid = the high-water mark; extra = the verified zxid, or -1
  * slot 1 + epoch % 127: key = epoch; zxid = its predecessor
  * </pre>
  *
@@ -58,6 +58,7 @@ final class DurableMarks {
     private FileSystem.@Nullable WritableFile file;
     private long currentEpoch;
     private boolean isLoaded;
+    private boolean isOfEarlierRelease;
     private Zxid highWater = Zxid.NONE;
     private Zxid verified = Zxid.NONE;
 
@@ -74,6 +75,7 @@ final class DurableMarks {
         highWater = Zxid.NONE;
         verified = Zxid.NONE;
         isLoaded = false;
+        isOfEarlierRelease = false;
         if (storedEpoch.isEmpty() || !files.exists(path)) {
             return;
         }
@@ -87,6 +89,7 @@ final class DurableMarks {
             return;
         }
         isLoaded = true;
+        isOfEarlierRelease = all.getLong(EXTRA_OFFSET) == 0;
         highWater = new Zxid(all.getLong(Long.BYTES));
         verifiedAt(new Zxid(all.getLong(EXTRA_OFFSET)));
         for (int at = SLOT_BYTES; at < all.capacity(); at += SLOT_BYTES) {
@@ -99,6 +102,11 @@ final class DurableMarks {
     /** Whether the file is valid, which shows that Matriarch was the last to use this directory. */
     boolean isLoaded() {
         return isLoaded;
+    }
+
+    /** Whether the history was last extended by a release that stores no standalone mark (ZAB-22). */
+    boolean isOfEarlierRelease() {
+        return isOfEarlierRelease;
     }
 
     /** The last zxid known to have been fsynced; {@link Zxid#NONE} if unknown. */
@@ -151,6 +159,7 @@ final class DurableMarks {
 
     /** Follows a change of the {@code currentEpoch} file. Does not fsync. */
     void enterEpoch(long epoch) throws IOException {
+        isOfEarlierRelease = false;
         currentEpoch = epoch;
         if (file != null) {
             file.write(0, encodeFirst());
@@ -208,7 +217,8 @@ final class DurableMarks {
     }
 
     private ByteBuffer encodeFirst() {
-        return encode(currentEpoch, highWater).putLong(EXTRA_OFFSET, Math.max(0, verified.value()));
+        long extra = isOfEarlierRelease ? Math.max(0, verified.value()) : verified.value();
+        return encode(currentEpoch, highWater).putLong(EXTRA_OFFSET, extra);
     }
 
     private ByteBuffer encode(long key, Zxid zxid) {

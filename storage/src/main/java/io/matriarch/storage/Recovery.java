@@ -346,7 +346,7 @@ final class Recovery {
             marks.openDamaged(current);
         }
         EnsembleId ensemble = new EnsembleIdFile(files, layout).read(notices);
-        boolean isOfOlderStandalone = marks.isLoaded() && !ensemble.isKnown() && !options.hasVoted();
+        boolean isOfOlderStandalone = marks.isOfEarlierRelease() && !ensemble.isKnown() && !options.hasVoted();
         HistoryOrigin origin = new HistoryOrigin(
                 new StandaloneFile(files, layout).markOf(position.lastLogged(), current, isOfOlderStandalone, notices),
                 isDeclaredNew);

@@ -27,7 +27,7 @@ final class StandaloneFile {
     /**
      * Returns the mark of a history. ZooKeeper and older releases write none, so other signs identify their standalone histories.
      *
-     * @param isOfOlderStandalone whether Matriarch wrote the history last, with no ensemble ID and no sign of an election
+     * @param isOfOlderStandalone whether an earlier release wrote the history last, with no ensemble ID and no sign of an election
      */
     StandaloneMark markOf(Zxid last, long currentEpoch, boolean isOfOlderStandalone, Notices notices)
             throws IOException {

@@ -9,6 +9,7 @@ import io.matriarch.storage.MemoryFileSystem.Stopped;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.Zxid;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -42,7 +43,33 @@ class HistoryOriginTest {
     }
 
     @Test
+    void theJournalOfThisReleaseCanBeDeleted() {
+        Histories.recover(files);
+
+        assertThat(markWithoutJournal()).isEqualTo(StandaloneMark.NONE);
+    }
+
+    /** Earlier releases leave the last field of the first slot at 0. */
+    private void writtenByAnOlderRelease() {
+        Histories.recover(files);
+        byte[] marks = files.bytes(Histories.DIR + "/durable");
+        Arrays.fill(marks, 24, 32, (byte) 0);
+        files.put(Histories.DIR + "/durable", marks);
+    }
+
+    @Test
+    void dataOfAnOlderReleaseBelongsToThisOneFromItsNextEpoch() {
+        writtenByAnOlderRelease();
+        StorageLane lane = Histories.open(files);
+        lane.perform(new Effect.StoreAcceptedEpoch(1, 2));
+        lane.perform(new Effect.StoreCurrentEpoch(2, 2));
+
+        assertThat(markWithoutJournal()).isEqualTo(StandaloneMark.NONE);
+    }
+
+    @Test
     void dataOfAnOlderReleaseIsStandaloneOnlyWithoutAJournalAndAnId() {
+        writtenByAnOlderRelease();
         assertThat(Histories.recover(files).origin.mark()).isEqualTo(StandaloneMark.NONE);
         assertThat(markWithoutJournal()).isEqualTo(new StandaloneMark(1, Zxid.ZERO, true));
 

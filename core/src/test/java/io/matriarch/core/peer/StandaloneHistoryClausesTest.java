@@ -128,6 +128,19 @@ class StandaloneHistoryClausesTest {
                 .matches(Effect.InstallSnapshot::keepsCopy);
     }
 
+    /** Members of an older release look standalone if their election journals were deleted. Each would keep another ID. */
+    @Test
+    void aHistoryThatOnlyLookedStandaloneLosesItsIdWhenItJoinsZooKeeperServers() {
+        MemoryDisk disk = standalone(1).marked(new StandaloneMark(1, Zxid.ZERO, true));
+        PeerFixture one = new PeerFixture(1, 3, disk).hearsOf(3, 5);
+        assertThat(idOf(one).isKnown()).isTrue();
+
+        sendsSnapshot(one.dialed().accepts().leaderInfo(5), List.of(entry(1, 1), entry(5, 1)));
+
+        assertThat(idOf(one).isKnown()).isFalse();
+        assertThat(disk.mark()).isEqualTo(StandaloneMark.NONE);
+    }
+
     @Test
     void aFormerMemberDoesNotFollowZooKeeperServersThatHaveContinued() {
         assertThat(formerMember().hearsOf(3, 5).effects(Effect.ConnectToLeader.class))

@@ -278,8 +278,13 @@ final class LearnerSynchronization {
     /** ZAB-R14: stores the history, then currentEpoch, and then acknowledges NEWLEADER. */
     private void takeOver() {
         configurations.seeNewer(offered); // must be stored before a snapshot that contains it
-        if (isBlank || leaderEnsemble.isKnown()) {
+        // A history that only looked standalone has turned out to be this ensemble's (ZAB-22).
+        boolean wasMisjudged = history.identity().mark().isGuessed();
+        if (isBlank || leaderEnsemble.isKnown() || wasMisjudged) {
             history.identity().adopt(leaderEnsemble);
+        }
+        if (wasMisjudged) {
+            history.identity().shared();
         }
         buffer.installSnapshot();
         buffer.logCommitted();
