@@ -1,6 +1,7 @@
 package io.matriarch.core.peer;
 
 import io.matriarch.core.port.TraceEvent;
+import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.ServerId;
@@ -44,10 +45,17 @@ final class ForeignPeers {
             }
         } else {
             claims.put(from, new Claim(claim.ensemble(), claim.isBlank(), n.state() == PeerState.LOOKING, n.leader()));
-            if (staysForeign(from)) {
+            if (staysForeign(from) && !mayOneGiveWay(claim)) {
                 warn(from, new TraceEvent.ForeignHistory(from, claim.ensemble(), own));
             }
         }
+    }
+
+    /** Whether only one of the two histories has znodes, so that the other is probably about to be discarded (ZAB-23). */
+    private boolean mayOneGiveWay(HistoryClaim claim) {
+        HistoryClaim.Presence theirs = claim.presence();
+        DataTree own = zab.history().tree();
+        return theirs != null && (theirs.hasZnodes() ? own.isBare() && !own.hasEverHadZnodes() : !own.isBare());
     }
 
     private void warn(ServerId about, TraceEvent warning) {

@@ -1,10 +1,8 @@
 package io.matriarch.core.peer;
 
-import io.matriarch.core.zab.leader.Leader;
-import org.jspecify.annotations.Nullable;
-import java.util.List;
 import io.matriarch.core.election.Election;
 import io.matriarch.core.port.Damage;
+import io.matriarch.core.zab.leader.Leader;
 import io.matriarch.core.zab.log.History;
 import io.matriarch.core.zab.role.Snapshots;
 import io.matriarch.core.zab.role.ZabContext;
@@ -12,6 +10,8 @@ import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.HistoryClaim;
 import io.matriarch.wire.election.Notification;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The checks that a server's history must pass before it counts in an election: damage, digests, its ensemble, and a lost disk. */
 record IntegrityChecks(

@@ -1,5 +1,6 @@
 package io.matriarch.core.peer;
 
+import static io.matriarch.core.peer.Entries.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.Effect;
@@ -12,6 +13,7 @@ import io.matriarch.wire.election.PeerState;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The members that a server reports as belonging to another ensemble (ZAB-20). */
@@ -99,6 +101,18 @@ class ForeignPeersTest {
         assertThat(leader.got()).endsWith("CLOSED");
         assertThat(one.afterMillis(5000).traced(TraceEvent.LeaderUnreachable.class))
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true, true", "true, false, false", "false, true, false", "false, false, true"})
+    void thereIsNoWarningIfTheSideWithoutZnodesIsAboutToGiveWay(boolean hasOwn, boolean hasTheirs, boolean warns) {
+        MemoryDisk disk = new MemoryDisk().snapshot(LAST, hasOwn ? List.of(entry(2, 1)) : List.of());
+        PeerFixture server = new PeerFixture(1, 3, disk.epochs(2, 2).ofEnsemble(OWN));
+        HistoryClaim.Presence presence = new HistoryClaim.Presence(0, 0, false, hasTheirs);
+
+        server.claims(2, PeerState.LOOKING, 2, LAST, new HistoryClaim(OTHER, false, LAST, null, presence));
+
+        assertThat(server.traced(TraceEvent.ForeignHistory.class)).hasSize(warns ? 1 : 0);
     }
 
     @Test

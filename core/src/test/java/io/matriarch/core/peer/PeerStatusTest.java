@@ -72,7 +72,8 @@ class PeerStatusTest {
         TreeMap<ServerId, EnsembleId> foreign = new TreeMap<>(Map.of(new ServerId(2), new EnsembleId(9)));
         assertThat(new IntegrityStatus(id, null, null, none, false, List.of(), List.of()).warnings())
                 .isEmpty();
-        assertThat(new IntegrityStatus(id, "log.1 is damaged", z(1, 5), foreign, false, List.of(), List.of()).warnings())
+        assertThat(new IntegrityStatus(id, "log.1 is damaged", z(1, 5), foreign, false, List.of(), List.of())
+                        .warnings())
                 .satisfiesExactly(
                         warning -> assertThat(warning).contains("log.1 is damaged"),
                         warning -> assertThat(warning).contains("0x100000005"),

@@ -105,7 +105,7 @@ final class WaitReport {
             text.append(". About this server: it ").append(integrity.awaitedSentence());
         } else if (integrity.isEmptyMember()) {
             text.append(". About this server: it has no data, and waits for the other voters to elect a leader");
-        } else if (members.isParticipant(self) && hasNoDatabase()) {
+        } else if (status.role() == PeerState.LOOKING && members.isParticipant(self) && hasNoDatabase()) {
             text.append(". About this server: it ").append(NO_DATABASE);
         }
         for (ServerId voter : members.participants()) {
@@ -157,7 +157,8 @@ final class WaitReport {
     private String headline(long seconds) {
         return switch (status.role()) {
             case LEADING ->
-                "elected, and not able to lead for " + seconds + " s: " + needed() + " are needed, and " + whyNotJoined();
+                "elected, and not able to lead for " + seconds + " s: " + needed() + " are needed, and "
+                        + whyNotJoined();
             case FOLLOWING, OBSERVING ->
                 "not up to date for " + seconds + " s: server " + status.leader()
                         + " is the leader, and this server is still synchronizing (" + status.phase()

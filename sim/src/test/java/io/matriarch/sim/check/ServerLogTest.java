@@ -1,13 +1,13 @@
 package io.matriarch.sim.check;
 
-import io.matriarch.core.port.LogEntry;
-import io.matriarch.wire.Bytes;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.matriarch.core.port.Effect;
+import io.matriarch.core.port.LogEntry;
+import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Zxid;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** ZAB-18.41 and ZAB-18.43: what a server may find on its disk after a crash. */
