@@ -3,6 +3,7 @@ package io.matriarch.core.peer;
 import io.matriarch.core.election.Vote;
 import io.matriarch.core.quorum.QuorumVerifier;
 import io.matriarch.core.zab.role.ZabContext;
+import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.HistoryClaim;
@@ -42,6 +43,9 @@ final class EmptyVoter {
     /** Whether a voter with data has failed to confirm that this server is new. That still holds when the voter goes down. */
     private boolean mayBeFormerMember;
 
+    /** The ensemble whose unused history this process has discarded. It has acknowledged none of that ensemble's znodes. */
+    private EnsembleId left = EnsembleId.NONE;
+
     EmptyVoter(ZabContext zab, boolean isDeclaredNew, Random random) {
         this.zab = zab;
         this.isDeclaredNew = isDeclaredNew;
@@ -52,8 +56,9 @@ final class EmptyVoter {
         }
     }
 
-    /** Starts over after this server has discarded its history. */
-    void emptied() {
+    /** Starts over after this server has discarded its history, which belonged to {@code former}. */
+    void emptied(EnsembleId former) {
+        left = former;
         incarnation = random.nextLong() | 1;
         isDeclaredNew = false;
         mayBeFormerMember = false;
@@ -179,9 +184,11 @@ final class EmptyVoter {
     }
 
     /** Compat: a history of epoch 0 comes from a standalone ZooKeeper server, so no other server has acknowledged any of it. */
-    private static boolean confirmsNew(Notification n) {
+    private boolean confirmsNew(Notification n) {
+        HistoryClaim claim = n.claim();
         HistoryClaim.Presence presence = presenceIn(n);
-        return presence == null ? n.peerEpoch() == 0 : presence.isRecipientNew();
+        boolean isOfLeftEnsemble = claim != null && left.isKnown() && left.equals(claim.ensemble());
+        return isOfLeftEnsemble || (presence == null ? n.peerEpoch() == 0 : presence.isRecipientNew());
     }
 
     private static HistoryClaim.@Nullable Presence presenceIn(@Nullable Notification n) {

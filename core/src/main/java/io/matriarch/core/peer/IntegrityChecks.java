@@ -6,6 +6,7 @@ import io.matriarch.core.zab.leader.Leader;
 import io.matriarch.core.zab.log.History;
 import io.matriarch.core.zab.role.Snapshots;
 import io.matriarch.core.zab.role.ZabContext;
+import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.HistoryClaim;
@@ -47,9 +48,10 @@ record IntegrityChecks(
 
     /** Discards the history if that is due, and returns whether it did. A reload is then in progress. */
     boolean discardIfUnused() {
+        EnsembleId former = zab.history().identity().id();
         boolean isDiscarded = unused.discardIfDue();
         if (isDiscarded) {
-            empty.emptied();
+            empty.emptied(former);
         }
         return isDiscarded;
     }

@@ -25,6 +25,10 @@ final class UnusedHistory {
     private final Set<ServerId> bare = new TreeSet<>();
 
     private final Set<ServerId> foreign = new TreeSet<>();
+
+    /** The foreign voters that know this server to be new, such as a standalone server that is growing into an ensemble. */
+    private final Set<ServerId> inviting = new TreeSet<>();
+
     private boolean isServing;
 
     /** Why the history is to be discarded; null if it is not. */
@@ -59,6 +63,9 @@ final class UnusedHistory {
                 bare.add(from);
             } else if (isForeign) {
                 foreign.add(from);
+                if (presence.isRecipientNew()) {
+                    inviting.add(from);
+                }
             }
         }
         if (standalone.isMerging()) {
@@ -75,6 +82,7 @@ final class UnusedHistory {
     void forget(ServerId peer) {
         bare.remove(peer);
         foreign.remove(peer);
+        inviting.remove(peer);
     }
 
     /** Called after each step. What the voters reported before an election says nothing about the time after it. */
@@ -82,14 +90,19 @@ final class UnusedHistory {
         if (isNowServing != isServing) {
             bare.clear();
             foreign.clear();
+            inviting.clear();
         }
         isServing = isNowServing;
     }
 
-    /** A server that only lags has no znodes either, and must not leave its ensemble for one foreign server. */
+    /**
+     * A server that only lags has no znodes either, and must not leave its ensemble for one foreign server. The exception is a server that
+     * it would also have joined if it had never been started.
+     */
     private boolean isEnsembleUnused() {
         return isServing
-                || zab.verifier().isQuorum(voter -> voter.equals(zab.self()) || bare.contains(voter))
+                || zab.verifier()
+                        .isQuorum(voter -> voter.equals(zab.self()) || bare.contains(voter) || inviting.contains(voter))
                 || zab.verifier().isQuorum(foreign::contains);
     }
 
@@ -111,6 +124,7 @@ final class UnusedHistory {
                         TraceEvent.Topic.STORAGE,
                         "this server has no znodes, and starts over with an empty database, because " + why));
         foreign.clear();
+        inviting.clear();
         zab.epochs().forgetCurrent();
         zab.history().discard(zab.out());
         return true;

@@ -190,6 +190,56 @@ class StandaloneHistoryClausesTest {
         assertThat(idOf(three)).isEqualTo(EnsembleId.NONE);
     }
 
+    /** A standalone history, whose server confirms every other voter as new. */
+    private static HistoryClaim grown(long heardIncarnation) {
+        return new HistoryClaim(OTHER, false, SHARED, null, new Presence(0, heardIncarnation, true, true));
+    }
+
+    private static PeerFixture unusedMember() {
+        return new PeerFixture(1, 3, new MemoryDisk().epochs(1, 1).ofEnsemble(FORMER));
+    }
+
+    private static long incarnationOf(PeerFixture server) {
+        List<Effect.SendNotification> sent = server.effects(Effect.SendNotification.class);
+        return sent.get(sent.size() - 1).notification().claim().presence().incarnation();
+    }
+
+    @Test
+    void aLookingServerGivesWayToAStandaloneHistoryAlthoughItsFormerPeerIsDown() {
+        PeerFixture one = unusedMember().refuses(3).claims(2, PeerState.LOOKING, 2, SHARED, grown(0));
+        assertThat(one.effects(Effect.DiscardHistory.class)).hasSize(1);
+
+        respondsInEachRound(one, 2, grown(incarnationOf(one))).afterMillis(500);
+
+        assertThat(one.effects(Effect.ConnectToLeader.class)).isNotEmpty();
+    }
+
+    /** The former leader logged a create just before it would have given way too. */
+    @Test
+    void aServerThatHasGivenWayVotesAlthoughItsFormerPeerHasNot() {
+        PeerFixture one = unusedMember()
+                .claims(3, PeerState.LOOKING, 3, Zxid.ZERO, ofFormer(0, false))
+                .claims(2, PeerState.LOOKING, 2, SHARED, grown(0));
+        long incarnation = incarnationOf(one);
+
+        respondsInEachRound(one, 3, ofFormer(incarnation, true));
+        respondsInEachRound(one, 2, grown(incarnation)).afterMillis(500);
+
+        assertThat(one.effects(Effect.DiscardHistory.class)).hasSize(1);
+        assertThat(one.status().integrity().isEmptyMember()).isFalse();
+        assertThat(one.effects(Effect.ConnectToLeader.class)).isNotEmpty();
+    }
+
+    /** The first response changes the empty server's own vote, which starts a new round. */
+    private static PeerFixture respondsInEachRound(PeerFixture server, long from, HistoryClaim claim) {
+        return server.claims(from, PeerState.LOOKING, from, SHARED, claim)
+                .claims(from, PeerState.LOOKING, from, SHARED, claim);
+    }
+
+    private static HistoryClaim ofFormer(long heardIncarnation, boolean hasZnodes) {
+        return new HistoryClaim(FORMER, false, SHARED, null, new Presence(0, heardIncarnation, false, hasZnodes));
+    }
+
     /** Simulator seed 500611. */
     @Test
     void aLookingServerGivesWayOnlyIfAQuorumHasNoZnodes() {

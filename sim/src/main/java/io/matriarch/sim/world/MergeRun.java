@@ -44,6 +44,8 @@ final class MergeRun {
     private final RandomSource random;
     private final PastHistories histories;
     private boolean hasOneHistory = true;
+    private boolean isGrown;
+    private boolean hasCrashes;
 
     private MergeRun(World world, RandomSource random) {
         this.world = world;
@@ -65,6 +67,7 @@ final class MergeRun {
     private void run(CoverageCounters tally) {
         Past past = random.pick(List.of(Past.GROWN, Past.GROWN, Past.SEPARATE, Past.SHRUNK, Past.RECOVERED));
         List<SortedMap<String, Bytes>> files = filesOf(past, world.plan().voters());
+        isGrown = past == Past.GROWN;
         int shift = random.below(files.size());
         for (SimHost host : world.hosts()) {
             boolean isVoter = host.sid() <= files.size();
@@ -129,8 +132,10 @@ final class MergeRun {
     private void start(SimHost host) {
         host.start();
         if (random.hits(0.2)) {
+            hasCrashes = true;
             host.disk().armPowerLoss((int) random.between(1, 60));
         } else if (random.hits(0.2)) {
+            hasCrashes = true;
             world.heap().after(random.between(0, 300) * MILLI, () -> host.killFor(random.between(5, 200) * MILLI));
         }
     }
@@ -142,6 +147,10 @@ final class MergeRun {
                     () -> serving().size() == world.hosts().size() && areEqual(serving()));
             await("a write to be acknowledged", this::acceptsWrites);
         } else {
+            // A restart can make an empty server forget that it is new. It then waits for an operator (ZAB-21).
+            if (isGrown && !hasCrashes) {
+                await("one of the histories to serve", () -> !serving().isEmpty());
+            }
             runFor(CONFLICT_MILLIS);
             serving().forEach(host -> histories.write(world, host, 1));
             runFor(CONFLICT_MILLIS);
