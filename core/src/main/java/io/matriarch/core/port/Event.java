@@ -109,7 +109,7 @@ public sealed interface Event {
         }
     }
 
-    /** Bytes of an incomplete packet are arriving slowly on a connection that this server opened. The host limits the event's rate. */
+    /** Bytes of an incomplete packet are arriving slowly on a quorum connection. The host limits the event's rate. */
     record PacketArriving(LinkId link) implements Event {
         @Override
         public void deliverTo(Handler handler) {

@@ -87,6 +87,18 @@ class SlowLinkClausesTest {
         assertThat(client.answers()).containsExactly("1 0");
     }
 
+    /** The follower's heartbeat responses wait behind a large request that it forwards. */
+    @Test
+    void r33_bytesFromAFollowerKeepTheLeaderUntilTheyStop() {
+        ScriptedLearner from = led().get(0);
+        for (int i = 0; i < 7; i++) {
+            leader.afterMillis(50).step(new Event.PacketArriving(from.link()));
+        }
+        assertThat(leader.afterMillis(50).status().role()).isEqualTo(PeerState.LEADING);
+        assertThat(leader.afterMillis(HEARTBEAT.maxMillis() + 25).status().role())
+                .isEqualTo(PeerState.LOOKING);
+    }
+
     @Test
     void r33_theLeaderStepsDownWhenTheReportsStop() {
         keepsAlive(led().get(0), RECEIVING);

@@ -277,9 +277,9 @@ public final class QuorumLink extends ChannelInboundHandlerAdapter implements Li
         }
     }
 
-    /** Notifies the core while reads from a leader keep ending inside a packet (ZAB-R33). */
+    /** Notifies the core while reads keep ending inside a packet (ZAB-R33). */
     private void reportSlowPacket() {
-        if (origin != Origin.DIALLED || isClosed || snapshot != null || received.length() == 0) {
+        if (isClosed || snapshot != null || received.length() == 0) {
             isInPacket = false;
             return;
         }

@@ -148,24 +148,39 @@ class QuorumPortTest {
 
     @Test
     void aSlowPacketFromTheLeaderIsReportedBeforeItIsComplete() throws Exception {
-        QuorumPacket large = QuorumPacket.of(PacketType.PROPOSAL, 1, Bytes.wrap(new byte[1_000_000]));
-        byte[] bytes = large.encode().toByteArray();
         try (ServerSocket leader = new ServerSocket(own.quorumPort(), 1, InetAddress.getLoopbackAddress())) {
             LinkId link = new LinkId(-1);
             onLoop(() -> quorum.connect(link, own.sid()));
             try (Socket socket = leader.accept()) {
                 events.next(Event.LeaderLinkUp.class);
-                socket.setTcpNoDelay(true);
-                int sent = 0;
-                while (events.isEmpty() && sent < bytes.length / 10) {
-                    socket.getOutputStream().write(bytes[sent++]);
-                    onLoop(() -> {});
-                }
-                assertThat(events.next(Event.PacketArriving.class).link()).isEqualTo(link);
-                socket.getOutputStream().write(bytes, sent, bytes.length - sent);
-                assertThat(events.next(Event.PacketReceived.class).packet()).isEqualTo(large);
+                assertSlowPacketIsReported(socket, link);
             }
         }
+    }
+
+    @Test
+    void aSlowPacketFromALearnerIsReportedBeforeItIsComplete() throws Exception {
+        onLoop(quorum::listen);
+        try (Socket learner = dial()) {
+            LinkId link = events.next(Event.LearnerLinkUp.class).link();
+            learner.getOutputStream().write(PACKET.encode().toByteArray());
+            events.next(Event.PacketReceived.class);
+            assertSlowPacketIsReported(learner, link);
+        }
+    }
+
+    private void assertSlowPacketIsReported(Socket socket, LinkId link) throws Exception {
+        QuorumPacket large = QuorumPacket.of(PacketType.PROPOSAL, 1, Bytes.wrap(new byte[1_000_000]));
+        byte[] bytes = large.encode().toByteArray();
+        socket.setTcpNoDelay(true);
+        int sent = 0;
+        while (events.isEmpty() && sent < bytes.length / 10) {
+            socket.getOutputStream().write(bytes[sent++]);
+            onLoop(() -> {});
+        }
+        assertThat(events.next(Event.PacketArriving.class).link()).isEqualTo(link);
+        socket.getOutputStream().write(bytes, sent, bytes.length - sent);
+        assertThat(events.next(Event.PacketReceived.class).packet()).isEqualTo(large);
     }
 
     @Test

@@ -26,9 +26,9 @@ final class ActiveLearner implements LearnerState {
     long owesSinceNanos;
     /** The highest ping round that the learner has answered. */
     long echoedRound;
-    /** When the learner last reported a slowly arriving packet (ZAB-R33); null if it never did. */
+    /** When a slow packet was last seen on the connection (ZAB-R33); null if there was none. */
     @Nullable
-    Now receivingAt;
+    Now slowPacketAt;
 
     EpochRollOver.Step rollOver = EpochRollOver.Step.NONE;
 
@@ -43,9 +43,9 @@ final class ActiveLearner implements LearnerState {
         this.sinceNanos = now.nanos();
     }
 
-    /** Whether the learner has reported a slowly arriving packet within the last {@code millis}. */
-    boolean isReceiving(Now now, long millis) {
-        return receivingAt != null && now.millisSince(receivingAt.nanos()) < millis;
+    /** Whether a slow packet was on the connection within the last {@code millis}. */
+    boolean hasSlowPacket(Now now, long millis) {
+        return slowPacketAt != null && now.millisSince(slowPacketAt.nanos()) < millis;
     }
 
     /** Restarts the timer for an outstanding acknowledgment. */

@@ -320,6 +320,11 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
     }
 
     @Override
+    public void packetArriving(LinkId id) {
+        links.packetInTransit(id);
+    }
+
+    @Override
     public void linkWritable(LinkId id) {
         LearnerLink link = links.heard(id);
         if (link != null) {

@@ -136,15 +136,15 @@ final class LeaderLease {
         } else if (!isAwaitingDisk
                 && millis >= mostMillis
                 && links.isQuorumWith(follower -> follower.hasShortHeartbeats)
-                && !isQuorumReceiving(now, mostMillis)) {
+                && !isQuorumDelayed(now, mostMillis)) {
             exit.because("no quorum of servers has answered heartbeats for more than " + millis + " ms");
         }
     }
 
     /** Whether a quorum still follows, although slow packets delay the heartbeats of some of its members (ZAB-R33). */
-    private boolean isQuorumReceiving(Now now, long millis) {
-        return links.active().stream().anyMatch(learner -> learner.isReceiving(now, millis))
-                && links.isQuorumWith(follower -> follower.isReceiving(now, millis)
+    private boolean isQuorumDelayed(Now now, long millis) {
+        return links.active().stream().anyMatch(learner -> learner.hasSlowPacket(now, millis))
+                && links.isQuorumWith(follower -> follower.hasSlowPacket(now, millis)
                         || (follower.heartbeats.isBound() && !now.isAtOrAfter(follower.heartbeats.boundNanos())));
     }
 

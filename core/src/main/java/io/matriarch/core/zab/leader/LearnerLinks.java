@@ -276,12 +276,20 @@ final class LearnerLinks {
         return link;
     }
 
+    /** Records that a slow packet, in either direction, delays the heartbeats of this connection (ZAB-R33). */
+    void packetInTransit(LinkId id) {
+        LearnerLink link = links.get(id);
+        if (link != null && link.state() instanceof ActiveLearner learner) {
+            learner.slowPacketAt = clock.now();
+        }
+    }
+
     void received(LinkId id, QuorumPacket packet) {
         LearnerLink sender = links.get(id);
         if (packet.type() == PacketType.KEEPALIVE && sender != null && sender.has(Capabilities.KEEPS_ALIVE)) {
             sender.echo(packet); // this is not progress, so the learner's own timeout keeps running
-            if (packet.zxid() == LeaderHeartbeats.RECEIVING && sender.state() instanceof ActiveLearner learner) {
-                learner.receivingAt = clock.now();
+            if (packet.zxid() == LeaderHeartbeats.RECEIVING) {
+                packetInTransit(id);
             }
             return;
         }
