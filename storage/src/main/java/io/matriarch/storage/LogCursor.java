@@ -1,5 +1,8 @@
 package io.matriarch.storage;
 
+import io.matriarch.storage.LogReader.EndKind;
+import java.util.Deque;
+import java.util.ArrayDeque;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.Event.LogRead.Progress;
 import io.matriarch.core.port.LogEntry;
@@ -11,7 +14,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,8 +34,10 @@ final class LogCursor implements Closeable {
     private final Zxid upTo;
     private Zxid last;
     private boolean isFound;
-    private Function<Zxid, @Nullable Zxid> predecessors = first -> null;
-    private @Nullable LogReader reader;
+    private final DurableMarks marks;
+
+    /** The files from that of the last record on. The last one is being read. */
+    private final Deque<LogReader> readers = new ArrayDeque<>();
 
     /**
      * Creates a cursor that starts after {@code after}.
@@ -42,7 +46,8 @@ final class LogCursor implements Closeable {
      * @param upTo the last zxid to read
      * @param isStart whether {@code after} is the start of the known history
      */
-    LogCursor(FileSystem files, List<NumberedFile> logs, Zxid after, Zxid upTo, boolean isStart) {
+    LogCursor(FileSystem files, DurableMarks marks, List<NumberedFile> logs, Zxid after, Zxid upTo, boolean isStart) {
+        this.marks = marks;
         this.files = files;
         this.logs = logs.iterator();
         this.upTo = upTo;
@@ -50,10 +55,7 @@ final class LogCursor implements Closeable {
         this.isFound = isStart;
     }
 
-    /** Uses what is known about the ends of epochs, so that records lost there are not skipped unnoticed (DISK-13). */
-    void checkEpochsWith(DurableMarks marks) {
-        predecessors = marks::predecessorOf;
-    }
+    
 
     /** Returns the logs from the newest one that starts at or before {@code zxid}, or all logs if none does. */
     static List<NumberedFile> logsFrom(List<NumberedFile> all, Zxid zxid) {
@@ -73,7 +75,7 @@ final class LogCursor implements Closeable {
             LogRecord record = nextRecord();
             if (record == null || record.entry().zxid().isAfter(upTo)) {
                 // A history can end at a snapshot label (e,0), which has no log record.
-                boolean isWhole = isFound && (last.equals(upTo) || upTo.counter() == 0);
+                boolean isWhole = isFound && (last.equals(upTo) || (upTo.counter() == 0 && lacksNothingBefore(record)));
                 return new Event.LogRead(readId, entries, isWhole ? Progress.DONE : Progress.UNAVAILABLE);
             }
             Zxid zxid = record.entry().zxid();
@@ -92,37 +94,57 @@ final class LogCursor implements Closeable {
             } else {
                 return new Event.LogRead(readId, List.of(), Progress.UNAVAILABLE);
             }
+            closeAllBut(1);
         }
         return new Event.LogRead(readId, entries, Progress.MORE);
     }
 
-    private boolean follows(Zxid zxid) {
+    /** Whether no record is missing between the last one and {@code next}, which is null at the end of the log. */
+    private boolean lacksNothingBefore(@Nullable LogRecord next) throws IOException {
+        return next != null
+                ? follows(next.entry().zxid())
+                : !marks.highWater().isAfter(last) && !endsInDamage(readers.size());
+    }
+
+    private boolean follows(Zxid zxid) throws IOException {
         if (!zxid.startsEpochAfter(last)) {
             // (e,0) represents everything before (e,1).
             return zxid.directlyFollows(last) && (isFound || last.counter() == 0);
         }
-        Zxid previous = predecessors.apply(zxid);
-        return isFound && (previous == null || !previous.isAfter(last));
+        // The zxids do not show whether the end of the earlier epoch is missing (DISK-13).
+        Zxid previous = marks.predecessorOf(zxid);
+        return isFound && (previous == null ? !endsInDamage(readers.size() - 1) : !previous.isAfter(last));
+    }
+
+    /** Whether one of the first {@code count} open files has unreadable bytes after its last record. Reads them to their ends. */
+    private boolean endsInDamage(int count) throws IOException {
+        for (LogReader reader : readers.stream().limit(count).toList()) {
+            EndKind kind = reader.end().kind();
+            if (kind == EndKind.DAMAGED || kind == EndKind.TORN) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private @Nullable LogRecord nextRecord() throws IOException {
         while (true) {
-            LogReader current = reader;
-            LogRecord record = current == null ? null : current.next();
+            LogRecord record = readers.isEmpty() ? null : readers.getLast().next();
             if (record != null || !logs.hasNext()) {
                 return record;
             }
-            close();
-            reader = LogReader.open(files, logs.next().path());
+            readers.addLast(LogReader.open(files, logs.next().path()));
+        }
+    }
+
+    private void closeAllBut(int count) throws IOException {
+        while (readers.size() > count) {
+            readers.removeFirst().close();
         }
     }
 
     @Override
     public void close() throws IOException {
-        LogReader closing = reader;
-        reader = null;
-        if (closing != null) {
-            closing.close();
-        }
+        closeAllBut(0);
     }
 }

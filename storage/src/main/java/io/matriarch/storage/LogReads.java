@@ -59,8 +59,7 @@ final class LogReads {
             return null;
         }
         boolean isStart = effect.after().equals(start) && contiguity.isStartIn(all);
-        LogCursor cursor = new LogCursor(files, logs, effect.after(), effect.upTo(), isStart);
-        cursor.checkEpochsWith(marks);
+        LogCursor cursor = new LogCursor(files, marks, logs, effect.after(), effect.upTo(), isStart);
         cursors.put(effect.readId(), cursor);
         return cursor;
     }

@@ -1,5 +1,8 @@
 package io.matriarch.storage;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.Arrays;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.Effect;
@@ -76,6 +79,60 @@ class LogReadTest {
             snapshot(lane, z(2, 5));
             lane.close();
         }
+    }
+
+    /**
+     * Simulator seed 59003944. Without the file "durable", only the damage itself shows that the epoch had more records. */
+    @ParameterizedTest
+    @CsvSource({"true, true, true", "true, false, true", "true, false, false", "false, true, true", "false, false, true"})
+    void damageAtTheEndOfAnEpochIsNeverSkipped(boolean endsAtLabel, boolean hasMarks, boolean hasNextEpoch) throws IOException {
+        Zxid upTo = z(2, endsAtLabel ? 0 : 5);
+        String first = Histories.LOG_DIR + "/log.100000001";
+        for (int damaged = 2; damaged <= 6; damaged++) {
+            MemoryFileSystem files = twoEpochs();
+            StorageLane lane = Histories.open(files);
+            snapshot(lane, z(2, hasNextEpoch ? 5 : 0));
+            lane.close();
+            if (!hasNextEpoch) {
+                files.remove(Histories.LOG_DIR + "/log.200000001");
+            }
+            if (!hasMarks) {
+                files.remove(Histories.DIR + "/durable");
+            }
+            lane = Histories.open(files);
+            if (damaged <= 5) {
+                byte[] bytes = files.bytes(first);
+                bytes[(int) offsetOf(files, first, z(1, damaged)) + 20] ^= 1;
+                files.put(first, bytes);
+            }
+
+            List<Zxid> sent = read(lane, z(1, 1), upTo);
+
+            assertThat(sent == null).as("record %d of 5 is damaged", damaged).isEqualTo(damaged <= 5);
+        }
+    }
+
+    private static long offsetOf(MemoryFileSystem files, String path, Zxid zxid) throws IOException {
+        try (LogReader reader = LogReader.open(files, path)) {
+            LogReader.LogRecord record = reader.next();
+            while (!record.entry().zxid().equals(zxid)) {
+                record = reader.next();
+            }
+            return record.offset();
+        }
+    }
+
+    /** The zxid of a label says nothing about the last record before it. */
+    @Test
+    void aLostEndOfAnEpochIsNoticedAlsoWhenTheRangeEndsAtALabel() throws IOException {
+        MemoryFileSystem files = twoEpochs();
+        StorageLane lane = Histories.open(files);
+        String first = Histories.LOG_DIR + "/log.100000001";
+        files.put(first, Arrays.copyOf(files.bytes(first), (int) offsetOf(files, first, z(1, 5))));
+        assertThat(read(lane, z(1, 1), z(2, 0))).isNull();
+
+        files.remove(Histories.LOG_DIR + "/log.200000001");
+        assertThat(read(lane, z(1, 1), z(2, 0))).isNull();
     }
 
     @Test
