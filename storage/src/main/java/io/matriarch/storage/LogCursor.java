@@ -1,17 +1,17 @@
 package io.matriarch.storage;
 
-import io.matriarch.storage.LogReader.EndKind;
-import java.util.Deque;
-import java.util.ArrayDeque;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.Event.LogRead.Progress;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.storage.DataDirLayout.NumberedFile;
+import io.matriarch.storage.LogReader.EndKind;
 import io.matriarch.storage.LogReader.LogRecord;
 import io.matriarch.wire.Zxid;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -54,8 +54,6 @@ final class LogCursor implements Closeable {
         this.last = after;
         this.isFound = isStart;
     }
-
-    
 
     /** Returns the logs from the newest one that starts at or before {@code zxid}, or all logs if none does. */
     static List<NumberedFile> logsFrom(List<NumberedFile> all, Zxid zxid) {

@@ -1,8 +1,5 @@
 package io.matriarch.storage;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Arrays;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.Effect;
@@ -12,9 +9,12 @@ import io.matriarch.core.port.LogEntry;
 import io.matriarch.wire.Zxid;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** ZAB-R11: what of the log may be given to a learner, and what not. */
 class LogReadTest {
@@ -84,8 +84,10 @@ class LogReadTest {
     /**
      * Simulator seed 59003944. Without the file "durable", only the damage itself shows that the epoch had more records. */
     @ParameterizedTest
-    @CsvSource({"true, true, true", "true, false, true", "true, false, false", "false, true, true", "false, false, true"})
-    void damageAtTheEndOfAnEpochIsNeverSkipped(boolean endsAtLabel, boolean hasMarks, boolean hasNextEpoch) throws IOException {
+    @CsvSource({"true, true, true", "true, false, true", "true, false, false", "false, true, true", "false, false, true"
+    })
+    void damageAtTheEndOfAnEpochIsNeverSkipped(boolean endsAtLabel, boolean hasMarks, boolean hasNextEpoch)
+            throws IOException {
         Zxid upTo = z(2, endsAtLabel ? 0 : 5);
         String first = Histories.LOG_DIR + "/log.100000001";
         for (int damaged = 2; damaged <= 6; damaged++) {
