@@ -67,16 +67,19 @@ final class DiskHangInjector {
         begin();
     }
 
-    /** Starts a hang, either directly after the leader is established and before its first heartbeat, or later. */
+    /** Starts a hang: directly after the leader is established and before its first heartbeat, later, or on a bare quorum. */
     private void maybeStrike() {
         SimHost leader = world.leader();
         if (leader == null) {
             struck = null;
         } else if (leader.process() != struck) {
-            SimHost victim = random.hits(0.5) ? leader : random.pick(world.hosts());
+            SimHost victim = random.hits(0.7) ? leader : random.pick(world.hosts());
             struck = victim == leader ? leader.process() : null;
             hanging = victim;
             long delayNanos = random.hits(0.7) ? 0 : random.between(1, 1500) * MILLI;
+            if (victim == leader && random.hits(0.75)) {
+                delayNanos = leaveBareQuorum(leader);
+            }
             long hangNanos = random.hits(0.8)
                     ? boundNanos() + random.between(0, 7000) * MILLI
                     : random.between(1, HangingPlan.boundMillis(world.plan().heartbeat()) / 2) * MILLI;
@@ -87,6 +90,19 @@ final class DiskHangInjector {
                 victim.hangDisk(hangNanos);
             });
         }
+    }
+
+    /**
+     * Stops followers until just after the hang has begun, and returns its delay. The others cannot elect a leader at first, so they wait
+     * for {@code syncLimit}, and only the leader can notice the hang in time.
+     */
+    private long leaveBareQuorum(SimHost leader) {
+        long delayNanos = random.between(600, 900) * MILLI;
+        world.hosts().stream()
+                .filter(host -> host != leader && host.sid() <= world.plan().voters())
+                .limit((world.plan().voters() - 1) / 2)
+                .forEach(host -> host.killFor(delayNanos + random.between(10, 200) * MILLI));
+        return delayNanos;
     }
 
     private static void checkSession(SimClient client) {

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Creates plans for Matriarch-only runs in which the only fault is a hanging disk. It is usually the leader's disk, directly after the
+ * Creates plans for Matriarch-only runs in which the main fault is a hanging disk. It is usually the leader's disk, directly after the
  * leader is established. The leader must step down in time ({@code HANGING_DISK_NOTICED}), and no client may lose its session ({@code
  * SESSION_KEPT}).
  */
