@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -123,8 +124,10 @@ final class WatchScenarios {
         ZKUtil.deleteRecursive(trial.observer, trial.root + "/a");
         trial.observer.setData(trial.root + "/b/y", new byte[3], -1);
         trial.eventually("the cache equals the tree", () -> {
-            assertThat(watch.tree()).containsOnlyKeys(trial.root, trial.root + "/b", trial.root + "/b/y");
-            assertThat(watch.tree().get(trial.root + "/b/y").content()).hasSize(3);
+            // AssertJ cannot format a sorted map that shrinks meanwhile.
+            Map<String, Znode> tree = Map.copyOf(watch.tree());
+            assertThat(tree).containsOnlyKeys(trial.root, trial.root + "/b", trial.root + "/b/y");
+            assertThat(tree.get(trial.root + "/b/y").content()).hasSize(3);
         });
         trial.close(watch);
     }
