@@ -79,7 +79,9 @@ final class LeaderConnector implements LinkOwner {
         long budgetMillis = zab.joinTimeout().standardMillis();
         sinceNanos = zab.now().plusMillis(delayMillis);
         giveUpNanos = zab.now().plusMillis(delayMillis + budgetMillis);
-        withLeaderNanos = zab.now().plusMillis(delayMillis + budgetMillis / 2);
+        // A new leader that needs this observer for a pending configuration waits only for initLimit.
+        long mastersMillis = Math.min(budgetMillis, zab.limits().initMillis()) / 2;
+        withLeaderNanos = zab.now().plusMillis(delayMillis + mastersMillis);
     }
 
     /** Shortens the timeout, because only Matriarch servers take part in the election (ELECTION-F14). */

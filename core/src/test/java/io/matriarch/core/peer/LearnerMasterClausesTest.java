@@ -71,6 +71,20 @@ class LearnerMasterClausesTest {
         assertThat(observer.effects(Effect.ConnectToLeader.class)).hasSize(1);
     }
 
+    /** Simulator seed 60001257: a pending configuration makes the observer a voter, so there is no master without it. */
+    @Test
+    void itTurnsToTheLeaderBeforeThatLeadersInitLimitExpires() {
+        PeerFixture observer =
+                observer(SERVED).hearsOf(5, 2).afterMillis(PeerFixture.INIT_LIMIT * PeerFixture.TICK / 2);
+        for (int round = 0; round < 2; round++) {
+            for (int i = 0; i < 4; i++) {
+                observer.dialedMaster().disconnects();
+            }
+            observer.afterMillis(20);
+        }
+        assertThat(observer.effects(Effect.ConnectToLeader.class)).hasSize(1);
+    }
+
     @Test
     void aFollowerThatIsNoMasterYetIsLeftForTheNext() {
         PeerFixture observer = observer(SERVED).hearsOf(5, 2);
