@@ -37,8 +37,13 @@ public final class EpochFiles {
 
     /** Resets the checks after the disk was replaced. */
     void diskLost() {
-        lostCurrent = Math.max(lostCurrent, highestCurrent);
+        historyDiscarded();
         highestAccepted = 0;
+    }
+
+    /** Allows currentEpoch to start over, because the server discards a history without znodes (ZAB-23). */
+    void historyDiscarded() {
+        lostCurrent = Math.max(lostCurrent, highestCurrent);
         highestCurrent = 0;
     }
 

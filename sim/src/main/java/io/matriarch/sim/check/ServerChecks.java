@@ -225,6 +225,9 @@ public final class ServerChecks {
     // --- storage -----------------------------------------------------------------------------------------------------
 
     public void begun(Effect.StorageEffect effect) {
+        if (effect instanceof Effect.DiscardHistory) {
+            epochs.historyDiscarded();
+        }
         log.begun(effect);
     }
 

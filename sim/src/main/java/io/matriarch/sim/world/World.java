@@ -1,5 +1,6 @@
 package io.matriarch.sim.world;
 
+import io.matriarch.core.zab.leader.PreferredLeader;
 import io.matriarch.sim.check.EpochFiles;
 import io.matriarch.sim.check.Invariant;
 import io.matriarch.sim.check.InvariantViolation;
@@ -176,10 +177,14 @@ public final class World {
         long writesBefore = observed.clients().acknowledgedWrites();
         await(
                 "all servers to serve and accept writes",
+                0,
                 () -> hosts.stream().allMatch(host -> isServing(host) || plan.rejoinsInEveryEpoch(host.sid()))
                         && observed.clients().acknowledgedWrites() >= writesBefore + WRITES_AFTER_HEALING);
         clients.forEach(SimClient::quiesce);
-        await("all servers to converge on the same tree", this::isAtRest);
+        // A transfer that a fault has interrupted is repeated only after a pause.
+        long pauseNanos = (long) PreferredLeader.PAUSE_TICKS * plan.tickMillis() * MILLI;
+        await("the preferred server to lead", pauseNanos, this::isLedByPreferred);
+        await("all servers to converge on the same tree", 0, this::isAtRest);
         for (SimHost host : hosts) {
             host.checks().compareInFull(host.server().tree());
             if (plan.releaseOf(host.sid()) == null && plan.servers() > 1 && !plan.isReconfigurable()) {
@@ -226,8 +231,8 @@ public final class World {
     }
 
     /** The {@link LivenessMonitor} covers a quorum. This extends its bound to all servers and clients. */
-    private void await(String what, BooleanSupplier condition) {
-        long boundNanos = liveness.recoveryBoundNanos();
+    private void await(String what, long extraNanos, BooleanSupplier condition) {
+        long boundNanos = liveness.recoveryBoundNanos() + extraNanos;
         long deadline = heap.nowNanos() + boundNanos;
         while (!condition.getAsBoolean()) {
             if (heap.nowNanos() >= deadline) {
@@ -248,6 +253,11 @@ public final class World {
         return host.isUp() && host.server().isServing();
     }
 
+    private boolean isLedByPreferred() {
+        SimHost leader = leader();
+        return leader == null || plan.isPreferred(leader.sid());
+    }
+
     private boolean isAtRest() {
         if (!hosts.stream().allMatch(World::isServing)) {
             return false;
@@ -258,7 +268,7 @@ public final class World {
             }
         }
         SimHost leader = leader();
-        if (leader != null && (!plan.isPreferred(leader.sid()) || hasOverdueZnodes(leader))) {
+        if (!isLedByPreferred() || (leader != null && hasOverdueZnodes(leader))) {
             return false;
         }
         long last = observed.history().last();

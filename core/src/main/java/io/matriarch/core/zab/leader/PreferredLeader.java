@@ -13,7 +13,7 @@ public final class PreferredLeader {
     /** The time for which a preferred server must have been up to date, so that a flapping server does not repeatedly take over. */
     public static final int STABLE_TICKS = 10;
     /** The backoff after a failed transfer. */
-    private static final int PAUSE_TICKS = 60;
+    public static final int PAUSE_TICKS = 60;
 
     private final Standing standing;
     private final int tickMillis;
