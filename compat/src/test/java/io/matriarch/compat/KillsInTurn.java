@@ -33,6 +33,7 @@ final class KillsInTurn {
     private static final Duration BOUND = Duration.ofSeconds(60);
 
     private static final int WRITTEN_IN_EACH_PHASE = 25;
+    private static final int MAX_EXTRA_KILLS = 6;
     private static final Duration REST = Duration.ofMillis(30);
 
     private final EnsembleProcess ensemble;
@@ -63,6 +64,10 @@ final class KillsInTurn {
                 ServerProcess victim = left.contains(leader) ? leader : left.get(0);
                 left.remove(victim);
                 killWhileWriting(victim, writers, false);
+            }
+            // The longest log wins an election, so the expected successor can lose to a server with a lower id.
+            for (int extra = 0; extra < MAX_EXTRA_KILLS && !hasEachFlavorLed(); extra++) {
+                killWhileWriting(ensemble.leader(), writers, false);
             }
             ServerProcess leader = ensemble.leader();
             for (ServerProcess server : ensemble.servers()) {
@@ -130,6 +135,13 @@ final class KillsInTurn {
         awaitWrites(writers);
         writeMuchThroughEach();
         noteModes();
+    }
+
+    private boolean hasEachFlavorLed() {
+        return ensemble.servers().stream()
+                .filter(server -> !observers.contains(server.sid()))
+                .allMatch(
+                        server -> modes.getOrDefault(server.flavor(), Set.of()).contains("leader"));
     }
 
     private boolean isQuorumRunning() {
