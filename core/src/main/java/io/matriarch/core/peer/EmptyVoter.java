@@ -12,6 +12,7 @@ import io.matriarch.wire.election.PeerState;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -103,7 +104,8 @@ final class EmptyVoter {
                 zab.isEmpty() ? incarnation : 0,
                 theirs == null ? 0 : theirs.incarnation(),
                 zab.isNewcomer(to),
-                !zab.history().tree().isBare());
+                !zab.history().tree().isBare(),
+                !zab.membership().active().isQuorum(voter -> !voter.equals(to)));
     }
 
     /** Returns the vote with which this server may start an election, given its vote for itself. */
@@ -112,8 +114,8 @@ final class EmptyVoter {
             return zab.isEmpty() && !zab.history().isTrusted() ? Vote.OF_EMPTY_VOTER : own; // db.autocreate=false
         }
         QuorumVerifier verifier = zab.verifier();
-        if (verifier.isQuorum(voter -> dataOf(voter) == Data.KNOWN)
-                || !awaited().isEmpty()) {
+        boolean canOthersElect = verifier.isQuorum(voter -> dataOf(voter) == Data.KNOWN) && !isNeeded();
+        if (canOthersElect || !awaited().isEmpty()) {
             return Vote.OF_EMPTY_VOTER;
         }
         Vote newest = null;
@@ -125,6 +127,15 @@ final class EmptyVoter {
             }
         }
         return newest == null ? own : newest;
+    }
+
+    /** Whether all voters were heard, and one has a pending configuration that has no quorum without this server. */
+    private boolean isNeeded() {
+        Set<ServerId> voters = zab.verifier().voters();
+        return voters.stream().noneMatch(voter -> dataOf(voter) == Data.UNKNOWN)
+                && voters.stream()
+                        .map(voter -> presenceIn(heard.get(voter)))
+                        .anyMatch(presence -> presence != null && presence.isRecipientNeeded());
     }
 
     /** The voters that keep this server from voting, because they may have the only copy of a write. */

@@ -14,6 +14,8 @@ import io.matriarch.wire.election.HistoryClaim.Presence;
 import io.matriarch.wire.election.PeerState;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** ZAB-21: when a voter without data takes part in an election. */
 class EmptyVoterClausesTest {
@@ -155,6 +157,33 @@ class EmptyVoterClausesTest {
         one.claims(2, PeerState.LOOKING, 2, OLDER, member(one, OLDER, false));
 
         assertThat(awaited(one)).containsExactly(3L);
+    }
+
+    /** Simulator seed 61000746: the others are a quorum of the old members, but a pending configuration leaves only one of them. */
+    @ParameterizedTest
+    @CsvSource({"true, true, true", "true, false, false", "false, true, false"})
+    void itVotesForAQuorumThatNeedsItOnceItHasHeardAllVoters(boolean isNeeded, boolean hasHeardAll, boolean votes) {
+        PeerFixture one = new PeerFixture(1, 5);
+        HistoryClaim plain = member(one, OLDER, false);
+        HistoryClaim claim = plain.with(new Presence(0, plain.presence().heardIncarnation(), false, true, isNeeded));
+        for (int round = 0; round < 2; round++) {
+            for (long voter = hasHeardAll ? 2 : 3; voter <= 5; voter++) {
+                one.claims(voter, PeerState.LOOKING, 5, OLDER, claim);
+            }
+        }
+
+        assertThat(one.toldTo(5).contains("LOOKING (5, (2,1), 2)")).isEqualTo(votes);
+    }
+
+    @Test
+    void aServerReportsWhichVotersItsPendingConfigurationCannotDoWithout() {
+        Configuration pending =
+                Configuration.of(5, List.of(PeerFixture.member(1, true), PeerFixture.member(3, true)), null);
+        PeerFixture three = PeerFixture.reconfigurable(
+                3, 3, new MemoryDisk().epochs(1, 1).configurations(PeerFixture.configuration(3, 3), pending));
+
+        assertThat(sentTo(three, 1).isRecipientNeeded()).isTrue();
+        assertThat(sentTo(three, 2).isRecipientNeeded()).isFalse();
     }
 
     @Test

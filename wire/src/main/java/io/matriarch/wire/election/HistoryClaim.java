@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * magic int "MTRC" | ensemble long | blank boolean | verified long | disputes boolean
  * if it disputes: zxid long | digest long | epoch long | upheld boolean
  * optional: incarnation long | heard incarnation long | recipient is new boolean | has znodes boolean
+ * optional: recipient is needed boolean
  * </pre>
  *
  * @param isBlank whether the sender has never stored a transaction, and so has nothing to lose
@@ -43,8 +44,19 @@ public record HistoryClaim(
      * @param heardIncarnation the incarnation that the sender last heard from the recipient, or 0. It shows that the notification is recent
      * @param isRecipientNew whether the sender knows that the recipient has never acknowledged any of its history
      * @param hasZnodes whether the sender's tree holds more than that of a new database
+     * @param isRecipientNeeded whether the sender's configurations, including a pending one, have no quorum without the recipient
      */
-    public record Presence(long incarnation, long heardIncarnation, boolean isRecipientNew, boolean hasZnodes) {}
+    public record Presence(
+            long incarnation,
+            long heardIncarnation,
+            boolean isRecipientNew,
+            boolean hasZnodes,
+            boolean isRecipientNeeded) {
+        /** A presence for a recipient that is not needed. */
+        public Presence(long incarnation, long heardIncarnation, boolean isRecipientNew, boolean hasZnodes) {
+            this(incarnation, heardIncarnation, isRecipientNew, hasZnodes, false);
+        }
+    }
 
     /** Returns a copy with the given presence. */
     public HistoryClaim with(Presence other) {
@@ -77,7 +89,12 @@ public record HistoryClaim(
                 ? new Dispute(new Zxid(in.readLong()), in.readLong(), in.readLong(), in.readBoolean())
                 : null;
         Presence presence = in.remaining() >= PRESENCE_BYTES
-                ? new Presence(in.readLong(), in.readLong(), in.readBoolean(), in.readBoolean())
+                ? new Presence(
+                        in.readLong(),
+                        in.readLong(),
+                        in.readBoolean(),
+                        in.readBoolean(),
+                        in.remaining() > 0 && in.readBoolean())
                 : null;
         return new HistoryClaim(ensemble, isBlank, verified, dispute, presence);
     }
@@ -99,6 +116,7 @@ public record HistoryClaim(
             out.writeLong(presence.heardIncarnation);
             out.writeBoolean(presence.isRecipientNew);
             out.writeBoolean(presence.hasZnodes);
+            out.writeBoolean(presence.isRecipientNeeded);
         }
     }
 }
