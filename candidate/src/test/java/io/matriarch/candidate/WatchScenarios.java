@@ -125,7 +125,7 @@ final class WatchScenarios {
         trial.observer.setData(trial.root + "/b/y", new byte[3], -1);
         trial.eventually("the cache equals the tree", () -> {
             // AssertJ cannot format a sorted map that shrinks meanwhile.
-            Map<String, Znode> tree = Map.copyOf(watch.tree());
+            var tree = Map.copyOf(watch.tree());
             assertThat(tree).containsOnlyKeys(trial.root, trial.root + "/b", trial.root + "/b/y");
             assertThat(tree.get(trial.root + "/b/y").content()).hasSize(3);
         });
