@@ -1,6 +1,7 @@
 package io.matriarch.storage;
 
 import io.matriarch.core.port.HistoryOrigin.StandaloneMark;
+import io.matriarch.core.port.HistoryOrigin.StandaloneMark.Kind;
 import io.matriarch.wire.Zxid;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -10,13 +11,15 @@ import java.util.zip.CRC32;
  * The file {@code standalone}, which shows that no other server has the end of this history (ZAB-22).
  *
  * <pre>
- * 3 100000005 5e1c07aa     hexadecimal: the last epoch in which the server ran alone; the last shared zxid; the CRC-32 of both
+ * 3 100000005 7958ed55            hexadecimal: the last epoch in which the server ran alone; the last shared zxid; a CRC-32
+ * 3 100000005 member 56941869     the same for an ensemble of one
  * </pre>
  */
 final class StandaloneFile {
     static final String NAME = "standalone";
 
     private static final int HEX = 16;
+    private static final String MEMBER = "member";
 
     private final AtomicFile file;
 
@@ -36,9 +39,9 @@ final class StandaloneFile {
             return stored;
         } else if (currentEpoch == 0) {
             // Compat: only a standalone ZooKeeper server writes transactions in epoch 0.
-            return last.isAfter(Zxid.ZERO) ? new StandaloneMark(0, Zxid.ZERO, false) : StandaloneMark.NONE;
+            return last.isAfter(Zxid.ZERO) ? new StandaloneMark(0, Zxid.ZERO, Kind.STANDALONE) : StandaloneMark.NONE;
         }
-        return isOfOlderStandalone ? new StandaloneMark(currentEpoch, Zxid.ZERO, true) : StandaloneMark.NONE;
+        return isOfOlderStandalone ? new StandaloneMark(currentEpoch, Zxid.ZERO, Kind.GUESSED) : StandaloneMark.NONE;
     }
 
     /** Durable on return. */
@@ -56,10 +59,11 @@ final class StandaloneFile {
             return StandaloneMark.NONE;
         }
         String[] words = line.split(" ", -1);
-        if (words.length == 3) {
+        if (words.length >= 3) {
+            Kind kind = words[2].equals(MEMBER) ? Kind.ONLY_MEMBER : Kind.STANDALONE;
             try {
                 StandaloneMark mark = new StandaloneMark(
-                        Long.parseLong(words[0], HEX), new Zxid(Long.parseUnsignedLong(words[1], HEX)), false);
+                        Long.parseLong(words[0], HEX), new Zxid(Long.parseUnsignedLong(words[1], HEX)), kind);
                 if (line.equals(format(mark))) {
                     return mark;
                 }
@@ -75,7 +79,8 @@ final class StandaloneFile {
 
     private static String format(StandaloneMark mark) {
         String text = Long.toHexString(mark.epoch()) + " "
-                + Long.toHexString(mark.sharedUpTo().value());
+                + Long.toHexString(mark.sharedUpTo().value())
+                + (mark.kind() == Kind.ONLY_MEMBER ? " " + MEMBER : "");
         CRC32 crc = new CRC32();
         crc.update(text.getBytes(StandardCharsets.US_ASCII));
         return text + " " + Long.toHexString(crc.getValue());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.HistoryOrigin.StandaloneMark;
+import io.matriarch.core.port.HistoryOrigin.StandaloneMark.Kind;
 import io.matriarch.storage.MemoryFileSystem.Loss;
 import io.matriarch.storage.MemoryFileSystem.Stopped;
 import io.matriarch.wire.EnsembleId;
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The standalone mark, the operator's declaration of a new server, and the removal of an unused history (ZAB-21 to ZAB-23). */
 class HistoryOriginTest {
     private static final String FILE = Histories.DIR + "/standalone";
-    private static final StandaloneMark MARK = new StandaloneMark(1, Zxid.NONE, false);
+    private static final StandaloneMark MARK = new StandaloneMark(1, Zxid.NONE, Kind.ONLY_MEMBER);
     private static final EnsembleId ID = new EnsembleId(11);
     private static final int RECORDS = 3;
 
@@ -71,7 +72,7 @@ class HistoryOriginTest {
     void dataOfAnOlderReleaseIsStandaloneOnlyWithoutAJournalAndAnId() {
         writtenByAnOlderRelease();
         assertThat(Histories.recover(files).origin.mark()).isEqualTo(StandaloneMark.NONE);
-        assertThat(markWithoutJournal()).isEqualTo(new StandaloneMark(1, Zxid.ZERO, true));
+        assertThat(markWithoutJournal()).isEqualTo(new StandaloneMark(1, Zxid.ZERO, Kind.GUESSED));
 
         Histories.open(files).perform(new Effect.StoreEnsembleId(1, ID));
         assertThat(markWithoutJournal()).isEqualTo(StandaloneMark.NONE);
@@ -84,7 +85,7 @@ class HistoryOriginTest {
         lane.perform(new Effect.Append(1, Histories.entry(1)));
         lane.force();
 
-        assertThat(Histories.recover(fresh).origin.mark()).isEqualTo(new StandaloneMark(0, Zxid.ZERO, false));
+        assertThat(Histories.recover(fresh).origin.mark()).isEqualTo(new StandaloneMark(0, Zxid.ZERO, Kind.STANDALONE));
     }
 
     @ParameterizedTest

@@ -1,6 +1,7 @@
 package io.matriarch.core.peer;
 
 import io.matriarch.core.port.HistoryOrigin.StandaloneMark;
+import io.matriarch.core.port.HistoryOrigin.StandaloneMark.Kind;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.zab.log.EnsembleIdentity;
 import io.matriarch.core.zab.role.ZabContext;
@@ -30,9 +31,14 @@ final class StandaloneHistory {
         this.zab = zab;
         this.identity = zab.history().identity();
         this.isStandalone = zab.configurations().rules().isStandalone();
-        Zxid earlier = zab.isHistoryUnshared() ? identity.mark().sharedUpTo() : Zxid.NONE;
-        Zxid ofStandalone = earlier.equals(Zxid.NONE) ? zab.history().lastLogged() : earlier;
-        this.sharedUpTo = isStandalone ? ofStandalone : Zxid.NONE;
+        Zxid last = zab.history().lastLogged();
+        Zxid shared = zab.isHistoryUnshared() ? identity.mark().sharedUpTo() : last;
+        if (isStandalone) {
+            this.sharedUpTo = shared.equals(Zxid.NONE) ? last : shared;
+        } else {
+            // Members that a later reconfiguration removes cannot continue without this server.
+            this.sharedUpTo = isOnlyMember() && !shared.equals(Zxid.ZERO) ? shared : Zxid.NONE;
+        }
     }
 
     /** Called before the first election. A history that began standalone has no former peers to wait for. */
@@ -46,7 +52,7 @@ final class StandaloneHistory {
     void stepped() {
         long epoch = zab.epochs().accepted();
         if (identity.mark().epoch() < epoch && epoch > 0 && !identity.isShared() && isOnlyMember()) {
-            identity.mark(new StandaloneMark(epoch, sharedUpTo, false));
+            identity.mark(new StandaloneMark(epoch, sharedUpTo, isStandalone ? Kind.STANDALONE : Kind.ONLY_MEMBER));
         }
     }
 
@@ -64,7 +70,11 @@ final class StandaloneHistory {
         }
         boolean isEmpty =
                 n.claim() == null ? n.zxid().equals(Zxid.ZERO) : n.claim().isBlank();
-        if (isEmpty || followsAnother(n) || reachOf(n).isAfter(identity.mark().sharedUpTo())) {
+        boolean hasContinued = (followsAnother(n) && !isEmpty)
+                || reachOf(n).isAfter(identity.mark().sharedUpTo())
+                || winsByEpochAlone(n);
+        boolean isForeign = n.claim() != null && n.claim().ensemble().conflictsWith(identity.id());
+        if (identity.mark().kind() == Kind.ONLY_MEMBER ? hasContinued && !isForeign : hasContinued || isEmpty) {
             separate();
         }
     }
@@ -84,6 +94,8 @@ final class StandaloneHistory {
                     && !identity.hasRefusedSnapshot()
                     && !zab.history().tree().isBare();
             return !n.zxid().equals(own) && !mayCompare;
+        } else if (winsByEpochAlone(n)) {
+            return true;
         } else if (claim != null && claim.isBlank()) {
             return false; // its vote only repeats that of another server
         }
@@ -101,7 +113,7 @@ final class StandaloneHistory {
                         + " version-2 directories away, and start them while the server with the right data is running");
     }
 
-    /** Whether this server is a member whose history was last written standalone. */
+    /** Whether this server is a member whose history was last written without other members. */
     boolean isMerging() {
         return !isStandalone
                 && zab.isHistoryUnshared()
@@ -121,6 +133,12 @@ final class StandaloneHistory {
 
     private boolean followsAnother(Notification n) {
         return n.state() != PeerState.LOOKING && !n.leader().equals(zab.self());
+    }
+
+    /** Whether the vote beats this server's without its transactions. Servers without clients advance only their epoch. */
+    private boolean winsByEpochAlone(Notification n) {
+        return n.peerEpoch() > zab.epochs().current()
+                && zab.history().lastLogged().isAfter(n.zxid());
     }
 
     /** The newest zxid that the notification shows on another server. */

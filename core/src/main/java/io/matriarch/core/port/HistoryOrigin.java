@@ -15,11 +15,23 @@ public record HistoryOrigin(StandaloneMark mark, boolean isDeclaredNew) {
      * Marks a history that one server has continued without any other member.
      *
      * @param epoch the last epoch in which the server ran alone. The mark is void once currentEpoch is higher
-     * @param sharedUpTo the last zxid from before it ran standalone, which former peers may also have; {@link Zxid#NONE} for an ensemble of
-     *     one, which keeps its ID
-     * @param isGuessed whether the mark was deduced from the files of an older release, which a member of an ensemble can also have
+     * @param sharedUpTo the last zxid from before it ran alone, which former peers may also have; {@link Zxid#NONE} for an ensemble of one
+     *     that no former peer can have continued
      */
-    public record StandaloneMark(long epoch, Zxid sharedUpTo, boolean isGuessed) {
-        public static final StandaloneMark NONE = new StandaloneMark(-1, Zxid.NONE, false);
+    public record StandaloneMark(long epoch, Zxid sharedUpTo, Kind kind) {
+        public static final StandaloneMark NONE = new StandaloneMark(-1, Zxid.NONE, Kind.STANDALONE);
+
+        /** The mode in which the server last ran alone. */
+        public enum Kind {
+            STANDALONE,
+            /** An ensemble of one. It keeps its ID when new servers join, so that its backups continue. */
+            ONLY_MEMBER,
+            /** Probably standalone, according to the files of an older release. A member of an ensemble can have the same files. */
+            GUESSED
+        }
+
+        public boolean isGuessed() {
+            return kind == Kind.GUESSED;
+        }
     }
 }

@@ -5,15 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.HistoryOrigin.StandaloneMark;
+import io.matriarch.core.port.HistoryOrigin.StandaloneMark.Kind;
 import io.matriarch.core.port.LogEntry;
+import io.matriarch.core.tree.DataTree;
+import io.matriarch.wire.Bytes;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.election.HistoryClaim;
 import io.matriarch.wire.election.HistoryClaim.Presence;
 import io.matriarch.wire.election.PeerState;
+import io.matriarch.wire.txn.SetDataTxn;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** ZAB-22 and ZAB-23: protection of a standalone history, and replacement of an unused history. */
@@ -26,16 +33,20 @@ class StandaloneHistoryClausesTest {
         return new MemoryDisk()
                 .log(List.of(entry(1, 1), entry(1, 2)).subList(0, writes))
                 .epochs(1, 1)
-                .marked(new StandaloneMark(1, Zxid.ZERO, false));
+                .marked(new StandaloneMark(1, Zxid.ZERO, Kind.STANDALONE));
     }
 
     /** A member of ensemble FORMER that wrote one transaction standalone, in epoch 2. */
     private static PeerFixture formerMember() {
+        return formerMember(Kind.STANDALONE);
+    }
+
+    private static PeerFixture formerMember(Kind kind) {
         MemoryDisk disk = new MemoryDisk()
                 .log(List.of(entry(1, 1), entry(2, 1)))
                 .epochs(2, 2)
                 .ofEnsemble(FORMER)
-                .marked(new StandaloneMark(2, SHARED, false));
+                .marked(new StandaloneMark(2, SHARED, kind));
         return new PeerFixture(1, 3, disk);
     }
 
@@ -57,7 +68,7 @@ class StandaloneHistoryClausesTest {
                 .containsSubsequence("StoreStandaloneMark", "StoreCurrentEpoch");
         disk.log(List.of(entry(2, 1)));
         server.crashAndRestart();
-        assertThat(disk.mark()).isEqualTo(new StandaloneMark(3, SHARED, false));
+        assertThat(disk.mark()).isEqualTo(new StandaloneMark(3, SHARED, Kind.STANDALONE));
     }
 
     @Test
@@ -74,7 +85,7 @@ class StandaloneHistoryClausesTest {
         MemoryDisk disk =
                 new MemoryDisk().log(List.of(entry(1, 1))).epochs(1, 1).ofEnsemble(FORMER);
         PeerFixture alone = new PeerFixture(1, 1, disk);
-        assertThat(disk.mark()).isEqualTo(new StandaloneMark(2, Zxid.NONE, false));
+        assertThat(disk.mark()).isEqualTo(new StandaloneMark(2, SHARED, Kind.ONLY_MEMBER));
 
         alone.learner(2).ofOurs().followerInfo(0).ackEpoch(0, Zxid.ZERO).ackNewLeader();
         assertThat(disk.mark()).isEqualTo(StandaloneMark.NONE);
@@ -90,14 +101,75 @@ class StandaloneHistoryClausesTest {
     }
 
     /** The peer already votes for this server, so only its claim shows that it has another transaction 0x200000001. */
-    @Test
-    void aFormerMemberSeparatesFromPeersThatHaveContinued() {
+    @ParameterizedTest
+    @EnumSource(names = {"STANDALONE", "ONLY_MEMBER"})
+    void aFormerMemberSeparatesFromPeersThatHaveContinued(Kind kind) {
         Zxid own = Zxid.of(2, 1);
         PeerFixture one =
-                formerMember().claims(2, PeerState.LOOKING, 1, own, new HistoryClaim(FORMER, false, own, null));
+                formerMember(kind).claims(2, PeerState.LOOKING, 1, own, new HistoryClaim(FORMER, false, own, null));
 
         assertThat(one.afterMillis(1_000).status().role()).isEqualTo(PeerState.LOOKING);
         assertThat(one.status().integrity().foreignPeers()).containsValue(FORMER);
+    }
+
+    /** Their epoch would win the election, and their leader would truncate the standalone writes. */
+    @ParameterizedTest
+    @ValueSource(longs = {2, 3})
+    void aFormerMemberSeparatesFromIdlePeersOnlyIfTheirEpochIsHigher(long peerEpoch) {
+        PeerFixture one = formerMember().looks(2, 2, SHARED, peerEpoch).afterMillis(1_000);
+
+        assertThat(one.effects(Effect.ConnectToLeader.class)).isEmpty();
+        assertThat(idOf(one).equals(FORMER)).isEqualTo(peerEpoch == 2);
+    }
+
+    @Test
+    void aStandaloneHistoryDoesNotVoteForAnEmptyZooKeeperServerWithAHigherEpoch() {
+        PeerFixture one = new PeerFixture(1, 3, standalone(1)).looks(2, 2, Zxid.ZERO, 3);
+
+        assertThat(one.afterMillis(1_000).effects(Effect.ConnectToLeader.class)).isEmpty();
+    }
+
+    @Test
+    void anEnsembleOfOneKeepsItsIdWhenNewServersJoin() {
+        PeerFixture one = formerMember(Kind.ONLY_MEMBER)
+                .looks(2, 2, Zxid.ZERO, 0)
+                .claims(3, PeerState.LEADING, 3, SHARED, other(false));
+
+        assertThat(idOf(one)).isEqualTo(FORMER);
+    }
+
+    @Test
+    void anEnsembleThatHasAlwaysHadOneMemberSharesNothing() {
+        PeerFixture alone = new PeerFixture(1, 1);
+        alone.disk().log(List.of(entry(1, 1)));
+
+        assertThat(alone.crashAndRestart().disk().mark()).isEqualTo(new StandaloneMark(2, Zxid.NONE, Kind.ONLY_MEMBER));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, true", "1, true", "2, false"})
+    void dataOfAnOlderReleaseIsNotStandaloneIfAMemberOpenedASession(long server, boolean isStandalone) {
+        long session = server << 56 | 7;
+        LogEntry opens = Entries.opens(session, 1_000, Zxid.of(1, 2));
+        MemoryDisk inLog = standalone(1).log(List.of(opens, Entries.closes(session, Zxid.of(1, 3))));
+        MemoryDisk inSnapshot = new MemoryDisk().snapshot(opens.zxid(), List.of(entry(1, 1), opens));
+
+        assertThat(isTreatedAsStandalone(inLog)).isEqualTo(isStandalone);
+        assertThat(isTreatedAsStandalone(inSnapshot)).isEqualTo(isStandalone);
+    }
+
+    @Test
+    void dataOfAnOlderReleaseIsNotStandaloneIfItsSnapshotListsMembers() {
+        Bytes members = Bytes.utf8(PeerFixture.configuration(3, 3).text());
+        LogEntry lists = entry(0, 0, Zxid.of(1, 2), OpCode.SET_DATA, new SetDataTxn(DataTree.CONFIG, members, 1));
+
+        assertThat(isTreatedAsStandalone(new MemoryDisk().snapshot(lists.zxid(), List.of(entry(1, 1), lists))))
+                .isFalse();
+    }
+
+    private static boolean isTreatedAsStandalone(MemoryDisk disk) {
+        disk.epochs(1, 1).marked(new StandaloneMark(1, Zxid.ZERO, Kind.GUESSED));
+        return idOf(new PeerFixture(2, 3, disk)).isKnown();
     }
 
     private static void sendsSnapshot(ScriptedLeader leader, List<LogEntry> entries) {
@@ -131,7 +203,7 @@ class StandaloneHistoryClausesTest {
     /** Members of an older release look standalone if their election journals were deleted. Each would keep another ID. */
     @Test
     void aHistoryThatOnlyLookedStandaloneLosesItsIdWhenItJoinsZooKeeperServers() {
-        MemoryDisk disk = standalone(1).marked(new StandaloneMark(1, Zxid.ZERO, true));
+        MemoryDisk disk = standalone(1).marked(new StandaloneMark(1, Zxid.ZERO, Kind.GUESSED));
         PeerFixture one = new PeerFixture(1, 3, disk).hearsOf(3, 5);
         assertThat(idOf(one).isKnown()).isTrue();
 

@@ -34,7 +34,7 @@ final class MergeRun {
         GROWN,
         /** Several standalone servers have data. */
         SEPARATE,
-        /** One member of an ensemble ran standalone. The others have their old data, may have continued, or are empty. */
+        /** One member of an ensemble ran alone. The others have their old data, may have continued, or are empty. */
         SHRUNK,
         /** One member of an ensemble was recovered. The others are as in {@link #SHRUNK}. */
         RECOVERED
@@ -45,6 +45,7 @@ final class MergeRun {
     private final PastHistories histories;
     private boolean hasOneHistory = true;
     private boolean isGrown;
+    private boolean isEnsembleOfOne;
     private boolean hasCrashes;
 
     private MergeRun(World world, RandomSource random) {
@@ -65,7 +66,8 @@ final class MergeRun {
     }
 
     private void run(CoverageCounters tally) {
-        Past past = random.pick(List.of(Past.GROWN, Past.GROWN, Past.SEPARATE, Past.SHRUNK, Past.RECOVERED));
+        Past past =
+                random.pick(List.of(Past.GROWN, Past.GROWN, Past.SEPARATE, Past.SHRUNK, Past.SHRUNK, Past.RECOVERED));
         List<SortedMap<String, Bytes>> files = filesOf(past, world.plan().voters());
         isGrown = past == Past.GROWN;
         int shift = random.below(files.size());
@@ -97,15 +99,14 @@ final class MergeRun {
             files.set(0, histories.standalone(PastHistories.EMPTY, 1 + random.below(3)));
         } else {
             files = new ArrayList<>(histories.run(files, voters, 3));
-            if (random.hits(0.4)) {
-                files = new ArrayList<>(histories.run(files, voters - 1, random.below(3)));
+            // Without clients, the other members advance their epoch but not their zxid.
+            boolean isIdle = random.hits(0.5);
+            for (int starts = random.hits(0.5) ? 1 + random.below(3) : 0; starts > 0; starts--) {
+                int running = (int) random.between(voters / 2 + 1, voters - 1);
+                files = new ArrayList<>(histories.run(files, running, isIdle ? -1 : random.below(4) - 1));
                 hasOneHistory = false;
             }
-            files.set(
-                    0,
-                    past == Past.SHRUNK
-                            ? histories.standalone(files.get(0), random.below(3))
-                            : histories.recovered(files.get(0)));
+            files.set(0, past == Past.SHRUNK ? continuedAlone(files.get(0)) : histories.recovered(files.get(0)));
         }
         boolean keepsOwn = past == Past.SEPARATE || !hasOneHistory || (past != Past.GROWN && random.hits(0.5));
         hasOneHistory &= !keepsOwn;
@@ -121,11 +122,25 @@ final class MergeRun {
         return files;
     }
 
+    private SortedMap<String, Bytes> continuedAlone(SortedMap<String, Bytes> files) {
+        SortedMap<String, Bytes> result = files;
+        for (int turns = 1 + random.below(2); turns > 0; turns--) {
+            int znodes = random.below(4) - 1;
+            isEnsembleOfOne = random.hits(0.5);
+            result = isEnsembleOfOne ? histories.onlyMember(result, znodes) : histories.standalone(result, znodes);
+        }
+        return result;
+    }
+
     private SortedMap<String, Bytes> newServer(SortedMap<String, Bytes> original) {
         return switch (random.weighted(4, 2, 2)) {
             case 0 -> PastHistories.EMPTY;
             case 1 -> histories.standalone(PastHistories.EMPTY, random.below(2) - 1);
-            default -> original;
+            default -> {
+                // A copy cannot tell the grown ensemble from its former peers if both have its ID.
+                hasOneHistory &= !isEnsembleOfOne;
+                yield original;
+            }
         };
     }
 

@@ -2,6 +2,7 @@ package io.matriarch.sim.world;
 
 import io.matriarch.core.database.DatabaseLoader;
 import io.matriarch.core.port.Effect;
+import io.matriarch.core.quorum.ReconfigRules;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.core.tree.FrozenTree;
 import io.matriarch.core.tree.RestoredTree;
@@ -67,10 +68,24 @@ final class PastHistories {
         return result;
     }
 
+    /** Starts a server on {@code files} as an ensemble of one, as with {@code standaloneEnabled=false}. */
+    SortedMap<String, Bytes> onlyMember(SortedMap<String, Bytes> files, int znodes) {
+        WorldParts member = new WorldParts(
+                parts.fileSystem(),
+                config -> parts.tuning().apply(config).reconfig(ReconfigRules.DISABLED),
+                parts.storedReport());
+        return run(member, List.of(files), 1, znodes).get(0);
+    }
+
     /** Runs the last {@code running} servers of an ensemble on these files, and returns the files of all. */
     List<SortedMap<String, Bytes>> run(List<SortedMap<String, Bytes>> files, int running, int znodes) {
+        return run(parts, files, running, znodes);
+    }
+
+    private List<SortedMap<String, Bytes>> run(
+            WorldParts used, List<SortedMap<String, Bytes>> files, int running, int znodes) {
         WorldPlan plan = ScriptedPlan.of(files.size(), 0, new TreeMap<>(), TICK_MILLIS, HeartbeatConfig.DEFAULT);
-        World world = new World(random.nextLong(), plan, parts, null, false);
+        World world = new World(random.nextLong(), plan, used, null, false);
         world.hosts().forEach(host -> host.inherit(files.get(host.sid() - 1)));
         List<SimHost> hosts = world.hosts().subList(files.size() - running, files.size());
         hosts.forEach(SimHost::start);

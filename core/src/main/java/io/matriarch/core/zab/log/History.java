@@ -78,8 +78,7 @@ public final class History {
         this.lastInTree = lastLogged;
         this.isTrusted = recovered.isTrusted();
         this.damage = recovered.damage();
-        this.identity = new EnsembleIdentity(
-                gate, recovered.ensemble(), recovered.origin().mark());
+        this.identity = new EnsembleIdentity(gate, recovered.ensemble(), MemberEvidence.checkedMark(recovered));
         this.appliedCount = recovered.replayedCount();
         this.appliedBytes = recovered.replayedBytes();
         this.recentCommits = windowOf(recovered);
