@@ -35,6 +35,7 @@ final class FailoverInjector implements MessageFate.Interceptor {
     private final World world;
     private final RandomSource random;
     private boolean isOver;
+    private boolean resetsSynchronization;
 
     /** Matches the message at which the second fault is due; null if none is. */
     private @Nullable Predicate<Object> trigger;
@@ -118,7 +119,13 @@ final class FailoverInjector implements MessageFate.Interceptor {
             return;
         }
         crash(leader, random.hits(0.75) ? FailoverFault.KILL : FailoverFault.POWER_LOSS);
-        trigger = random.hits(0.8) ? drawTrigger() : null;
+        // A leader must notice by itself that it has lost its only follower during synchronization.
+        resetsSynchronization = world.plan().voters() == 3 && random.hits(0.3);
+        if (resetsSynchronization) {
+            trigger = packetOf(random.hits(0.5) ? NEWLEADER : ACK);
+        } else {
+            trigger = random.hits(0.8) ? drawTrigger() : null;
+        }
         whenAvailable(() -> {
             trigger = null;
             world.liveness().afterTimeouts(this::restartAll);
@@ -137,7 +144,10 @@ final class FailoverInjector implements MessageFate.Interceptor {
             return message ->
                     (message instanceof Notification || message instanceof MessageFate.Opening) && random.hits(0.25);
         }
-        int type = random.pick(PACKETS);
+        return packetOf(random.pick(PACKETS));
+    }
+
+    private static Predicate<Object> packetOf(int type) {
         // The old leader's followers still acknowledge its proposals. The ACK of the failover is that of NEWLEADER.
         return message -> message instanceof QuorumPacket packet
                 && packet.type() == type
@@ -152,7 +162,9 @@ final class FailoverInjector implements MessageFate.Interceptor {
         }
         trigger = null;
         world.liveness().allowTimeouts();
-        FailoverFault fault = random.pick(random.hits(0.6) ? OF_CONNECTION : List.of(FailoverFault.values()));
+        FailoverFault fault = resetsSynchronization
+                ? FailoverFault.RESET
+                : random.pick(random.hits(0.6) ? OF_CONNECTION : List.of(FailoverFault.values()));
         if (fault.isCrash()) {
             SimHost victim = world.hosts().get((random.hits(0.5) ? from : to) - 1);
             world.heap().after(0, () -> crashSecond(victim, fault));

@@ -42,7 +42,7 @@ public enum Focus {
     /** Elections in which votes arrive late, or never. */
     ELECTIONS(Bias.MATRIARCH, ABANDONED_CANDIDATE, BLACKOUT, LOST_NOTIFICATIONS, DELAYS, ISOLATED_LEADER),
     /** Elected leaders that others cannot reach. */
-    UNREACHABLE_LEADERS(Bias.OBSERVED, QUORUM_PORT),
+    UNREACHABLE_LEADERS(Bias.HEARTBEATS, QUORUM_PORT),
     /** Logs that end in uncommitted proposals. */
     STRAY_TAILS(Bias.MATRIARCH, STRAY_TAIL, CUT_TRUNCATION),
     /** Servers that need a snapshot, or a DIFF from the log on disk. */
@@ -60,7 +60,7 @@ public enum Focus {
     /** Malformed notifications, and notifications from non-members. */
     STRANGERS(Bias.OBSERVED, Fault.STRANGERS, KILL),
     /** Reconfigurations, and notifications with other configurations. */
-    MEMBERSHIP(Bias.RECONFIGURED, Fault.STRANGERS, KILL, PARTITION),
+    MEMBERSHIP(Bias.RECONFIGURED, Fault.STRANGERS, KILL, PARTITION, BLACKOUT),
     /** Clients that move, and that send more than they read. */
     SESSIONS(Bias.SESSIONS, BURST, CLIENT_MOVE, DELAYS),
     /** Servers that enter and leave read-only mode. */

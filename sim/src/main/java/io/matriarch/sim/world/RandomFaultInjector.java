@@ -321,7 +321,9 @@ final class RandomFaultInjector {
         for (SimHost to : unreachable) {
             world.hosts().forEach(from -> world.quorumPorts().trouble(from.sid(), to.sid(), trouble));
         }
-        leader.killFor(random.between(5, 300) * MILLI);
+        // A restarted server waits for a leader much longer than one that has just lost its leader.
+        List<SimHost> restarted = random.hits(0.7) ? world.hosts() : List.of(leader);
+        restarted.forEach(each -> each.killFor(random.between(5, 300) * MILLI));
         healAfter(random.between(3_000, 5_000) * MILLI, () -> unreachable.forEach(world.quorumPorts()::heal));
     }
 
