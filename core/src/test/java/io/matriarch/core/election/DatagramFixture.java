@@ -69,6 +69,12 @@ public final class DatagramFixture {
         return this;
     }
 
+    /** Excludes {@code candidate}, as if it had been elected and could not be joined. */
+    public DatagramFixture excludes(long candidate) {
+        election.reachability().triedToJoin(now(), new ServerId(candidate), 4_000, 0, "refused");
+        return this;
+    }
+
     public DatagramFixture abandonsRound() {
         attempt().abandon(now(), "test");
         return this;
@@ -116,7 +122,7 @@ public final class DatagramFixture {
         return election;
     }
 
-    private ElectionAttempt attempt() {
+    public ElectionAttempt attempt() {
         if (attempt == null) {
             throw new IllegalStateException("it does not look");
         }

@@ -9,8 +9,10 @@ import io.matriarch.core.quorum.Member;
 import io.matriarch.core.quorum.MemberAddress;
 import io.matriarch.core.quorum.Membership;
 import io.matriarch.core.quorum.QuorumVerifier;
+import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.election.HistoryClaim;
 import io.matriarch.wire.election.Notification;
 import io.matriarch.wire.election.PeerState;
 import java.util.ArrayList;
@@ -23,10 +25,12 @@ import java.util.stream.LongStream;
 /** One server that looks for a leader among {@code voters}, its clock, and what it said since the last look. */
 final class ElectionFixture {
     static final ElectionTiming TIMING = new ElectionTiming(30, 330, 1000, 5000);
+    private static final HistoryClaim CLAIM = new HistoryClaim(new EnsembleId(1), false, Zxid.ZERO, null);
 
     final FastLeaderElection election;
     FastElectionAttempt attempt;
     private final List<Effect> effects = new ArrayList<>();
+    private final Set<Long> matriarchPeers = new TreeSet<>();
     private long millis;
 
     ElectionFixture(long self, int voters) {
@@ -59,6 +63,12 @@ final class ElectionFixture {
 
     static Vote vote(long leader, long zxid, long peerEpoch) {
         return new Vote(new ServerId(leader), new Zxid(zxid), peerEpoch);
+    }
+
+    /** Makes these peers send a history claim (ELECTION-2.6). All other peers appear to be ZooKeeper servers. */
+    ElectionFixture withMatriarchPeers(long... peers) {
+        LongStream.of(peers).forEach(matriarchPeers::add);
+        return this;
     }
 
     /** Enters LOOKING with this history and forgets what it said. */
@@ -121,25 +131,33 @@ final class ElectionFixture {
         return this;
     }
 
-    /** Whom the trace says that we gave up as leader. */
-    List<Long> gaveUp() {
-        return effects.stream()
-                .filter(effect ->
-                        effect instanceof Effect.Trace trace && trace.event() instanceof TraceEvent.DecisionDropped)
-                .map(effect -> ((TraceEvent.DecisionDropped) ((Effect.Trace) effect).event()).vote())
-                .map(vote -> vote.leader().value())
-                .toList();
-    }
-
-    /** What the trace says of how long the election took, in milliseconds; -1 if there is no decision. */
-    long decidedAfterMillis() {
+    /** The trace events of this type since {@link #forget}. */
+    <T extends TraceEvent> List<T> traced(Class<T> type) {
         return effects.stream()
                 .filter(Effect.Trace.class::isInstance)
                 .map(effect -> ((Effect.Trace) effect).event())
-                .filter(TraceEvent.LeaderDecided.class::isInstance)
-                .mapToLong(event -> ((TraceEvent.LeaderDecided) event).millisSinceStart())
+                .filter(type::isInstance)
+                .map(type::cast)
+                .toList();
+    }
+
+    /** The candidates that the trace reports as dropped. */
+    List<Long> gaveUp() {
+        return traced(TraceEvent.DecisionDropped.class).stream()
+                .map(dropped -> dropped.vote().leader().value())
+                .toList();
+    }
+
+    /** The traced duration of the election; -1 if there is no decision. */
+    long decidedAfterMillis() {
+        return traced(TraceEvent.LeaderDecided.class).stream()
+                .mapToLong(TraceEvent.LeaderDecided::millisSinceStart)
                 .findFirst()
                 .orElse(-1);
+    }
+
+    long millisUntilDeadline() {
+        return attempt.deadlineNanos() / 1_000_000 - millis;
     }
 
     TraceEvent.DecisionRule decidedBy() {
@@ -156,11 +174,16 @@ final class ElectionFixture {
         return new Now(millis * 1_000_000, millis);
     }
 
-    private ElectionFixture word(long from, PeerState state, Vote vote, long round) {
-        attempt.received(
-                now(),
-                new ServerId(from),
-                new Notification(state, vote.leader(), vote.zxid(), round, vote.peerEpoch(), 2, null));
+    static Notification notification(PeerState state, Vote vote, long round, int version) {
+        return new Notification(state, vote.leader(), vote.zxid(), round, vote.peerEpoch(), version, null);
+    }
+
+    ElectionFixture receives(long from, Notification n) {
+        attempt.received(now(), new ServerId(from), matriarchPeers.contains(from) ? n.with(CLAIM) : n);
         return this;
+    }
+
+    private ElectionFixture word(long from, PeerState state, Vote vote, long round) {
+        return receives(from, notification(state, vote, round, Notification.VERSION));
     }
 }

@@ -1,5 +1,12 @@
 package io.matriarch.core.election.auth;
 
+import static io.matriarch.core.election.auth.AuthElections.SOME_TAG;
+import static io.matriarch.core.election.auth.AuthElections.acks;
+import static io.matriarch.core.election.auth.AuthElections.last;
+import static io.matriarch.core.election.auth.AuthElections.looking;
+import static io.matriarch.core.election.auth.AuthElections.sent;
+import static io.matriarch.core.election.auth.AuthElections.server;
+import static io.matriarch.core.election.auth.AuthElections.vote;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.election.DatagramFixture;
@@ -12,51 +19,13 @@ import io.matriarch.wire.election.PeerState;
 import io.matriarch.wire.election.VoteDatagram;
 import io.matriarch.wire.election.VoteDatagram.Kind;
 import java.util.List;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The clauses of ELECTION-9.3 for votes as datagrams; their letters are those of its table. */
 class DatagramClausesTest {
-    private static final long SOME_TAG = 3;
     private static final long CHALLENGE = 0x7700000000000077L;
-
-    private static DatagramFixture server(long self, int voters, boolean isChallenging) {
-        return new DatagramFixture(
-                self,
-                voters,
-                (membership, out) -> new AuthFastLeaderElection(membership, isChallenging, out, new Random(7)));
-    }
-
-    private static DatagramFixture looking(long self, int voters) {
-        return server(self, voters, false).looks(self, Zxid.ZERO, 0);
-    }
-
-    private static Bytes vote(long leader, Zxid zxid, long round) {
-        return VoteDatagram.vote(SOME_TAG, new ServerId(leader), zxid, round, 0).encode();
-    }
-
-    /** {@code server} answers the last vote that was sent to it. */
-    private static void acks(DatagramFixture to, long server, PeerState state, long leader, long round) {
-        VoteDatagram sent = last(to, server, Kind.VOTE);
-        to.hears(
-                server,
-                VoteDatagram.ack(sent.tag(), state, new ServerId(leader), Zxid.ZERO, round)
-                        .encode());
-    }
-
-    private static List<VoteDatagram> sent(DatagramFixture by, long to, Kind kind) {
-        return by.sentTo(to).stream()
-                .map(VoteDatagram::decode)
-                .filter(datagram -> datagram.kind() == kind)
-                .toList();
-    }
-
-    private static VoteDatagram last(DatagramFixture by, long to, Kind kind) {
-        List<VoteDatagram> all = sent(by, to, kind);
-        return all.get(all.size() - 1);
-    }
 
     @Test
     void aServerThatBeginsToLookVotesForItselfInRoundOne() {

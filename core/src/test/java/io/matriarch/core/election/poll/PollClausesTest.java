@@ -164,4 +164,26 @@ class PollClausesTest {
                 .extracting(event -> event.getClass().getSimpleName())
                 .containsExactly("DecisionDropped", "ElectionStarted");
     }
+
+    @Test
+    void aSingleVoterLeadsWithoutWaitingForResponses() {
+        assertThat(looking(1, 1).decidedFor()).isEqualTo(1);
+    }
+
+    /** ZOOKEEPER-131, ZOOKEEPER-569. */
+    @Test
+    void aCandidateThatStopsRespondingLosesTheVoteInTheNextPoll() {
+        DatagramFixture one = looking(1, 3);
+        names(one, 2, 2, Zxid.ZERO);
+        names(one, 3, 3, Zxid.ZERO);
+
+        names(one.afterMillis(20), 2, 2, Zxid.ZERO);
+
+        assertThat(one.afterMillis(200).decidedFor()).isNull();
+        assertThat(lastAnswer(one.hears(null, QUESTION))).isEqualTo(said(2, Zxid.ZERO));
+        assertThat(one.traced())
+                .filteredOn(TraceEvent.VoteChanged.class::isInstance)
+                .extracting(event -> ((TraceEvent.VoteChanged) event).rule())
+                .containsExactly(TraceEvent.VoteRule.HIGHER_SERVER_ID, TraceEvent.VoteRule.NEW_ROUND);
+    }
 }
