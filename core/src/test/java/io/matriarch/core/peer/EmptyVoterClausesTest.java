@@ -16,6 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** ZAB-21: when a voter without data takes part in an election. */
 class EmptyVoterClausesTest {
@@ -260,5 +261,78 @@ class EmptyVoterClausesTest {
         three.learner(2).followerInfo(1).ackEpoch(1, Zxid.of(1, 5));
 
         assertThat(three.status().role()).isEqualTo(PeerState.LOOKING);
+    }
+
+    private static PeerFixture emptyIn(Configuration members) {
+        return new PeerFixture(1, members.participants().size(), new MemoryDisk().configurations(members, members));
+    }
+
+    @Test
+    void itWaitsForNobodyOnceEveryQuorumHasAVoterWithKnownData() {
+        PeerFixture one = new PeerFixture(1, 5);
+        HistoryClaim claim = member(one, OLDER, false);
+        one.claims(2, PeerState.LOOKING, 2, OLDER, claim).claims(3, PeerState.LOOKING, 3, OLDER, claim);
+        assertThat(awaited(one)).containsExactly(4L, 5L);
+
+        assertThat(awaited(one.claims(4, PeerState.LOOKING, 4, OLDER, claim))).isEmpty();
+    }
+
+    /** Such a voter has completed no quorum and cannot be elected. */
+    @Test
+    void aVoterWithoutWeightIsNotAwaitedAndItsNewerHistoryDoesNotBlockTheElection() {
+        PeerFixture one = emptyIn(Configuration.parse(PeerFixture.configuration(4, 4).text() + "\ngroup.1=1:2:3:4\nweight.4=0"));
+        assertThat(awaited(one.looks(2, 2, OLDER, 2))).containsExactly(3L);
+
+        one.looks(4, 4, NEWER, 2).looks(3, 3, Zxid.ZERO, 0).looks(2, 2, OLDER, 2);
+        assertThat(one.toldTo(3)).endsWith("LOOKING (2, (2,1), 2)");
+    }
+
+    @Test
+    void itStopsWaitingWhenTheVoterThatAPendingConfigurationRemovesResponds() {
+        MemoryDisk disk = new MemoryDisk()
+                .configurations(PeerFixture.configuration(3, 3), PeerFixture.configuration(2, 2).withVersion(5));
+        PeerFixture one = PeerFixture.reconfigurable(1, 3, disk).looks(2, 2, OLDER, 2);
+
+        assertThat(awaited(one.looks(3, 3, OLDER, 2))).isEmpty();
+    }
+
+    @Test
+    void anObserverWithDataDoesNotPutItInDoubt() {
+        PeerFixture one = emptyIn(PeerFixture.configuration(3, 4));
+
+        one.claims(4, PeerState.LOOKING, 4, OLDER, member(one, OLDER, false));
+
+        assertThat(one.status().integrity().isEmptyMember()).isFalse();
+    }
+
+    /** An observer can be promoted to a voter later. */
+    @ParameterizedTest
+    @CsvSource({"4, 7", "5, 0"})
+    void incarnationsAreTrackedForObserversButNotForNonMembers(long sender, long repeated) {
+        PeerFixture one = emptyIn(PeerFixture.configuration(3, 4));
+
+        one.claims(sender, PeerState.LOOKING, sender, Zxid.ZERO, empty(7, 0));
+
+        assertThat(sentTo(one, sender).heardIncarnation()).isEqualTo(repeated);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anOlderReleaseThatCannotVotePutsItInDoubtUnlessItIsBlank(boolean isBlank) {
+        PeerFixture one = new PeerFixture(1, 3);
+
+        one.claims(2, PeerState.LOOKING, 2, Zxid.NONE, new HistoryClaim(ID, isBlank, Zxid.NONE, null));
+
+        assertThat(one.status().integrity().isEmptyMember()).isEqualTo(!isBlank);
+    }
+
+    @Test
+    void aFounderDoesNotConfirmAVoterThatRanZooKeeperBefore() {
+        PeerFixture three = new PeerFixture(3, 3);
+        three.leadsWith(2);
+
+        three.claims(1, PeerState.LOOKING, 1, Zxid.ZERO, empty(7, 0));
+
+        assertThat(sentTo(three, 1).isRecipientNew()).isFalse();
     }
 }

@@ -1,12 +1,16 @@
 package io.matriarch.core.peer;
 
+import static io.matriarch.core.peer.Entries.entries;
 import static io.matriarch.core.peer.Entries.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.Effect;
+import io.matriarch.core.port.Event;
+import io.matriarch.core.port.HistoryOrigin.StandaloneMark;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.session.SessionRules;
 import io.matriarch.wire.EnsembleId;
+import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.HistoryClaim;
 import io.matriarch.wire.election.PeerState;
@@ -120,5 +124,50 @@ class ForeignPeersTest {
         one.claims(2, PeerState.LOOKING, 2, LAST, new HistoryClaim(OTHER, false, LAST, null));
 
         assertThat(one.status().integrity().foreignPeers()).containsValue(OTHER);
+    }
+
+    @Test
+    void aDisconnectedServerIsNoLongerReported() {
+        one.claims(2, PeerState.LOOKING, 2, LAST, new HistoryClaim(OTHER, false, LAST, null))
+                .step(new Event.ElectionLinkDown(new ServerId(2)));
+
+        assertThat(one.status().integrity().foreignPeers()).isEmpty();
+    }
+
+    @Test
+    void theWarningIsRepeatedOnceAMinute() {
+        for (int seconds = 0; seconds <= 120; seconds += 10) {
+            one.claims(2, PeerState.LOOKING, 2, LAST, new HistoryClaim(OTHER, false, LAST, null)).isAwayFor(10_000);
+        }
+
+        assertThat(one.traced(TraceEvent.ForeignHistory.class)).hasSize(3);
+    }
+
+    /** ZAB-22. The server shared transaction 2 with its former peers, and wrote 3 and 4 standalone. */
+    @ParameterizedTest
+    @CsvSource({
+        "zookeeper, 2, false",
+        "zookeeper, 3, true",
+        "zookeeper, 4, false",
+        "zookeeper, 5, true",
+        "matriarch, 4, false",
+        "matriarch, 5, true",
+        "blank, 5, false"
+    })
+    void aServerWithoutAnIdIsForeignToAStandaloneHistoryUnlessItHasTheSharedPartOrACopy(String sender, int counter, boolean isForeign) {
+        StandaloneMark mark = new StandaloneMark(1, Zxid.of(1, 2), StandaloneMark.Kind.STANDALONE);
+        PeerFixture server = new PeerFixture(1, 3, new MemoryDisk().log(entries(1, 1, 4)).epochs(1, 1).marked(mark));
+        Zxid voted = Zxid.of(1, counter);
+        HistoryClaim claim = switch (sender) {
+            case "matriarch" -> new HistoryClaim(EnsembleId.NONE, false, voted, null);
+            case "blank" -> blank(EnsembleId.NONE);
+            default -> null;
+        };
+
+        server.claims(2, PeerState.LOOKING, 3, voted, claim);
+
+        assertThat(server.traced(TraceEvent.Warning.class))
+                .filteredOn(warning -> warning.sentence().contains("another ensemble"))
+                .hasSize(isForeign ? 1 : 0);
     }
 }

@@ -1,6 +1,7 @@
 package io.matriarch.core.peer;
 
 import io.matriarch.core.database.DatabaseLoader;
+import io.matriarch.core.port.Damage;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.HistoryOrigin;
@@ -38,6 +39,7 @@ public final class MemoryDisk {
     private long acceptedEpoch;
     private long currentEpoch;
     private boolean isTrusted = true;
+    private @Nullable Damage damage;
     private @Nullable Configuration committed;
     private @Nullable Configuration lastSeen;
 
@@ -102,6 +104,12 @@ public final class MemoryDisk {
         return this;
     }
 
+    /** Recovery reports {@code found} and loads nothing, until this method is called with null. */
+    public MemoryDisk damaged(@Nullable Damage found) {
+        damage = found;
+        return this;
+    }
+
     /** The last zxid of the log, or of the snapshot if nothing is logged above it. */
     public Zxid last() {
         return log.isEmpty() ? snapshotZxid : log.get(log.size() - 1).zxid();
@@ -121,6 +129,10 @@ public final class MemoryDisk {
 
     public Recovered recovered() {
         DatabaseLoader loader = new DatabaseLoader(false);
+        if (damage != null) {
+            loader.finished(new StoredState(acceptedEpoch, currentEpoch, false, ensemble, damage));
+            return loader.recovered();
+        }
         loader.snapshotStarted(snapshotZxid);
         snapshot.forEach(loader::snapshotPiece);
         log.stream().filter(e -> e.zxid().isAfter(snapshotZxid)).forEach(loader::logEntry);

@@ -10,6 +10,7 @@ import io.matriarch.core.port.Event;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.session.SessionRules;
 import io.matriarch.core.tree.DataTree;
+import io.matriarch.core.tree.LeaseWait;
 import io.matriarch.core.tree.RestoredTree;
 import io.matriarch.core.tree.TreeListener;
 import io.matriarch.core.zab.HeartbeatConfig;
@@ -18,6 +19,7 @@ import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.client.Request;
+import io.matriarch.wire.disk.SnapshotPiece;
 import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
 import io.matriarch.wire.txn.CreateTxn;
@@ -27,10 +29,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A database that an operator brings (SURFACE-4), on a server that needs nobody else to lead. */
 class OnlineRestoreTest {
+    private static final int EPHEMERAL = 1;
     private static final long KNOWN = 0x77;
     /** Epoch 1 is on the disk, and the server leads the next one. */
     private static final long LED = 2;
@@ -266,5 +270,117 @@ class OnlineRestoreTest {
                         first -> assertThat(first.sentence()).contains("newer restore"),
                         second -> assertThat(second).isEqualTo(new TraceEvent.DatabaseRestored(z(3, 0))));
         assertThat(server.effects(Effect.AbandonSnapshot.class)).hasSize(1);
+    }
+
+    /** Delivers an event that starts a snapshot. Its last write stalls until the test delivers the returned event. */
+    private static Event stallsWrite(PeerFixture server, Event start) {
+        Effect.WriteSnapshot write = server.peer().step(server.now(), start).stream()
+                .filter(Effect.WriteSnapshot.class::isInstance)
+                .map(Effect.WriteSnapshot.class::cast)
+                .findFirst()
+                .orElseThrow();
+        server.disk().write(write);
+        Event written = new Event.SnapshotPieceWritten(write.snapshotId());
+        return write.piece() instanceof SnapshotPiece.End ? written : stallsWrite(server, written);
+    }
+
+    @Test
+    void aSessionThatTakesALockDuringTheWriteExtendsTheLeaseWait() {
+        server.client().connects(400).asks(1, ScriptedClient.create("/early", EPHEMERAL));
+        Event written = stallsWrite(server, new Event.RestoreRequested(backup(1)));
+        server.client().connects(1500).asks(1, ScriptedClient.create("/late", EPHEMERAL));
+        assertThat(server.effects(Effect.WriteSnapshot.class)).as("one write is in flight at a time").isEmpty();
+
+        server.step(written);
+
+        assertThat(LeaseWait.millis(server.crashAndRestart().peer().tree())).isEqualTo(1500);
+        assertThat(server.disk().unfinishedSnapshots()).isZero();
+    }
+
+    @Test
+    void aLeaderThatLosesItsQuorumDuringTheWriteCancelsTheRestore() {
+        PeerFixture leader = new PeerFixture(3, 3);
+        List<ScriptedLearner> followers = leader.leadsWith(2, 1);
+        Event written = stallsWrite(leader, new Event.RestoreRequested(backup(1)));
+
+        followers.forEach(ScriptedLearner::disconnects);
+        leader.afterMillis(1000).step(written);
+
+        assertThat(outcomes(leader)).hasExactlyElementsOfTypes(TraceEvent.DatabaseNotRestored.class);
+        assertThat(leader.effects(Effect.InstallSnapshot.class)).isEmpty();
+        assertThat(leader.disk().unfinishedSnapshots()).isZero();
+    }
+
+    @Test
+    void aSecondRestoreIsRefusedDuringTheInstallation() {
+        server.holdStorage().step(new Event.RestoreRequested(backup(1)));
+
+        server.step(new Event.RestoreRequested(backup(40)));
+
+        assertThat(outcomes()).hasExactlyElementsOfTypes(TraceEvent.DatabaseNotRestored.class);
+        assertThat(server.stored().hasApplied(z(40, 1))).isFalse();
+    }
+
+    @Test
+    void noSnapshotOfTheFormerTreeFinishesOrStartsDuringTheInstallation() {
+        Event written = stallsWrite(server, new Event.SnapshotRequested());
+        server.forget().holdStorage().step(new Event.RestoreRequested(backup(1)));
+
+        server.step(written).step(new Event.SnapshotRequested());
+        assertThat(server.effects(Effect.FinishSnapshot.class)).isEmpty();
+
+        while (!server.unstored().isEmpty()) {
+            server.stored();
+        }
+        assertThat(server.effects(Effect.FinishSnapshot.class))
+                .singleElement()
+                .matches(snapshot -> snapshot.zxid().isAfter(Zxid.ofRestored(LED)));
+    }
+
+    @Test
+    void theNextEpochIsOfferedWithoutAnotherFsync() {
+        PeerFixture leader = installed().holdStorage().elected();
+
+        assertThat(leader.learner(1).ofOurs().followerInfo(1).got()).anyMatch(packet -> packet.startsWith("LEADERINFO"));
+        assertThat(leader.unstored()).noneMatch(Effect.StoreAcceptedEpoch.class::isInstance);
+    }
+
+    @Test
+    void theRestoredTreeListsTheCurrentMembers() {
+        PeerFixture leader = installed();
+
+        assertThat(leader.peer().tree().find(DataTree.CONFIG).data())
+                .isEqualTo(Bytes.utf8(leader.status().configuration().text()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aKnownOutcomeIsNotReportedAgainWhenTheQuorumIsLost(boolean isAdopted) {
+        PeerFixture former = installed();
+        rejoin(former, isAdopted ? Zxid.ofRestored(1) : null);
+
+        former.dialed().disconnects();
+
+        assertThat(outcomes(former.afterMillis(60_000))).hasSize(1);
+    }
+
+    @Test
+    void aLeaderReportsSuccessOnlyAfterALongLeaseWait() {
+        LeaseWait.begin(server.peer().tree(), 30_000);
+        server.step(new Event.RestoreRequested(backup(1)));
+
+        assertThat(outcomes(server.afterMillis(29_000))).isEmpty();
+        assertThat(outcomes(server.afterMillis(2_000))).hasExactlyElementsOfTypes(TraceEvent.DatabaseRestored.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "2, true"})
+    void aRestoreMustNotUseUpTheLastEpoch(int epochsLeft, boolean isRestored) {
+        int epoch = Integer.MAX_VALUE - epochsLeft;
+
+        server.step(new Event.RestoreRequested(backup(epoch)));
+
+        assertThat(server.hasApplied(z(epoch, 1))).isEqualTo(isRestored);
+        assertThat(server.status().isServing()).isTrue();
     }
 }

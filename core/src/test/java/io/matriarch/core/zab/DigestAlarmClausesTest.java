@@ -26,10 +26,18 @@ import io.matriarch.wire.txn.Txn;
 import io.matriarch.wire.txn.TxnDigest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** ZAB-6.2 and DISK-R17: what follows when the tree is not the one that a transaction's digest tells of. */
 class DigestAlarmClausesTest {
     private static final long WRONG = 42;
+
+    /** The notification with which server 1 polls the voters. It counts in no election. */
+    private static final String NO_VOTE = "LOOKING (1, -1, -1)";
+
+    private static final String OWN_VOTE = "LOOKING (1, (2,1), 2)";
 
     private static LogEntry withDigest(LogEntry entry, long digest) {
         Txn txn = Txn.decode(entry.payload());
@@ -132,10 +140,14 @@ class DigestAlarmClausesTest {
     private static void keepsDiffering(PeerFixture follower, ScriptedLeader leader, int first, int last) {
         for (int counter = first; counter <= last; counter++) {
             leader.sendsCommitted(List.of(withDigest(entry(2, counter), WRONG)));
-            for (int pings = 0; pings < 10; pings++) {
-                follower.afterMillis(100);
-                leader.pings(0);
-            }
+            idles(follower, leader, 1);
+        }
+    }
+
+    private static void idles(PeerFixture follower, ScriptedLeader leader, int seconds) {
+        for (int pings = 0; pings < 10 * seconds; pings++) {
+            follower.afterMillis(100);
+            leader.pings(0);
         }
     }
 
@@ -405,5 +417,156 @@ class DigestAlarmClausesTest {
         assertThat(follower.status().digestMismatches()).isZero();
         leader.sendsCommitted(List.of(withDigest(entry(2, 3), WRONG)));
         assertThat(follower.status().digestMismatches()).isEqualTo(1);
+    }
+
+    private static PeerFixture inDispute(int voters) {
+        PeerFixture follower = new PeerFixture(1, voters, oneAndTwo());
+        leaderSaysWrong(follower);
+        return follower;
+    }
+
+    private static PeerFixture adjourned() {
+        return inDispute(3).claims(2, PeerState.LOOKING, 2, z(1, 2), verified(z(1, 2))).afterMillis(2_000);
+    }
+
+    @Test
+    void onlyATrustedTreeWithoutAMismatchIsClaimedAsVerified() {
+        assertThat(List.of(follower(), inDispute(3), new PeerFixture(1, 3, oneAndTwo().distrusted())))
+                .map(server -> server.effects(Effect.SendNotification.class).get(0).notification().claim().verified())
+                .containsExactly(z(1, 2), Zxid.NONE, Zxid.NONE);
+    }
+
+    @Test
+    void anOpenDisputePollsRepeatedlyAndWarnsOnlyIfItLasts() {
+        PeerFixture follower = inDispute(3).forget().afterMillis(3_000);
+        assertThat(follower.toldTo(2)).hasSizeGreaterThan(2).containsOnly(NO_VOTE);
+        assertThat(warnings(follower)).isEmpty();
+
+        assertThat(warnings(follower.afterMillis(30_000))).hasSize(1);
+    }
+
+    @Test
+    void lookingZooKeeperServersDoNotCountForTheLeadersTree() {
+        PeerFixture follower = inDispute(3).looks(2, 3, z(2, 1), 2).looks(3, 3, z(2, 1), 2);
+
+        assertThat(follower.status().integrity().disputedZxid()).isEqualTo(z(2, 1));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true, true", "true, false, false", "false, true, false"})
+    void oneOfFiveVotersDecidesADisputeOnlyIfAQuorumHasUpheldTheSameTree(boolean isSame, boolean isUpheld, boolean decides) {
+        PeerFixture follower = inDispute(5);
+        long digest = isSame ? follower.peer().tree().digest() : 7;
+
+        follower.claims(2, PeerState.LOOKING, 2, Zxid.NONE, disputing(digest, isUpheld));
+
+        assertThat(follower.toldTo(4)).endsWith(decides ? OWN_VOTE : NO_VOTE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"LOOKING, 3, true", "LEADING, 2, true", "FOLLOWING, 3, false"})
+    void aDisputeIsNotAdjournedWhileTheLaggingVoterFollowsTheDisputedLeader(PeerState state, long leader, boolean isAdjourned) {
+        PeerFixture follower = inDispute(3).claims(2, state, leader, z(1, 2), verified(z(1, 2)));
+
+        assertThat(follower.afterMillis(1_999).toldTo(2)).containsOnly(NO_VOTE);
+        assertThat(follower.afterMillis(1).toldTo(2)).endsWith(isAdjourned ? OWN_VOTE : NO_VOTE);
+    }
+
+    @Test
+    void aDisputeIsNotAdjournedForAVoterWithAThirdTree() {
+        PeerFixture follower = inDispute(3).claims(2, PeerState.LOOKING, 2, Zxid.NONE, disputing(7, false));
+
+        assertThat(follower.afterMillis(5_000).toldTo(2)).containsOnly(NO_VOTE);
+    }
+
+    @Test
+    void anAdjournedDisputeIsReportedUntilItIsUpheldAndTheElectionThenContinues() {
+        PeerFixture follower = adjourned();
+        long round = follower.status().round();
+        assertThat(follower.status().integrity().disputedZxid()).isEqualTo(z(2, 1));
+        assertThat(warnings(follower)).singleElement().asString().contains("0x200000001");
+
+        follower.forget().claims(2, PeerState.LOOKING, 2, Zxid.NONE, disputing(follower.peer().tree().digest(), false));
+
+        assertThat(follower.status().integrity().disputedZxid()).isNull();
+        assertThat(follower.status().round()).isEqualTo(round);
+        assertThat(warnings(follower)).singleElement().asString().contains("keeps its tree");
+    }
+
+    @Test
+    void aServerThatLosesAnAdjournedDisputeWithdrawsItsVote() {
+        PeerFixture follower = adjourned();
+
+        othersKeepTheirLeader(follower);
+
+        assertThat(follower.toldTo(2)).endsWith(NO_VOTE);
+        assertThat(warnings(follower)).singleElement().asString().contains("quorum disagrees", "snapshot");
+    }
+
+    @Test
+    void responsesToPollsDoNotPostponeTheSecondSnapshotOfAnEpoch() {
+        PeerFixture follower = inDispute(3);
+        othersKeepTheirLeader(follower);
+        ScriptedLeader again = follower.dialed().accepts().leaderInfoOfOurs(2);
+        again.snap(z(2, 1), MemoryDisk.tree(entries(1, 1, 3))).newLeader(2).upToDate();
+        again.sendsCommitted(List.of(withDigest(entry(2, 2), WRONG)));
+
+        for (int second = 0; second < 10; second++) {
+            othersKeepTheirLeader(follower);
+            assertThat(follower.status().integrity().disputedZxid()).isEqualTo(z(2, 2));
+            follower.afterMillis(1_000);
+        }
+
+        assertThat(follower.status().integrity().disputedZxid()).isNull();
+    }
+
+    @Test
+    void timeAloneDoesNotMakeAMismatchLasting_butTwoMoreDoAndAreFollowedByAPoll() {
+        PeerFixture follower = follower();
+        ScriptedLeader leader = follower.follows(3, 2);
+        keepsDiffering(follower, leader, 1, 1);
+        idles(follower, leader, 20);
+        othersKeepTheirLeader(follower);
+        assertThat(follower.status().isServing()).isTrue();
+
+        keepsDiffering(follower, leader, 2, 3);
+
+        assertThat(follower.effects(Effect.SendNotification.class)).map(poll -> poll.to().value()).containsExactly(2L, 3L);
+    }
+
+    /** Two followers in doubt would otherwise keep triggering each other's polls. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aJoiningVoterResetsThePollBackoffButAPollingVoterDoesNot(boolean isJoining) {
+        PeerFixture follower = follower();
+        ScriptedLeader leader = follower.follows(3, 2);
+        keepsDiffering(follower, leader, 1, 1);
+        idles(follower, leader, 20);
+
+        follower.forget().claims(2, PeerState.LOOKING, 2, isJoining ? z(1, 2) : Zxid.NONE, verified(Zxid.NONE));
+        idles(follower, leader, 1);
+
+        assertThat(follower.toldTo(3).contains(NO_VOTE)).isEqualTo(isJoining);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aConfirmationOfTheLeaderExpiresWithTheNextPollOrWhenAVoterIsLooking(boolean isPolled) {
+        PeerFixture follower = follower();
+        ScriptedLeader leader = follower.follows(3, 2);
+        keepsDiffering(follower, leader, 1, 3);
+        follower.says(3, PeerState.LEADING, 3, Zxid.ZERO, 2);
+        if (isPolled) {
+            idles(follower, leader, 5);
+        } else {
+            follower.looks(2, 2, z(2, 3), 2);
+        }
+
+        follower.forget().says(2, PeerState.FOLLOWING, 3, Zxid.ZERO, 2);
+        assertThat(follower.status().isServing()).isTrue();
+
+        follower.says(3, PeerState.LEADING, 3, Zxid.ZERO, 2);
+        assertThat(follower.status().isServing()).isFalse();
+        assertThat(warnings(follower)).singleElement().asString().contains("keeps differing", "snapshot");
     }
 }
