@@ -48,6 +48,7 @@ final class MemoryFileSystem implements FileSystem {
     private final List<NameChange> pending = new ArrayList<>();
     private long operations;
     private long bytesRead;
+    private int maxReadBytes = Integer.MAX_VALUE;
     private long stopAt = Long.MAX_VALUE;
     private long failAt = Long.MAX_VALUE;
 
@@ -62,6 +63,11 @@ final class MemoryFileSystem implements FileSystem {
         stopAt = Long.MAX_VALUE;
         failAt = Long.MAX_VALUE;
         return this;
+    }
+
+    /** Makes each read return at most this many bytes. */
+    void limitReadsTo(int bytes) {
+        maxReadBytes = bytes;
     }
 
     long operations() {
@@ -245,7 +251,8 @@ final class MemoryFileSystem implements FileSystem {
 
         @Override
         public int read(long position, ByteBuffer target) {
-            int count = (int) Math.max(0, Math.min(target.remaining(), content.live.length - position));
+            int limit = Math.min(target.remaining(), maxReadBytes);
+            int count = (int) Math.max(0, Math.min(limit, content.live.length - position));
             target.put(content.live, (int) Math.min(position, content.live.length), count);
             bytesRead += count;
             return count;

@@ -6,6 +6,7 @@ import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.port.RecoverySink;
 import io.matriarch.core.port.StoredState;
 import io.matriarch.wire.EnsembleId;
+import io.matriarch.wire.MalformedException;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.NodeRecord;
 import io.matriarch.wire.disk.SnapshotPiece;
@@ -26,6 +27,9 @@ final class RecoveredHistory implements RecoverySink {
     EnsembleId ensemble;
     HistoryOrigin origin;
 
+    /** A record that fails to apply, if a test sets one. */
+    Zxid rejected = Zxid.NONE;
+
     @Override
     public void verifiedAt(Zxid zxid) {
         verified = zxid;
@@ -45,6 +49,9 @@ final class RecoveredHistory implements RecoverySink {
 
     @Override
     public void logEntry(LogEntry entry) {
+        if (entry.zxid().equals(rejected)) {
+            throw new MalformedException("rejected by the test");
+        }
         entries.add(entry);
     }
 
