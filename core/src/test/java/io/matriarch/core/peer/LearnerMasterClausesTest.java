@@ -149,4 +149,20 @@ class LearnerMasterClausesTest {
         assertThat(follower.effects(Effect.ConnectToLeader.class)).hasSize(1);
         assertThat(follower.dialedMasters()).isEmpty();
     }
+
+    @Test
+    void quickRefusalsByAllFollowersDoNotSendItToTheLeader() {
+        PeerFixture observer = observer(SERVED).hearsOf(5, 2);
+        for (int attempt = 0; attempt < 12; attempt++) {
+            observer.dialedMaster().disconnects();
+            observer.afterMillis(20);
+        }
+        assertThat(observer.effects(Effect.ConnectToLeader.class)).isEmpty();
+    }
+
+    @Test
+    void theSmallestReconnectDelayIsValid() {
+        PeerFixture observer = observer(new ObserverConfig(true, 1 << 20, 10, 100, 1, 0, true));
+        assertThat(observer.hearsOf(5, 2).afterMillis(1).dialedMasters()).hasSize(1);
+    }
 }

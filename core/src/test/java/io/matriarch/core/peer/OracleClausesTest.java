@@ -203,4 +203,21 @@ class OracleClausesTest {
         says(observer, false);
         assertThat(observer.effects(Effect.ConnectToLeader.class)).hasSize(1);
     }
+
+    @Test
+    void aYesFromTheElectionDoesNotLetALeaderChooseItsEpochAlone() {
+        PeerFixture server = says(two(), true).votesForUs(1);
+        assertThat(server.learner(1).followerInfo(7).got()).containsExactly("LEADERINFO (8,0)");
+    }
+
+    @Test
+    void aFormerLeaderPollsTheOracleUntilItFollowsItsSuccessor() {
+        PeerFixture server = says(two(), false).elected();
+        ScriptedLearner one = server.learner(1).ofOursThatTransfers().synchronizes(1, 1, z(1, 2));
+        server.forget().step(new Event.TransferRequested(1, null));
+        one.disconnects();
+        assertThat(questions(server)).isOne();
+        says(server, false).dialed().accepts().leaderInfo(3);
+        assertThat(questions(server.forget().afterMillis(300))).isZero();
+    }
 }

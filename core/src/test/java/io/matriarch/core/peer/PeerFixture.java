@@ -6,6 +6,7 @@ import io.matriarch.core.port.Event;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.port.Now;
+import io.matriarch.core.port.Recovered;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.quorum.Member;
@@ -125,6 +126,11 @@ public final class PeerFixture {
         start();
     }
 
+    /** A server of epoch 1 whose log ends at (1,2), so that the rules for empty voters do not apply. */
+    public static PeerFixture withHistory(long self, int members) {
+        return new PeerFixture(self, members, new MemoryDisk().epochs(1, 1).log(Entries.entries(1, 1, 2)));
+    }
+
     /** A server without an ensemble. */
     public static PeerFixture standalone(MemoryDisk disk) {
         ReconfigRules rules = new ReconfigRules(false, true, 1);
@@ -235,6 +241,21 @@ public final class PeerFixture {
         isStorageHeld = false;
         start();
         return this;
+    }
+
+    /** Replaces the server with one that has these settings and this state. The test delivers its first event. */
+    public PeerFixture restartWith(PeerConfig config, Recovered recovered) {
+        lane.clear();
+        effects.clear();
+        isStorageHeld = false;
+        peer = new Peer(config, recovered, seed, now());
+        return this;
+    }
+
+    /** The default settings of this server, for {@link #restartWith}. {@code initLimit} is in ticks. */
+    public PeerConfig defaultConfig(int initLimit) {
+        Configuration all = configuration(members, Math.max(self, members));
+        return new PeerConfig(new ServerId(self), all, all, Limits.ofTicks(TICK, initLimit, SYNC_LIMIT));
     }
 
     public Peer peer() {

@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.TraceEvent;
+import io.matriarch.core.request.BlockedSession;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
+import io.matriarch.wire.client.Request;
 import io.matriarch.wire.election.PeerState;
 import java.util.List;
 import java.util.Map;
@@ -104,5 +106,35 @@ class PeerStatusTest {
         joined.leadsWith(2);
         assertThat(joined.step(new Event.QuorumPortChecked("taken")).status().isServing())
                 .isTrue();
+    }
+
+    @Test
+    void onlyTheLeaderReportsTheLeaseOfASession() {
+        PeerFixture server = new PeerFixture(3, 3);
+        ScriptedLearner two = server.leadsWith(2).get(0);
+        ScriptedClient client = server.client().connects(1_000);
+        two.ack(z(1, 1));
+        client.asks(1, new Request.Multi(List.of(ScriptedClient.create("/ephemeral", 1))));
+        two.ack(z(1, 2));
+        Peer peer = server.afterMillis(30).peer();
+        assertThat(peer.inspection().longestLeaseMillis()).isEqualTo(1_000);
+        assertThat(peer.blockedSession(client.sessionId()))
+                .isEqualTo(new BlockedSession(false, true, true, BlockedSession.Contact.NONE, 1_000, 30));
+
+        two.disconnects();
+        server.afterMillis(2 * PeerFixture.TICK);
+        assertThat(peer.inspection().longestLeaseMillis()).isZero();
+        assertThat(peer.blockedSession(client.sessionId()))
+                .isEqualTo(new BlockedSession(false, true, true, BlockedSession.Contact.NONE, 0, Long.MAX_VALUE));
+    }
+
+    @Test
+    void aSnapshotIsReportedWhenItStartsAndWhenItIsDurable() {
+        PeerFixture server = PeerFixture.withHistory(1, 1).forget().step(new Event.SnapshotRequested());
+        Effect.FinishSnapshot finish = server.effects(Effect.FinishSnapshot.class).get(0);
+        server.step(new Event.SnapshotFinished(finish.snapshotId(), finish.zxid()));
+        assertThat(server.traced(TraceEvent.SnapshotTaken.class))
+                .extracting(TraceEvent.SnapshotTaken::isFinished)
+                .containsExactly(false, true);
     }
 }
