@@ -185,4 +185,12 @@ public final class ScriptedLearner {
     public List<String> got() {
         return leader.sentTo(link);
     }
+
+    /** The packets of this type that the leader sent here since {@link PeerFixture#forget}. */
+    public List<QuorumPacket> packets(int type) {
+        return leader.effects(Effect.SendPacket.class).stream()
+                .filter(send -> send.link().equals(link) && send.packet().type() == type)
+                .map(Effect.SendPacket::packet)
+                .toList();
+    }
 }
