@@ -148,7 +148,7 @@ final class HistoryArchiver {
         long firstMillis = 0;
         for (NumberedFile log : layout.logs()) {
             try (LogReader reader = LogReader.open(files, log.path())) {
-                for (LogRecord record = reader.next(); record != null; record = reader.next()) {
+                for (LogRecord record = reader.nextPastDamage(); record != null; record = reader.nextPastDamage()) {
                     Zxid zxid = record.entry().zxid();
                     if (!zxid.isAfter(to)) {
                         kept++;

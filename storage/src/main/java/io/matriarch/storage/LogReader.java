@@ -125,6 +125,18 @@ final class LogReader implements Closeable {
         return record;
     }
 
+    /** Like {@link #next}, but skips damage. A running server's log can have some, if a snapshot covers the lost records. */
+    @Nullable
+    LogRecord nextPastDamage() throws IOException {
+        LogRecord record = next();
+        LogRecord later = record == null ? end().later() : null;
+        if (later == null) {
+            return record;
+        }
+        resumeAt(later);
+        return next();
+    }
+
     /** Continues reading at {@code record}, which {@link #end} found after the damage. */
     void resumeAt(LogRecord record) {
         position = record.offset();

@@ -64,7 +64,7 @@ public final class LogScan {
                         later == null ? -1 : later.offset(),
                         hasRecords,
                         end.kind() != EndKind.DAMAGED));
-                if (later == null || !reader.hasHeader()) {
+                if (later == null) {
                     return;
                 }
                 reader.resumeAt(later);

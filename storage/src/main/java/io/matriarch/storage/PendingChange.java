@@ -150,11 +150,16 @@ final class PendingChange {
         long firstAbove = -1;
         long kept = 0;
         try (LogReader reader = LogReader.open(files, log.path())) {
-            for (LogRecord record = reader.next(); record != null && firstAbove < 0; record = reader.next()) {
-                if (record.entry().zxid().isAfter(to)) {
+            for (LogRecord record = reader.nextPastDamage(); record != null; record = reader.nextPastDamage()) {
+                Zxid zxid = record.entry().zxid();
+                if (zxid.isAfter(to)) {
                     firstAbove = record.offset();
-                } else {
-                    kept++;
+                    break;
+                }
+                kept++;
+                if (zxid.equals(to)) {
+                    firstAbove = record.end(); // also if the next record is damaged
+                    break;
                 }
             }
         }

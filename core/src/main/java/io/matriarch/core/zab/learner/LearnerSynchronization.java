@@ -163,6 +163,10 @@ final class LearnerSynchronization {
     /** Resumes after the tree was rebuilt because a TRUNC removed applied transactions. */
     void reloaded() {
         if (history.isTrusted()) {
+            Zxid cut = buffer.truncateTo();
+            if (cut != null && history.lastLogged().isAfter(cut)) {
+                throw new IllegalStateException("the log ends at " + history.lastLogged() + " after its truncation to " + cut);
+            }
             phase = Phase.SYNCHRONIZATION;
             takeOver();
         } else {
