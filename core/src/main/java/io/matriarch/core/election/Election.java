@@ -23,7 +23,7 @@ public interface Election {
     /** Ends the attempt because this server leads or has joined a leader. */
     void finish(Decision decision);
 
-    /** Ends the attempt without a decision because the server is stopping. */
+    /** Ends the attempt without a decision, because the server is stopping or withdraws its vote. */
     void stop();
 
     /** The election round (electionEpoch). Its exact meaning depends on the algorithm. */

@@ -101,6 +101,9 @@ public final class FastElectionAttempt implements ElectionAttempt {
     public void received(Now now, ServerId from, Notification n) {
         agreement.discard(from);
         handle(now, from, n);
+        if (agreement.isHeld()) {
+            evaluate(now); // any notification can cost a candidate its quorum
+        }
         handleDeferredVotes(now);
     }
 
@@ -251,12 +254,7 @@ public final class FastElectionAttempt implements ElectionAttempt {
     // --- votes from looking servers ------------------------------------------------------------------------------
 
     private void handleLookingVote(Now now, ServerId from, ReceivedVote received) {
-        settledVotes.remove(from);
-        if (decision != null
-                && decision.rule() == DecisionRule.LEADER_WORD
-                && decision.leader().equals(from)) {
-            drop(decision, "that server is looking for a leader again");
-        }
+        looksAgain(from);
         if (ownVote.zxid().equals(Zxid.NONE) || received.vote().zxid().equals(Zxid.NONE)) {
             if (roundVotes.contains(from) && !ownVote.zxid().equals(Zxid.NONE)) {
                 roundVotes.remove(from); // it has stopped voting since, because of a digest dispute
@@ -307,6 +305,16 @@ public final class FastElectionAttempt implements ElectionAttempt {
         evaluate(now);
     }
 
+    /** Forgets the leader that {@code voter} has reported, and a decision that relied on its own leadership. */
+    private void looksAgain(ServerId voter) {
+        settledVotes.remove(voter);
+        if (decision != null
+                && decision.rule() == DecisionRule.LEADER_WORD
+                && decision.leader().equals(voter)) {
+            drop(decision, "that server is looking for a leader again");
+        }
+    }
+
     /** Whether the vote would end a held agreement. Only the agreed candidate itself may do that (ELECTION-F11). */
     private boolean mustDefer(ServerId from, ReceivedVote received) {
         boolean isBetter = roundVotes.isOfThisRound(received) && candidates.beats(received.vote(), preferred);
@@ -348,12 +356,15 @@ public final class FastElectionAttempt implements ElectionAttempt {
      * it, and knows no other candidate. It needs a candidate, and this server must stop voting for it.
      */
     private void handleAbstention(Now now, ServerId from, Notification n) {
-        if (n.state() != PeerState.LOOKING || !countsVotes()) {
+        if (n.state() != PeerState.LOOKING) {
+            return;
+        }
+        looksAgain(from);
+        if (!countsVotes()) {
             return;
         }
         election.passedOver().heardOfNoCandidate();
         roundVotes.noteUp(from);
-        settledVotes.remove(from);
         roundVotes.remove(from);
         if (n.round() > election.round() && preferred.leader().equals(from)) {
             enterRound(n.round());

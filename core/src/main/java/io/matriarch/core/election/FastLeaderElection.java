@@ -30,6 +30,9 @@ public final class FastLeaderElection implements Election {
     /** The time at which this server started looking, across all rounds (ZOOKEEPER-3479). */
     private long sinceNanos;
 
+    /** Whether an election is in progress. It stays true between a withdrawn attempt and the next. */
+    private boolean isLooking;
+
     private final Reachability reachability;
 
     private @Nullable FastElectionAttempt attempt;
@@ -58,7 +61,8 @@ public final class FastLeaderElection implements Election {
      */
     @Override
     public FastElectionAttempt start(Now now, Vote ownVote, String trigger) {
-        if (attempt == null) {
+        if (!isLooking) {
+            isLooking = true;
             sinceNanos = now.nanos();
         }
         FastElectionAttempt next = new FastElectionAttempt(this, ownVote);
@@ -72,6 +76,7 @@ public final class FastLeaderElection implements Election {
     public void finish(Decision decision) {
         round = decision.round();
         reachability.leaderFound();
+        isLooking = false;
         attempt = null;
     }
 

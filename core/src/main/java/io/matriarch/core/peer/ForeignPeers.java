@@ -86,7 +86,8 @@ final class ForeignPeers {
                         || hasForeignData(n)
                         || isForeign(n.leader())
                         || predatesRecovery(n)
-                        || standalone.conflictsWith(n));
+                        || standalone.conflictsWith(n)
+                        || (!claims.containsKey(n.leader()) && standalone.conflictsWithCandidate(n)));
     }
 
     /** Whether this server must not vote for {@code candidate}. A vote that others pass on can arrive before the candidate's own ID. */

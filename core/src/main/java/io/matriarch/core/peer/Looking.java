@@ -239,6 +239,7 @@ final class Looking implements Role {
         abandonConnector(reason);
         earlyConnection.end(reason);
         earlyLearners.close(reason);
+        election.stop();
         attempt = null;
     }
 

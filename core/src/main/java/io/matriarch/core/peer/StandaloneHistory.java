@@ -99,7 +99,21 @@ final class StandaloneHistory {
         } else if (claim != null && claim.isBlank()) {
             return false; // its vote only repeats that of another server
         }
-        return !reachOf(n).equals(own) && reachOf(n).isAfter(identity.mark().sharedUpTo());
+        return isOfOtherHistory(reachOf(n));
+    }
+
+    /** Whether a looking server votes for a different history. The caller knows no ID of the candidate, which may not be the sender. */
+    boolean conflictsWithCandidate(Notification n) {
+        return isMerging()
+                && !identity.mark().isGuessed()
+                && n.state() == PeerState.LOOKING
+                && zab.verifier().isVoter(n.leader())
+                && !n.leader().equals(zab.self())
+                && (winsByEpochAlone(n) || isOfOtherHistory(n.zxid()));
+    }
+
+    private boolean isOfOtherHistory(Zxid zxid) {
+        return !zxid.equals(zab.history().lastLogged()) && zxid.isAfter(identity.mark().sharedUpTo());
     }
 
     /** The warning about a voter for which {@link #conflictsWith} holds. */

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.matriarch.core.port.TraceEvent;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the hold of an agreement and the votes that it defers (ELECTION-F11, ELECTION-F12). */
 class AgreementHoldTest {
@@ -79,5 +81,21 @@ class AgreementHoldTest {
 
         assertThat(two.decidedFor()).isEqualTo(2);
         assertThat(two.attempt.agreedNanos(two.now())).isEqualTo(agreedNanos);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aCandidateReleasesItsHoldWhenItsOnlyVoterFollowsAnotherOrRestarts(boolean follows) {
+        ElectionFixture server = new ElectionFixture(2, 3).withMatriarchPeers(1, 3).looking(vote(2, 9, 1));
+        server.looks(1, vote(2, 9, 1), 2).afterMillis(30).looks(3, vote(3, 9, 1), 2);
+        assertThat(server.attempt.candidate().value()).isEqualTo(2);
+
+        if (follows) {
+            server.follows(1, vote(3, 9, 1), 2);
+        } else {
+            server.looks(1, vote(1, 9, 1), 1);
+        }
+
+        assertThat(server.attempt.candidate().value()).isEqualTo(3);
     }
 }

@@ -72,4 +72,14 @@ class SettledVotesTest {
     private static ElectionFixture hearsMatriarchLeader(long self, Vote own) {
         return new ElectionFixture(self, 3).withMatriarchPeers(3).looking(own).leads(3, THREE, 7);
     }
+
+    @Test
+    void aDecisionForALeaderEndsWhenThatLeaderVotesForNobody() {
+        ElectionFixture server = new ElectionFixture(1, 3).looking(vote(1, 9, 1)).leads(3, vote(3, 9, 1), 7);
+        assertThat(server.attempt.decision()).isNotNull();
+
+        server.looks(3, Vote.ofNonVoter(new Zxid(9), 1), 8);
+
+        assertThat(server.attempt.decision()).isNull();
+    }
 }

@@ -4,6 +4,7 @@ import static io.matriarch.core.peer.Entries.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.port.Effect;
+import io.matriarch.core.port.Event;
 import io.matriarch.core.port.HistoryOrigin.StandaloneMark;
 import io.matriarch.core.port.HistoryOrigin.StandaloneMark.Kind;
 import io.matriarch.core.port.LogEntry;
@@ -348,5 +349,24 @@ class StandaloneHistoryClausesTest {
                         .ackEpoch(1, SHARED)
                         .got())
                 .anyMatch(packet -> packet.startsWith("SNAP"));
+    }
+
+    @Test
+    void itDoesNotAdoptAVoteForAZooKeeperServerThatAnEmptyServerPassesOn() {
+        HistoryClaim blank = new HistoryClaim(EnsembleId.NONE, true, Zxid.ZERO, null);
+        PeerFixture one = new PeerFixture(1, 3, standalone(1)).claims(2, PeerState.LOOKING, 3, Zxid.of(1, 5), blank);
+
+        assertThat(one.afterMillis(500).effects(Effect.ConnectToLeader.class)).isEmpty();
+    }
+
+    @Test
+    void aDiscardedHistoryIsNotAnnouncedWhenTheQuorumPortBecomesFree() {
+        PeerFixture one = unusedMember().step(new Event.QuorumPortChecked("taken"));
+        one.holdStorage().claims(2, PeerState.LOOKING, 2, SHARED, grown(0));
+
+        one.stored(1).forget().step(new Event.QuorumPortChecked(null));
+
+        assertThat(one.disk().currentEpoch()).isZero();
+        assertThat(one.toldTo(2)).isEmpty();
     }
 }

@@ -134,7 +134,7 @@ final class AuthElectionAttempt implements ElectionAttempt {
             return;
         }
         looksAgain(from, heard);
-        if (heard.round() < election.round() && proposal == null && deference.isDue(now)) {
+        if (heard.round() > 0 && heard.round() < election.round() && proposal == null && deference.isDue(now)) {
             election.setRound(heard.round()); // this server has not voted in its own round
             enterRound(now);
         } else if (heard.round() < election.round()) {

@@ -113,4 +113,17 @@ class LegacyLeaderPreferenceTest {
 
         assertThat(candidateOf(three)).isEqualTo(adopted);
     }
+
+    @Test
+    void aDeferringServerDoesNotCountTheRoundZeroVoteOfAnother() {
+        DatagramFixture server = AuthElections.server(3, 5, true).looks(3, Zxid.ZERO, 0);
+        long tag = AuthElections.last(server, 2, Kind.REQUEST).tag();
+        server.hears(2L, VoteDatagram.challenge(tag, PeerState.LOOKING, 0x100000007L).encode());
+        server.hears(1L, VoteDatagram.request(AuthElections.MATRIARCH_TAG).encode());
+        long challenge = AuthElections.last(server, 1, Kind.CHALLENGE).challenge();
+
+        server.hears(1L, VoteDatagram.vote(AuthElections.MATRIARCH_TAG, new ServerId(1), Zxid.ZERO, 0, challenge).encode());
+
+        assertThat(server.election().round()).isPositive();
+    }
 }
