@@ -6,7 +6,6 @@ import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.ServerProcess;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -195,10 +194,7 @@ final class KillsInTurn {
         writers.forEach(writer -> writer.acknowledgedNames().forEach(name -> paths.add(writer.path() + "/" + name)));
         SortedMap<String, List<String>> trees = trees(ensemble);
         verdict.requireAll(paths, trees).requireEqual(trees);
-        for (ServerProcess server : ensemble.servers()) {
-            verdict.requireNoDigestComplaint(
-                    server.toString(), Files.readAllLines(server.log(), StandardCharsets.ISO_8859_1));
-        }
+        verdict.requireNoDigestComplaint(ensemble);
     }
 
     /** Every server's tree, as lines of {@link TreeDump}, when all that is committed has reached it. */

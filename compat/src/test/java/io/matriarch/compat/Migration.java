@@ -6,8 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.ServerProcess;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -119,9 +117,6 @@ final class Migration {
             writer.acknowledgedNames().forEach(name -> paths.add(writer.path() + "/" + name));
         }
         verdict.requireAll(paths, trees).requireEqual(trees);
-        for (ServerProcess server : ensemble.servers()) {
-            verdict.requireNoDigestComplaint(
-                    server.toString(), Files.readAllLines(server.log(), StandardCharsets.ISO_8859_1));
-        }
+        verdict.requireNoDigestComplaint(ensemble);
     }
 }

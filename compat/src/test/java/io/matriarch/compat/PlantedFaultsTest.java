@@ -7,7 +7,6 @@ import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
 import io.matriarch.harness.ensemble.ServerProcess;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -70,10 +69,7 @@ class PlantedFaultsTest {
 
         SortedMap<String, List<String>> trees = KillsInTurn.trees(ensemble);
         Verdict verdict = new Verdict().requireAll(written, trees).requireEqual(trees);
-        for (ServerProcess server : ensemble.servers()) {
-            verdict.requireNoDigestComplaint(
-                    server.toString(), Files.readAllLines(server.log(), StandardCharsets.ISO_8859_1));
-        }
+        verdict.requireNoDigestComplaint(ensemble);
         String where = "server " + victim.sid();
         assertThat(verdict.of(Check.LOST)).containsExactly("/lost-write at " + where);
         assertThat(verdict.of(Check.DIFFERING))

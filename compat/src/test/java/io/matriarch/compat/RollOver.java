@@ -103,9 +103,7 @@ final class RollOver {
         }
         SortedMap<String, List<String>> trees = KillsInTurn.trees(ensemble);
         verdict.requireAll(paths, trees).requireEqual(trees);
-        for (ServerProcess server : ensemble.servers()) {
-            verdict.requireNoDigestComplaint(server.toString(), log(server));
-        }
+        verdict.requireNoDigestComplaint(ensemble);
         assertThat(verdict.complaints()).isEmpty();
     }
 

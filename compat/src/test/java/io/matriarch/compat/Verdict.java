@@ -1,6 +1,11 @@
 package io.matriarch.compat;
 
+import io.matriarch.harness.ensemble.EnsembleProcess;
 import io.matriarch.harness.ensemble.Flavor;
+import io.matriarch.harness.ensemble.ServerProcess;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -97,6 +102,16 @@ final class Verdict {
         log.stream()
                 .filter(line -> DIGEST_COMPLAINT.matcher(line).find())
                 .forEach(line -> add(Check.DIGEST, server + ": " + line));
+        return this;
+    }
+
+    /** No server complains of a digest, except during a {@link FuzzyReplay}. */
+    Verdict requireNoDigestComplaint(EnsembleProcess ensemble) throws IOException {
+        Map<String, List<String>> logs = new LinkedHashMap<>();
+        for (ServerProcess server : ensemble.servers()) {
+            logs.put(server.toString(), Files.readAllLines(server.log(), StandardCharsets.ISO_8859_1));
+        }
+        logs.forEach((server, log) -> requireNoDigestComplaint(server, FuzzyReplay.removeFrom(log, logs.values())));
         return this;
     }
 
