@@ -1,5 +1,6 @@
 package io.matriarch.core.zab.leader;
 
+import io.matriarch.core.quorum.Membership;
 import io.matriarch.core.zab.log.EnsembleIdentity;
 import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.core.zab.role.ZabContext;
@@ -27,10 +28,19 @@ final class EnsembleIds {
         return true;
     }
 
+    /** Records whether an admitted learner needs a snapshot, because only one side has an ID. */
+    static void compare(EnsembleId own, Membership membership, LearnerLink link) {
+        link.isOfUnknownHistory = link.has(Capabilities.IDENTIFIES) && !link.ensemble.equals(own) && !isTool(membership, link);
+    }
+
+    /** A backup connects as an observer that is not a member. It never votes, compares the IDs itself, and needs every transaction. */
+    private static boolean isTool(Membership membership, LearnerLink link) {
+        return link.isObserver && membership.lastSeen().member(link.sid) == null;
+    }
+
     /** Called when a learner is up to date. It may be the last missing voter, or may have connected before the ID existed. */
     static void learnerJoined(ZabContext zab, LearnerLinks links, LearnerLink link) {
-        // A backup connects as an observer that is not a member, and never votes.
-        if (!link.isObserver || zab.membership().lastSeen().member(link.sid) != null) {
+        if (!isTool(zab.membership(), link)) {
             zab.history().identity().shared();
         }
         if (link.has(Capabilities.IDENTIFIES)) {

@@ -4,7 +4,6 @@ import io.matriarch.core.quorum.Membership;
 import io.matriarch.core.zab.log.DurabilityGate;
 import io.matriarch.core.zab.log.Epochs;
 import io.matriarch.core.zab.log.History;
-import io.matriarch.core.zab.role.Capabilities;
 import io.matriarch.core.zab.role.RoleExit;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.MalformedException;
@@ -77,12 +76,7 @@ final class LeaderDiscovery {
             history.identity().adopt(link.ensemble);
             hasAdoptedId = true;
         }
-        boolean isSameId = link.ensemble.equals(
-                hasAdoptedId ? EnsembleId.NONE : history.identity().id());
-        // A backup connects as an observer that is not a member. It compares the IDs itself, and needs
-        // every transaction.
-        boolean isTool = link.isObserver && membership.lastSeen().member(link.sid) == null;
-        link.isOfUnknownHistory = link.has(Capabilities.IDENTIFIES) && !isSameId && !isTool;
+        EnsembleIds.compare(hasAdoptedId ? EnsembleId.NONE : history.identity().id(), membership, link);
         link.becomeAwaitingEpoch();
         support.came(link);
         if (!isSettled) {

@@ -116,6 +116,7 @@ public final class ObserverMaster implements LinkOwner, LearnerLinks.Handler {
         }
         link.introduce(packet, zab.membership().committed().version());
         if (EnsembleIds.admit(zab.history().identity(), links, link) && links.isNewest(link)) {
+            EnsembleIds.compare(zab.history().identity().id(), zab.membership(), link);
             link.becomeAwaitingAckEpoch(
                     epoch,
                     Capabilities.OUR_CAPABILITIES
