@@ -80,4 +80,12 @@ class KeepAliveClausesTest {
                 .anyMatch(packet -> packet.startsWith("SNAP"))
                 .noneMatch(packet -> packet.startsWith("KEEPALIVE"));
     }
+
+    @Test
+    void r31_theTimeoutGrowsAfterItExpires() {
+        joins();
+        assertThat(roleAfter(800)).isEqualTo(PeerState.LOOKING);
+        follower.turnsTo(2).accepts().ofOursThatEchoes().leaderInfo(2);
+        assertThat(roleAfter(999)).isEqualTo(PeerState.FOLLOWING);
+    }
 }

@@ -11,13 +11,19 @@ import io.matriarch.core.peer.PeerFixture;
 import io.matriarch.core.peer.ScriptedLeader;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.LogEntry;
+import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.ServerId;
 import io.matriarch.wire.disk.SnapshotPiece;
 import io.matriarch.wire.election.PeerState;
 import io.matriarch.wire.quorum.PacketType;
+import io.matriarch.wire.txn.Txn;
+import io.matriarch.wire.txn.TxnDigest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** ZAB-8.6: how a follower takes over its leader's history, and what a crash leaves. */
 class LearnerSyncClausesTest {
@@ -395,5 +401,57 @@ class LearnerSyncClausesTest {
 
         assertThat(follower.hasApplied(z(1, 2))).isFalse();
         assertThat(follower.hasApplied(z(2, 2))).isTrue();
+    }
+
+    // --- invalid input -------------------------------------------------------------------------------------------
+
+    @Test
+    void aCommitBeforeDiffTruncOrSnapClosesTheConnection() {
+        assertThat(leaderOf(follower()).commits(z(1, 2)).got()).containsExactly("CLOSED");
+    }
+
+    @Test
+    void snapshotDataWithoutSnapClosesTheConnection() {
+        assertThat(leaderOf(follower()).piece(SnapshotPiece.End.BARE).got()).containsExactly("CLOSED");
+    }
+
+    @Test
+    void aCommitWithoutAProposalClosesTheConnection() {
+        assertThat(follower().follows(3, 2).commits(z(2, 1)).got()).containsExactly("CLOSED");
+    }
+
+    @Test
+    void r3_aLogThatIsUnreadableAfterTruncationIsNotAcknowledged() {
+        PeerFixture follower = follower();
+        ScriptedLeader leader = leaderOf(follower);
+        follower.disk().distrusted();
+        assertThat(leader.trunc(z(1, 1)).newLeader(2).got()).containsExactly("CLOSED");
+        assertThat(follower.disk().currentEpoch()).isEqualTo(1);
+    }
+
+    // --- status and logging --------------------------------------------------------------------------------------
+
+    @Test
+    void thePhasesAndTheSynchronizationMethodAreReported() {
+        PeerFixture follower = follower();
+        ScriptedLeader leader = follower.turnsTo(3).accepts();
+        leader.leaderInfo(2).diff(A.zxid()).sendsCommitted(List.of(A)).newLeader(2).upToDate();
+        assertThat(follower.traced(TraceEvent.PhaseEntered.class)).endsWith(new TraceEvent.PhaseEntered("synchronization", 2), new TraceEvent.PhaseEntered("broadcast", 2));
+        assertThat(follower.traced(TraceEvent.LearnerSynced.class)).containsExactly(new TraceEvent.LearnerSynced(new ServerId(1), "DIFF", A.zxid()));
+        leader.sendsCommitted(entries(2, 1, 2));
+        assertThat(follower.traced(TraceEvent.FirstCommit.class)).containsExactly(new TraceEvent.FirstCommit(2, z(2, 1)));
+    }
+
+    /** A ZooKeeper snapshot may already contain parts of the transactions that follow it. */
+    @ParameterizedTest
+    @CsvSource({"true, 1", "false, 0"})
+    void r8_digestsBeforeNewLeaderAreCheckedOnlyAfterAnExactSnapshot(boolean isExact, long mismatches) {
+        PeerFixture follower = follower();
+        ScriptedLeader leader = isExact ? follower.turnsTo(3).accepts().leaderInfoOfOurs(2) : leaderOf(follower);
+        Txn txn = Txn.decode(A.payload());
+        Txn wrong = new Txn(txn.header(), txn.body(), new TxnDigest(TxnDigest.VERSION, 42));
+        leader.snap(z(1, 2), MemoryDisk.tree(entries(1, 1, 2)));
+        leader.sendsCommitted(List.of(new LogEntry(A.zxid(), wrong.encode()))).newLeader(2).upToDate();
+        assertThat(follower.status().digestMismatches()).isEqualTo(mismatches);
     }
 }

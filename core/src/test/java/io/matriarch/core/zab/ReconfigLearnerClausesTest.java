@@ -11,9 +11,11 @@ import io.matriarch.core.peer.ScriptedLeader;
 import io.matriarch.core.peer.ScriptedLearner;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.LogEntry;
+import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.quorum.Member;
 import io.matriarch.core.zab.log.ActivationPackets;
+import io.matriarch.core.zab.log.Proposal;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.JuteWriter;
 import io.matriarch.wire.ServerId;
@@ -444,5 +446,39 @@ class ReconfigLearnerClausesTest {
                 .upToDate();
         assertThat(follower.peer().tree().find("/zookeeper/config").data().asUtf8())
                 .isEqualTo(next.text());
+    }
+
+    @Test
+    void compat_informAndActivateBeforeUpToDateTakesEffectAtUpToDate() {
+        Configuration before = configuration(z(1, 0), List.of(1L, 2L, 3L), 4L);
+        Configuration next = configuration(z(2, 1), List.of(1L, 2L, 3L), 4L, 5L);
+        Proposal proposal = Proposal.decode(z(2, 1), reconfig(next).payload());
+        PeerFixture observer = PeerFixture.reconfigurable(4, 3, knowing(before));
+        ScriptedLeader leader = observer.turnsToObserve(3, 2).accepts();
+        leader.leaderInfo(2).diff(Zxid.ZERO).newLeader(2, before);
+        leader.sends(PacketType.INFORMANDACTIVATE, z(2, 1), ActivationPackets.inform(proposal, new ServerId(3)).data());
+        assertThat(observer.disk().committed()).isEqualTo(before);
+        leader.upToDate();
+        assertThat(observer.disk().committed()).isEqualTo(next);
+        assertThat(observer.traced(TraceEvent.ConfigurationAgreed.class)).containsExactly(new TraceEvent.ConfigurationAgreed(next.version(), 5));
+    }
+
+    @Test
+    void anUnchangedConfigurationIsNotStoredAgainAndItsZnodeIsNotModified() {
+        PeerFixture follower = follower();
+        long mtime = follower.peer().tree().find("/zookeeper/config").stat().mtime();
+        follower.afterMillis(1).turnsTo(3).accepts().leaderInfo(2).diff(Zxid.ZERO).newLeader(2, FIRST).upToDate();
+        assertThat(follower.effects(Effect.StoreConfiguration.class)).isEmpty();
+        assertThat(follower.peer().tree().find("/zookeeper/config").stat().mtime()).isEqualTo(mtime);
+    }
+
+    @Test
+    void aServerThatIsElectedWhileItsRemovalIsPendingCommitsItAndStepsDown() {
+        Configuration next = configuration(z(1, 1), List.of(1L, 2L));
+        MemoryDisk disk = knowing(FIRST).configurations(FIRST, next).log(List.of(reconfig(next)));
+        PeerFixture removed = PeerFixture.reconfigurable(3, 3, disk);
+        removed.leadsWith(1, 2);
+        assertThat(disk.committed()).isEqualTo(next);
+        assertThat(removed.status().role()).isEqualTo(PeerState.LOOKING);
     }
 }

@@ -146,4 +146,17 @@ class RetainedLogClausesTest {
         assertThat(follower.hasApplied(z(2, 3))).isFalse();
         assertThat(follower.disk().last()).isEqualTo(z(3, 1));
     }
+
+    @Test
+    void aMatriarchLeadersTruncIsObeyedEvenIfTheSuffixIsProposedAgain() {
+        PeerFixture follower = restarted();
+        ScriptedLeader leader = follower.turnsTo(3).accepts().leaderInfoOfOurs(2);
+        leader.trunc(z(2, 1)).proposes(entry(2, 2)).proposes(entry(2, 3)).newLeader(2);
+        assertThat(follower.disk().last()).isEqualTo(z(2, 1));
+    }
+
+    @Test
+    void aCommitBeyondTheRetainedSuffixNeedsAProposal() {
+        assertThat(toldToCut(restarted()).upToDate().commits(z(2, 4)).got()).endsWith("CLOSED");
+    }
 }

@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.matriarch.core.peer.MemoryDisk;
 import io.matriarch.core.peer.PeerFixture;
+import io.matriarch.core.peer.ScriptedLeader;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.TraceEvent;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** DISK-4: between two snapshots there are snapCount transactions at most, however often the server was started meanwhile. */
 class SnapshotClausesTest {
@@ -55,5 +58,15 @@ class SnapshotClausesTest {
         assertThat(alone.effects(Effect.Trace.class))
                 .extracting(Effect.Trace::event)
                 .hasAtLeastOneElementOfType(TraceEvent.SnapshotTaken.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anObserverTakesSnapshotsOnlyIfItLogs(boolean isLogging) {
+        ObserverConfig config = new ObserverConfig(false, 1 << 20, 10, 100, 0, 0, isLogging);
+        PeerFixture observer = new PeerFixture(4, 3, new MemoryDisk().epochs(1, 1), config).withSnapCount(SNAP_COUNT);
+        ScriptedLeader leader = observer.observes(3, 2);
+        entries(2, 1, SNAP_COUNT).forEach(leader::informs);
+        assertThat(observer.effects().stream().anyMatch(Effect.FinishSnapshot.class::isInstance)).isEqualTo(isLogging);
     }
 }

@@ -1,0 +1,61 @@
+package io.matriarch.core.zab.log;
+
+import static io.matriarch.core.peer.Entries.entries;
+import static io.matriarch.core.peer.Entries.z;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.matriarch.core.port.LogEntry;
+import io.matriarch.wire.Bytes;
+import io.matriarch.wire.Zxid;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The limits of the in-memory window from which learners receive a DIFF (ZAB-8.1). */
+class RecentCommitsTest {
+    private static void addThree(RecentCommits window, int payloadBytes) {
+        Bytes payload = Bytes.utf8("x".repeat(payloadBytes));
+        for (int counter = 1; counter <= 3; counter++) {
+            window.add(new LogEntry(z(1, counter), payload));
+        }
+    }
+
+    @Test
+    void theNewestEntriesAreKeptAndTheBasePrecedesThem() {
+        RecentCommits window = new RecentCommits(Zxid.ZERO, 2, Long.MAX_VALUE);
+        entries(1, 1, 5).forEach(window::add);
+        assertThat(window.between(Zxid.ZERO, z(1, 5))).isEqualTo(entries(1, 4, 5));
+        assertThat(window.floor(z(1, 3))).isEqualTo(z(1, 3));
+        assertThat(window.floor(z(1, 2))).isNull();
+    }
+
+    @Test
+    void payloadsMayFillTheByteLimitButNotExceedIt() {
+        RecentCommits window = new RecentCommits(Zxid.ZERO, 100, Long.MAX_VALUE);
+        addThree(window, (int) (RecentCommits.MAX_BYTES / 2));
+        assertThat(window.base()).isEqualTo(z(1, 1));
+    }
+
+    @Test
+    void entriesAreRetainedUntilTheLastPinIsReleased() {
+        RecentCommits window = new RecentCommits(Zxid.ZERO, 1, Long.MAX_VALUE);
+        window.pin();
+        window.pin();
+        addThree(window, 1);
+        window.unpin();
+        assertThat(window.isPinned()).isTrue();
+        assertThat(window.base()).isEqualTo(Zxid.ZERO);
+        window.unpin();
+        assertThat(window.isPinned()).isFalse();
+        assertThat(window.base()).isEqualTo(z(1, 2));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"25000, 1", "0, 3"})
+    void theHeapLimitAppliesToAPinnedWindow(long maxHeapBytes, int evicted) {
+        RecentCommits window = new RecentCommits(Zxid.ZERO, 100, maxHeapBytes);
+        window.pin();
+        addThree(window, 10_000);
+        assertThat(window.base()).isEqualTo(z(1, evicted));
+    }
+}
