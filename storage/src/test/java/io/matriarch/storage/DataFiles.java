@@ -39,12 +39,16 @@ final class DataFiles {
     }
 
     static List<Zxid> zxids(String words) {
-        return words.isEmpty() ? List.of() : Arrays.stream(words.split("[ |]+", -1)).map(DataFiles::zxid).toList();
+        return words.isEmpty()
+                ? List.of()
+                : Arrays.stream(words.split("[ |]+", -1)).map(DataFiles::zxid).toList();
     }
 
     /** The first {@code count} transactions of epoch 1. */
     static List<LogEntry> entries(int count) {
-        return IntStream.rangeClosed(1, count).mapToObj(counter -> Histories.entry(Zxid.of(1, counter).value())).toList();
+        return IntStream.rangeClosed(1, count)
+                .mapToObj(counter -> Histories.entry(Zxid.of(1, counter).value()))
+                .toList();
     }
 
     /** A directory with snapshot.0 and the given logs. */
@@ -79,7 +83,8 @@ final class DataFiles {
     static String putSnapshot(MemoryFileSystem files, String at) {
         String path = DIR + "/snapshot." + Long.toHexString(zxid(at).value());
         try {
-            SnapshotExport.write(files, path, zxid(at), Histories.snapshotOf(List.of()).iterator()::next);
+            SnapshotExport.write(
+                    files, path, zxid(at), Histories.snapshotOf(List.of()).iterator()::next);
             files.forceDirectory(DIR);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

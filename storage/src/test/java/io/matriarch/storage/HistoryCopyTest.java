@@ -55,7 +55,8 @@ class HistoryCopyTest {
 
     @ParameterizedTest
     @CsvSource({"0.0, 40, false", "0.0, 41, true", "1.1, 41, false"})
-    void aNewDatabaseIsCopiedIfItLosesMostOfItsRecords(String snapshot, int records, boolean isCopied) throws IOException {
+    void aNewDatabaseIsCopiedIfItLosesMostOfItsRecords(String snapshot, int records, boolean isCopied)
+            throws IOException {
         putSnapshot(files, snapshot);
 
         assertThat(isCopiedBeforeTruncation(entries(records), zxid("1.20"))).isEqualTo(isCopied);
@@ -63,7 +64,8 @@ class HistoryCopyTest {
 
     @ParameterizedTest
     @CsvSource({"1.3, 1000, false", "1.3, 3600000, true", "2.1, 0, true"})
-    void recordsThatCannotHaveBeenInFlightTogetherAreCopied(String last, long delayMillis, boolean isCopied) throws IOException {
+    void recordsThatCannotHaveBeenInFlightTogetherAreCopied(String last, long delayMillis, boolean isCopied)
+            throws IOException {
         int timeOffset = Long.BYTES + Integer.BYTES + Long.BYTES;
         byte[] payload = Histories.entry(zxid(last).value()).payload().toByteArray();
         ByteBuffer header = ByteBuffer.wrap(payload);
@@ -136,7 +138,8 @@ class HistoryCopyTest {
         byte[] log = logOf(entries(40));
         Files.write(version.resolve("snapshot.0"), files.bytes(DIR + "/snapshot.0"));
         Files.write(version.resolve("log.100000001"), log);
-        StorageLane lane = StorageLane.open(new RealFileSystem(), StorageOptions.in(dataDir.toString()), new RecoveredHistory());
+        StorageLane lane =
+                StorageLane.open(new RealFileSystem(), StorageOptions.in(dataDir.toString()), new RecoveredHistory());
 
         lane.perform(new Effect.Truncate(1, zxid("1.1")));
         lane.close();

@@ -62,6 +62,7 @@ class HistoryRemovalTest {
         MemoryFileSystem restarted = afterPowerLoss(files);
         assertThat(restarted.list(DIR)).containsExactly("acceptedEpoch");
         assertThat(restarted.list(LOG_DIR)).isEmpty();
-        assertThat(Histories.recover(restarted, MEMBER.withCreatesDatabase(false)).isTrusted).isTrue();
+        assertThat(Histories.recover(restarted, MEMBER.withCreatesDatabase(false)).isTrusted)
+                .isTrue();
     }
 }

@@ -85,7 +85,9 @@ class LogReaderTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 7, 60, 100, 1000})
     void shortReadsDoNotChangeTheResult(int maxReadBytes) throws IOException {
-        List<LogEntry> written = IntStream.range(0, 50).mapToObj(size -> Histories.entry(Zxid.of(1, size + 1L), 1, size)).toList();
+        List<LogEntry> written = IntStream.range(0, 50)
+                .mapToObj(size -> Histories.entry(Zxid.of(1, size + 1L), 1, size))
+                .toList();
         byte[] log = logOf(written);
         files.put(LOG, Arrays.copyOf(log, log.length + 100));
         files.limitReadsTo(maxReadBytes);
@@ -100,7 +102,8 @@ class LogReaderTest {
     @Test
     void aLogThatShrinksWhileItIsReadEndsCleanly() throws IOException {
         files.put(LOG, Arrays.copyOf(logOf(entries(3)), 8192));
-        try (LogReader reader = LogReader.open(files, LOG); FileSystem.WritableFile file = files.openForWriting(LOG)) {
+        try (LogReader reader = LogReader.open(files, LOG);
+                FileSystem.WritableFile file = files.openForWriting(LOG)) {
             file.truncate(offsetOf(3));
 
             assertThat(readAll(reader)).hasSize(3);

@@ -50,7 +50,8 @@ class LogReplayTest {
 
     @ParameterizedTest
     @CsvSource({"1.1 | 2.1, 2.1, true", "1.1 1.2, 1.2, false", "1.1, 1.1, false"})
-    void aRecordThatCannotBeAppliedIsRepairableOnlyIfTheEndOfAnEpochMayBeMissing(String logs, String rejected, boolean isRepairable) {
+    void aRecordThatCannotBeAppliedIsRepairableOnlyIfTheEndOfAnEpochMayBeMissing(
+            String logs, String rejected, boolean isRepairable) {
         RecoveredHistory found = new RecoveredHistory();
         found.rejected = zxid(rejected);
 
@@ -60,7 +61,13 @@ class LogReplayTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1.1 1.2!, true", "1.1 | 1.2!, true", "1.1 1.2! 1.3, true", "1.1 1.2! 1.3!, false", "1.1 1.2! 2.1, false"})
+    @CsvSource({
+        "1.1 1.2!, true",
+        "1.1 | 1.2!, true",
+        "1.1 1.2! 1.3, true",
+        "1.1 1.2! 1.3!, false",
+        "1.1 1.2! 2.1, false"
+    })
     void damageIsToleratedOnlyIfTheSnapshotProvablyCoversIt(String logs, boolean isTrusted) {
         MemoryFileSystem files = directory(logs);
         putSnapshot(files, "1.2");
@@ -105,8 +112,11 @@ class LogReplayTest {
         MemoryFileSystem files = directory("1.1");
         files.put(logPath("1.1"), Arrays.copyOf(logOf(entries(2)), offsetOf(2) - 1));
 
-        assertThat(Histories.open(files).notices()).singleElement().asString()
-                .contains("torn", logPath("1.1"), "offset " + offsetOf(1)).doesNotContain("no records");
+        assertThat(Histories.open(files).notices())
+                .singleElement()
+                .asString()
+                .contains("torn", logPath("1.1"), "offset " + offsetOf(1))
+                .doesNotContain("no records");
     }
 
     @ParameterizedTest
@@ -115,9 +125,11 @@ class LogReplayTest {
         MemoryFileSystem files = directory(log);
         putSnapshot(files, snapshot);
 
-        Histories.appendRange(Histories.open(files), zxid("1.3").value(), zxid("1.3").value());
+        Histories.appendRange(
+                Histories.open(files), zxid("1.3").value(), zxid("1.3").value());
 
-        assertThat(files.bytes(logPath("1.1"))).startsWith(directory(log + " 1.3").bytes(logPath("1.1")));
+        assertThat(files.bytes(logPath("1.1")))
+                .startsWith(directory(log + " 1.3").bytes(logPath("1.1")));
     }
 
     @ParameterizedTest

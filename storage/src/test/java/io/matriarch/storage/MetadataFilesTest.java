@@ -40,13 +40,19 @@ class MetadataFilesTest {
         putText(files, CURRENT, "");
         putText(files, CURRENT + ".tmp", "7");
 
-        assertThat(new EpochFile(files, layout, EpochFile.CURRENT).read(notices)).hasValue(7);
+        assertThat(new EpochFile(files, layout, EpochFile.CURRENT).read(notices))
+                .hasValue(7);
         assertThat(notices.lines()).singleElement().asString().contains(CURRENT + ".tmp");
     }
 
     @Test
     void aNewDirectoryHasBothEpochFilesBeforeAServerStarts() throws IOException {
-        NewDataDirectory.write(files, "/d", zxid("5.0"), EnsembleId.NONE, Histories.snapshotOf(List.of()).iterator()::next);
+        NewDataDirectory.write(
+                files,
+                "/d",
+                zxid("5.0"),
+                EnsembleId.NONE,
+                Histories.snapshotOf(List.of()).iterator()::next);
 
         assertThat(text(afterPowerLoss(files), DIR + "/acceptedEpoch")).isEqualTo("5");
         assertThat(text(afterPowerLoss(files), CURRENT)).isEqualTo("5");

@@ -49,7 +49,9 @@ class RecordRemnantTest {
         Arrays.fill(bytes, 50, 60, (byte) 1);
         bytes[bytes.length - 1] = 1;
         for (int offset = 0; offset < SECTOR_BYTES; offset++) {
-            assertThat(remnant(bytes, offset).isTornEnd()).as("offset %d", offset).isFalse();
+            assertThat(remnant(bytes, offset).isTornEnd())
+                    .as("offset %d", offset)
+                    .isFalse();
         }
     }
 

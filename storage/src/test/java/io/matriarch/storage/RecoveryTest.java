@@ -29,7 +29,8 @@ class RecoveryTest {
     void filesThatWereOnlyInThePageCacheBecomeDurable() throws IOException {
         putText(files, DIR + "/acceptedEpoch", "5");
         putText(files, DIR + "/currentEpoch", "4");
-        List<String> paths = List.of(DIR + "/snapshot.0", logPath("1.1"), DIR + "/acceptedEpoch", DIR + "/currentEpoch");
+        List<String> paths =
+                List.of(DIR + "/snapshot.0", logPath("1.1"), DIR + "/acceptedEpoch", DIR + "/currentEpoch");
         MemoryFileSystem cached = new MemoryFileSystem();
         for (String path : paths) {
             try (FileSystem.WritableFile file = cached.openForWriting(path)) {
@@ -55,7 +56,8 @@ class RecoveryTest {
 
     @Test
     void theNamesOfDamagedLogsRaiseTheAcceptedEpoch() {
-        assertThat(Histories.recover(directory("1.1! 1.2 | 4.1"), MEMBER).acceptedEpoch).isEqualTo(4);
+        assertThat(Histories.recover(directory("1.1! 1.2 | 4.1"), MEMBER).acceptedEpoch)
+                .isEqualTo(4);
     }
 
     /** Without the file {@code durable}, the log may be all that a ZooKeeper 3.4 server ever wrote. */
@@ -72,7 +74,8 @@ class RecoveryTest {
     void aTrustedLogWithoutASnapshotIsReplayedOntoTheEmptyDatabase() {
         files.remove(DIR + "/snapshot.0");
 
-        assertThat(Histories.recover(files, MEMBER.withTrustInLogWithoutSnapshot(true)).base).isEqualTo(Zxid.ZERO);
+        assertThat(Histories.recover(files, MEMBER.withTrustInLogWithoutSnapshot(true)).base)
+                .isEqualTo(Zxid.ZERO);
     }
 
     @Test
@@ -86,7 +89,9 @@ class RecoveryTest {
     @Test
     void withoutAnIntactSnapshotTheNewestIsNamedAndTheOthersAreCounted() {
         flip(files, DIR + "/snapshot.0", 0);
-        assertThat(Histories.recover(files, MEMBER).damage.description()).contains("snapshot.0").doesNotContain("older");
+        assertThat(Histories.recover(files, MEMBER).damage.description())
+                .contains("snapshot.0")
+                .doesNotContain("older");
 
         flip(files, putSnapshot(files, "1.1"), 0);
         flip(files, putSnapshot(files, "1.2"), 0);

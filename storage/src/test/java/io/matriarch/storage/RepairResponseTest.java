@@ -27,14 +27,18 @@ class RepairResponseTest {
     private final RecoveredHistory found = new RecoveredHistory();
 
     private static Damage apply(StorageLane lane, int peer, Response response) {
-        return lane.applyRepair(new Effect.ApplyRepair(new ServerId(peer), response)).remaining();
+        return lane.applyRepair(new Effect.ApplyRepair(new ServerId(peer), response))
+                .remaining();
     }
 
     /** A response with records of the minimum size. */
     private static Response records(String words) {
         List<Zxid> all = zxids(words);
         Zxid last = all.get(all.size() - 1);
-        return new Response(last.next(), last, all.stream().map(each -> Histories.entry(each, 1, 0).payload()).toList());
+        return new Response(
+                last.next(),
+                last,
+                all.stream().map(each -> Histories.entry(each, 1, 0).payload()).toList());
     }
 
     @ParameterizedTest
@@ -54,12 +58,18 @@ class RepairResponseTest {
 
         Damage damage = found.damage;
         for (int round = 0; damage != null && round < 10; round++) {
-            damage = apply(lane, 2, peer.readForRepair(new Effect.ReadForRepair(new ServerId(1), damage.need())).response());
+            damage = apply(
+                    lane,
+                    2,
+                    peer.readForRepair(new Effect.ReadForRepair(new ServerId(1), damage.need()))
+                            .response());
         }
 
         assertThat(damage).isNull();
         for (String name : source.list(LOG_DIR)) {
-            assertThat(afterPowerLoss(files).bytes(LOG_DIR + "/" + name)).as(name).isEqualTo(source.bytes(LOG_DIR + "/" + name));
+            assertThat(afterPowerLoss(files).bytes(LOG_DIR + "/" + name))
+                    .as(name)
+                    .isEqualTo(source.bytes(LOG_DIR + "/" + name));
         }
     }
 
@@ -70,7 +80,8 @@ class RepairResponseTest {
 
         Damage remaining = apply(lane, 2, new Response(zxid("3.1"), zxid(predecessor), List.of()));
 
-        assertThat(remaining.need().before()).isEqualTo(isAccepted ? zxid(predecessor).next() : zxid("3.1"));
+        assertThat(remaining.need().before())
+                .isEqualTo(isAccepted ? zxid(predecessor).next() : zxid("3.1"));
     }
 
     @Test
@@ -78,7 +89,8 @@ class RepairResponseTest {
         MemoryFileSystem files = directory("1.1 1.2! | 2.1");
         StorageLane lane = StorageLane.open(files, MEMBER, found);
 
-        assertThat(apply(lane, 2, new Response(zxid("2.1"), zxid("1.1"), List.of()))).isNull();
+        assertThat(apply(lane, 2, new Response(zxid("2.1"), zxid("1.1"), List.of())))
+                .isNull();
         assertThat(Histories.recover(files).zxids()).isEqualTo(zxids("1.1 2.1"));
     }
 
@@ -97,7 +109,9 @@ class RepairResponseTest {
         apply(lane, 2, Response.unavailable(zxid("1.4")));
         apply(lane, 3, records("1.3"));
         apply(lane, 4, records("1.2"));
-        assertThat(lane.takeNotices()).singleElement().asString()
+        assertThat(lane.takeNotices())
+                .singleElement()
+                .asString()
                 .contains(logPath("1.1"), "0x100000002", "0x100000003", "[3, 4]", "aside.log.100000001");
 
         apply(lane, 5, records("1.5"));

@@ -27,7 +27,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RepairSourceTest {
     private static Response respond(FileSystem files, String before) {
         DataDirLayout layout = new DataDirLayout(files, MEMBER);
-        return new RepairSource(files, layout, new DurableMarks(files, layout, false)).respond(new Request(zxid(before), Zxid.ZERO));
+        return new RepairSource(files, layout, new DurableMarks(files, layout, false))
+                .respond(new Request(zxid(before), Zxid.ZERO));
     }
 
     @ParameterizedTest
@@ -40,7 +41,9 @@ class RepairSourceTest {
     @CsvSource({"1.1 1.2 1.3 1.4 1.5, 1.1 1.2 1.3 1.4", "1.1 1.2! 1.3 1.4, 1.3 1.4", "1.1 1.2 1.3 1.4! 1.5, ''"})
     void aResponseHasTheConsecutiveRecordsBeforeTheRequestedZxid(String logs, String expected) {
         assertThat(respond(directory(logs), "1.5").records())
-                .isEqualTo(zxids(expected).stream().map(each -> Histories.entry(each.value()).payload()).toList());
+                .isEqualTo(zxids(expected).stream()
+                        .map(each -> Histories.entry(each.value()).payload())
+                        .toList());
     }
 
     @ParameterizedTest
@@ -53,7 +56,9 @@ class RepairSourceTest {
         MemoryFileSystem files = new MemoryFileSystem();
         files.put(logPath("1.1"), logOf(written));
 
-        assertThat(respond(files, "1.5").records().stream().map(Bytes::length)).hasSize(expectedRecords).endsWith(large.length());
+        assertThat(respond(files, "1.5").records().stream().map(Bytes::length))
+                .hasSize(expectedRecords)
+                .endsWith(large.length());
     }
 
     @Test

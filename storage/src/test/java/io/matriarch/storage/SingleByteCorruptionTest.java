@@ -42,7 +42,9 @@ class SingleByteCorruptionTest {
             frame[first] ^= 0x11;
             frame[second] ^= 0x47;
 
-            assertThat(SingleByteCorruption.explains(Bytes.wrap(frame))).as("byte %d", second).isEqualTo(second == first);
+            assertThat(SingleByteCorruption.explains(Bytes.wrap(frame)))
+                    .as("byte %d", second)
+                    .isEqualTo(second == first);
         }
     }
 

@@ -17,7 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The damage and the extent that a scan reports for a snapshot (DISK-5). */
 class SnapshotScanTest {
-    private static final int TRAILER_BYTES = 2 * SnapshotFormat.SEAL_BYTES + SnapshotFormat.DIGEST_BYTES + SnapshotFormat.LAST_ZXID_BYTES;
+    private static final int TRAILER_BYTES =
+            2 * SnapshotFormat.SEAL_BYTES + SnapshotFormat.DIGEST_BYTES + SnapshotFormat.LAST_ZXID_BYTES;
 
     private final MemoryFileSystem files = new MemoryFileSystem();
     private final byte[] intact = files.bytes(putSnapshot(files, "1.5"));
@@ -42,7 +43,9 @@ class SnapshotScanTest {
     @ParameterizedTest
     @ValueSource(ints = {1, TRAILER_BYTES + 1})
     void anIncompleteSealIsDamage(int missingBytes) throws IOException {
-        assertThat(scan("snapshot.1", Arrays.copyOf(intact, intact.length - missingBytes)).damage()).contains("checksum");
+        assertThat(scan("snapshot.1", Arrays.copyOf(intact, intact.length - missingBytes))
+                        .damage())
+                .contains("checksum");
     }
 
     /** The reader works in chunks, whose size is a power of two. */
@@ -50,9 +53,11 @@ class SnapshotScanTest {
     void theTrailersMayCrossAChunkBoundary() throws IOException {
         String padding = "x".repeat((1 << 17) - intact.length + TRAILER_BYTES);
         String path = DIR + "/snapshot.100000006";
-        SnapshotExport.write(files, path, zxid("1.6"), Histories.snapshotOf(List.of(padding)).iterator()::next);
+        SnapshotExport.write(
+                files, path, zxid("1.6"), Histories.snapshotOf(List.of(padding)).iterator()::next);
 
-        assertThat(SnapshotScan.read(files, StoredFile.at(path), piece -> {}).lastZxid()).isEqualTo(zxid("1.6"));
+        assertThat(SnapshotScan.read(files, StoredFile.at(path), piece -> {}).lastZxid())
+                .isEqualTo(zxid("1.6"));
     }
 
     @Test
@@ -63,7 +68,8 @@ class SnapshotScanTest {
     @ParameterizedTest
     @CsvSource({", , 5", "0, 4, 5", "7, , 7", ", 7, 7", "7, 6, 7", "6, 7, 7"})
     void aFuzzySnapshotExtendsToTheHighestZxidInItsNameOrTrailers(Long digest, Long last, long end) {
-        SnapshotScan scan = new SnapshotScan(digest == null ? null : new Zxid(digest), 0, last == null ? null : new Zxid(last), null, 0);
+        SnapshotScan scan = new SnapshotScan(
+                digest == null ? null : new Zxid(digest), 0, last == null ? null : new Zxid(last), null, 0);
 
         assertThat(scan.endOf(new Zxid(5))).isEqualTo(new Zxid(end));
     }

@@ -47,7 +47,9 @@ class ToleratedDamageTest {
             RecoveredHistory found = Histories.recover(files, MEMBER);
             assertThat(found.isTrusted).isTrue();
             assertThat(found.entries).hasSize(kept + 1);
-            assertThat(found.entries.subList(0, kept)).map(entry -> entry.zxid()).isEqualTo(zxids("1.4 1.5").subList(0, kept));
+            assertThat(found.entries.subList(0, kept))
+                    .map(entry -> entry.zxid())
+                    .isEqualTo(zxids("1.4 1.5").subList(0, kept));
         }
     }
 
@@ -65,8 +67,10 @@ class ToleratedDamageTest {
     @ParameterizedTest
     @MethodSource("offsets")
     void aPeerCanFetchTheIntactRecords(int offset) {
-        Effect.ReadForRepair read = new Effect.ReadForRepair(new ServerId(2), new RepairMessage.Request(zxid("1.6"), zxid("1.4")));
+        Effect.ReadForRepair read =
+                new Effect.ReadForRepair(new ServerId(2), new RepairMessage.Request(zxid("1.6"), zxid("1.4")));
 
-        assertThat(open(damagedAt(offset)).readForRepair(read).response()).isEqualTo(open(intact()).readForRepair(read).response());
+        assertThat(open(damagedAt(offset)).readForRepair(read).response())
+                .isEqualTo(open(intact()).readForRepair(read).response());
     }
 }

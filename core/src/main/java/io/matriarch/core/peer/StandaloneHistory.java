@@ -113,7 +113,8 @@ final class StandaloneHistory {
     }
 
     private boolean isOfOtherHistory(Zxid zxid) {
-        return !zxid.equals(zab.history().lastLogged()) && zxid.isAfter(identity.mark().sharedUpTo());
+        return !zxid.equals(zab.history().lastLogged())
+                && zxid.isAfter(identity.mark().sharedUpTo());
     }
 
     /** The warning about a voter for which {@link #conflictsWith} holds. */

@@ -86,7 +86,8 @@ class AgreementHoldTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aCandidateReleasesItsHoldWhenItsOnlyVoterFollowsAnotherOrRestarts(boolean follows) {
-        ElectionFixture server = new ElectionFixture(2, 3).withMatriarchPeers(1, 3).looking(vote(2, 9, 1));
+        ElectionFixture server =
+                new ElectionFixture(2, 3).withMatriarchPeers(1, 3).looking(vote(2, 9, 1));
         server.looks(1, vote(2, 9, 1), 2).afterMillis(30).looks(3, vote(3, 9, 1), 2);
         assertThat(server.attempt.candidate().value()).isEqualTo(2);
 

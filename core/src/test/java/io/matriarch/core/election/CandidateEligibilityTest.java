@@ -68,10 +68,12 @@ class CandidateEligibilityTest {
         ElectionFixture one = new ElectionFixture(1, 3).looking(ONE).couldNotJoin(THREE.leader());
         int rounds = one.traced(TraceEvent.LeaderUnreachable.class).get(0).rounds();
         for (int round = 1; round < rounds; round++) {
-            assertThat(one.looks(3, THREE, one.election.round()).attempt.candidate()).isEqualTo(ONE.leader());
+            assertThat(one.looks(3, THREE, one.election.round()).attempt.candidate())
+                    .isEqualTo(ONE.leader());
             one.starts(ONE);
         }
-        assertThat(one.looks(3, THREE, one.election.round()).attempt.candidate()).isEqualTo(THREE.leader());
+        assertThat(one.looks(3, THREE, one.election.round()).attempt.candidate())
+                .isEqualTo(THREE.leader());
     }
 
     @Test

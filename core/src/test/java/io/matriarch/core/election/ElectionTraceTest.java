@@ -53,11 +53,16 @@ class ElectionTraceTest {
 
     @Test
     void aDecisionNamesTheNextState() {
-        ElectionFixture leader = new ElectionFixture(3, 3).looking(THREE).looks(1, THREE, 1).refuses(2);
+        ElectionFixture leader =
+                new ElectionFixture(3, 3).looking(THREE).looks(1, THREE, 1).refuses(2);
         ElectionFixture follower = new ElectionFixture(1, 3).looking(ONE).leads(3, THREE, 1);
-        ElectionFixture observer = new ElectionFixture(4, 3).looking(Vote.OF_OBSERVER).leads(3, THREE, 1).follows(1, THREE, 1);
+        ElectionFixture observer = new ElectionFixture(4, 3)
+                .looking(Vote.OF_OBSERVER)
+                .leads(3, THREE, 1)
+                .follows(1, THREE, 1);
         assertThat(List.of(leader, follower, observer))
-                .extracting(server -> server.traced(TraceEvent.LeaderDecided.class).get(0).as())
+                .extracting(server ->
+                        server.traced(TraceEvent.LeaderDecided.class).get(0).as())
                 .containsExactly(PeerState.LEADING, PeerState.FOLLOWING, PeerState.OBSERVING);
     }
 
@@ -66,7 +71,8 @@ class ElectionTraceTest {
         ElectionFixture one = new ElectionFixture(1, 3).looking(ONE);
         assertThat(one.refuses(3).traced(TraceEvent.PeerKnownDown.class))
                 .containsExactly(new TraceEvent.PeerKnownDown(THREE.leader()));
-        assertThat(one.forget().refuses(3).traced(TraceEvent.PeerKnownDown.class)).isEmpty();
+        assertThat(one.forget().refuses(3).traced(TraceEvent.PeerKnownDown.class))
+                .isEmpty();
     }
 
     @Test
@@ -76,7 +82,8 @@ class ElectionTraceTest {
             one.couldNotJoin(THREE.leader()).looks(3, THREE, round);
             assertThat(one.traced(TraceEvent.VotePassedOver.class))
                     .containsExactly(new TraceEvent.VotePassedOver(THREE.inRound(round)));
-            assertThat(one.forget().looks(2, THREE, round).traced(TraceEvent.VotePassedOver.class)).isEmpty();
+            assertThat(one.forget().looks(2, THREE, round).traced(TraceEvent.VotePassedOver.class))
+                    .isEmpty();
         }
     }
 }

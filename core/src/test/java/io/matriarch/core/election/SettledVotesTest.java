@@ -25,7 +25,8 @@ class SettledVotesTest {
             int leaderVersion, int followerVersion, long followerEpoch, boolean isJoined) {
         ElectionFixture one = new ElectionFixture(1, 5).looking(ONE);
         one.receives(5, ElectionFixture.notification(PeerState.LEADING, vote(5, 9, 2), 7, leaderVersion));
-        one.receives(2, ElectionFixture.notification(PeerState.FOLLOWING, vote(5, 9, followerEpoch), 7, followerVersion));
+        one.receives(
+                2, ElectionFixture.notification(PeerState.FOLLOWING, vote(5, 9, followerEpoch), 7, followerVersion));
         assertThat(one.decidedFor() != null).isEqualTo(isJoined);
     }
 
@@ -45,7 +46,8 @@ class SettledVotesTest {
 
     @Test
     void aLeaderThatLostItsQuorumIsDroppedOnlyWhenAQuorumAgreesOnAnotherCandidate() {
-        ElectionFixture three = new ElectionFixture(3, 5).looking(THREE).leads(4, FOUR, 7).follows(2, FOUR, 7);
+        ElectionFixture three =
+                new ElectionFixture(3, 5).looking(THREE).leads(4, FOUR, 7).follows(2, FOUR, 7);
         assertThat(three.looks(2, THREE, 1).looks(1, ONE, 1).decidedFor()).isEqualTo(4);
         assertThat(three.looks(1, THREE, 1).gaveUp()).containsExactly(4L);
     }
@@ -60,7 +62,8 @@ class SettledVotesTest {
 
     @Test
     void f14_onlyAVoterThatHeardNoZooKeeperServerExpectsAPromptLeader() {
-        assertThat(hearsMatriarchLeader(1, ONE).attempt.isAmongMatriarchVoters()).isTrue();
+        assertThat(hearsMatriarchLeader(1, ONE).attempt.isAmongMatriarchVoters())
+                .isTrue();
         assertThat(List.of(
                         hearsMatriarchLeader(1, ONE).looks(2, TWO, 1),
                         hearsMatriarchLeader(1, ONE).follows(2, THREE, 7),
@@ -75,7 +78,8 @@ class SettledVotesTest {
 
     @Test
     void aDecisionForALeaderEndsWhenThatLeaderVotesForNobody() {
-        ElectionFixture server = new ElectionFixture(1, 3).looking(vote(1, 9, 1)).leads(3, vote(3, 9, 1), 7);
+        ElectionFixture server =
+                new ElectionFixture(1, 3).looking(vote(1, 9, 1)).leads(3, vote(3, 9, 1), 7);
         assertThat(server.attempt.decision()).isNotNull();
 
         server.looks(3, Vote.ofNonVoter(new Zxid(9), 1), 8);

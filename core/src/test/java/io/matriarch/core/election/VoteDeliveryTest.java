@@ -67,6 +67,8 @@ class VoteDeliveryTest {
         for (long other = 6; other < 1_000; other++) {
             one.looks(other, Vote.OF_OBSERVER, 1);
         }
-        assertThat(one.looks(4, Vote.OF_OBSERVER, 1).saidTo(4)).as("server 4 was evicted").hasSize(2);
+        assertThat(one.looks(4, Vote.OF_OBSERVER, 1).saidTo(4))
+                .as("server 4 was evicted")
+                .hasSize(2);
     }
 }

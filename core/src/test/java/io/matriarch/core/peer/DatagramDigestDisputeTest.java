@@ -23,7 +23,9 @@ class DatagramDigestDisputeTest {
     private final List<Effect> effects = new ArrayList<>();
     private final ZabContext zab = ZabFixture.zab(effects::add, new Now(0, 0));
     private final DigestDispute dispute = new DigestDispute(
-            zab, new LeaderElection(zab.membership(), zab.out(), new Random(1)), new Snapshots(zab, 100, 0, new Random(1)));
+            zab,
+            new LeaderElection(zab.membership(), zab.out(), new Random(1)),
+            new Snapshots(zab, 100, 0, new Random(1)));
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
@@ -36,7 +38,9 @@ class DatagramDigestDisputeTest {
         }
         dispute.next(one.peer().roles.role());
         Txn txn = Txn.decode(entry(5, 1).payload());
-        zab.history().tree().apply(new Txn(txn.header(), txn.body(), new TxnDigest(TxnDigest.VERSION, 42)), TreeListener.NONE);
+        zab.history()
+                .tree()
+                .apply(new Txn(txn.header(), txn.body(), new TxnDigest(TxnDigest.VERSION, 42)), TreeListener.NONE);
         zab.history().digestAlarm().applied(5, true, zab.out());
         assertThat(dispute.isOpen()).isTrue();
 

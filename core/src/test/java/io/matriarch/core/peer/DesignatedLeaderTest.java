@@ -22,16 +22,27 @@ class DesignatedLeaderTest {
     private final ScriptedLeader predecessor = synchronize(one.turnsTo(3), 2, LAST);
 
     private static ScriptedLeader synchronize(ScriptedLeader leader, long epoch, Zxid last) {
-        return leader.accepts().ofOursThatTransfers().leaderInfo(epoch).diff(last).newLeader(epoch).upToDate();
+        return leader.accepts()
+                .ofOursThatTransfers()
+                .leaderInfo(epoch)
+                .diff(last)
+                .newLeader(epoch)
+                .upToDate();
     }
 
     private void announce(long successor) {
-        predecessor.sends(PacketType.TRANSFER, Zxid.ZERO, LeadTransfer.prepare(new ServerId(successor)).encode());
+        predecessor.sends(
+                PacketType.TRANSFER,
+                Zxid.ZERO,
+                LeadTransfer.prepare(new ServerId(successor)).encode());
     }
 
     private void designate(long successor) {
         one.forget();
-        predecessor.sends(PacketType.TRANSFER, Zxid.ZERO, LeadTransfer.go(new ServerId(successor)).encode());
+        predecessor.sends(
+                PacketType.TRANSFER,
+                Zxid.ZERO,
+                LeadTransfer.go(new ServerId(successor)).encode());
     }
 
     @Test

@@ -23,8 +23,14 @@ class EarlyVotesTest {
     private static final Zxid LAST = z(1, 2);
     private static final Configuration MEMBERS = PeerFixture.configuration(3, 3);
 
-    private final PeerFixture one = PeerFixture.reconfigurable(1, 3, new MemoryDisk().epochs(1, 1).log(entries(1, 1, 2)));
-    private final ScriptedLeader leader = one.turnsTo(3).accepts().leaderInfo(2).diff(LAST).newLeader(2, MEMBERS).upToDate();
+    private final PeerFixture one =
+            PeerFixture.reconfigurable(1, 3, new MemoryDisk().epochs(1, 1).log(entries(1, 1, 2)));
+    private final ScriptedLeader leader = one.turnsTo(3)
+            .accepts()
+            .leaderInfo(2)
+            .diff(LAST)
+            .newLeader(2, MEMBERS)
+            .upToDate();
 
     private static Notification vote(long round, Configuration members) {
         return new Notification(PeerState.LOOKING, TWO, LAST, round, 2, Notification.VERSION, members.text());

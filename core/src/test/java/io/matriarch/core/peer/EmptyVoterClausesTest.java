@@ -280,7 +280,8 @@ class EmptyVoterClausesTest {
     /** Such a voter has completed no quorum and cannot be elected. */
     @Test
     void aVoterWithoutWeightIsNotAwaitedAndItsNewerHistoryDoesNotBlockTheElection() {
-        PeerFixture one = emptyIn(Configuration.parse(PeerFixture.configuration(4, 4).text() + "\ngroup.1=1:2:3:4\nweight.4=0"));
+        PeerFixture one =
+                emptyIn(Configuration.parse(PeerFixture.configuration(4, 4).text() + "\ngroup.1=1:2:3:4\nweight.4=0"));
         assertThat(awaited(one.looks(2, 2, OLDER, 2))).containsExactly(3L);
 
         one.looks(4, 4, NEWER, 2).looks(3, 3, Zxid.ZERO, 0).looks(2, 2, OLDER, 2);
@@ -290,7 +291,9 @@ class EmptyVoterClausesTest {
     @Test
     void itStopsWaitingWhenTheVoterThatAPendingConfigurationRemovesResponds() {
         MemoryDisk disk = new MemoryDisk()
-                .configurations(PeerFixture.configuration(3, 3), PeerFixture.configuration(2, 2).withVersion(5));
+                .configurations(
+                        PeerFixture.configuration(3, 3),
+                        PeerFixture.configuration(2, 2).withVersion(5));
         PeerFixture one = PeerFixture.reconfigurable(1, 3, disk).looks(2, 2, OLDER, 2);
 
         assertThat(awaited(one.looks(3, 3, OLDER, 2))).isEmpty();

@@ -137,7 +137,8 @@ class ForeignPeersTest {
     @Test
     void theWarningIsRepeatedOnceAMinute() {
         for (int seconds = 0; seconds <= 120; seconds += 10) {
-            one.claims(2, PeerState.LOOKING, 2, LAST, new HistoryClaim(OTHER, false, LAST, null)).isAwayFor(10_000);
+            one.claims(2, PeerState.LOOKING, 2, LAST, new HistoryClaim(OTHER, false, LAST, null))
+                    .isAwayFor(10_000);
         }
 
         assertThat(one.traced(TraceEvent.ForeignHistory.class)).hasSize(3);
@@ -154,15 +155,18 @@ class ForeignPeersTest {
         "matriarch, 5, true",
         "blank, 5, false"
     })
-    void aServerWithoutAnIdIsForeignToAStandaloneHistoryUnlessItHasTheSharedPartOrACopy(String sender, int counter, boolean isForeign) {
+    void aServerWithoutAnIdIsForeignToAStandaloneHistoryUnlessItHasTheSharedPartOrACopy(
+            String sender, int counter, boolean isForeign) {
         StandaloneMark mark = new StandaloneMark(1, Zxid.of(1, 2), StandaloneMark.Kind.STANDALONE);
-        PeerFixture server = new PeerFixture(1, 3, new MemoryDisk().log(entries(1, 1, 4)).epochs(1, 1).marked(mark));
+        PeerFixture server = new PeerFixture(
+                1, 3, new MemoryDisk().log(entries(1, 1, 4)).epochs(1, 1).marked(mark));
         Zxid voted = Zxid.of(1, counter);
-        HistoryClaim claim = switch (sender) {
-            case "matriarch" -> new HistoryClaim(EnsembleId.NONE, false, voted, null);
-            case "blank" -> blank(EnsembleId.NONE);
-            default -> null;
-        };
+        HistoryClaim claim =
+                switch (sender) {
+                    case "matriarch" -> new HistoryClaim(EnsembleId.NONE, false, voted, null);
+                    case "blank" -> blank(EnsembleId.NONE);
+                    default -> null;
+                };
 
         server.claims(2, PeerState.LOOKING, 3, voted, claim);
 

@@ -47,7 +47,8 @@ class LeadingClausesTest {
     void aLeaderWithoutFollowersStepsDownEarlyOnlyIfTheOthersAreAQuorum(int voters, PeerState expected) {
         int initLimit = 100;
         PeerFixture server = PeerFixture.withHistory(voters, voters);
-        server.restartWith(server.defaultConfig(initLimit), server.disk().recovered()).afterMillis(1);
+        server.restartWith(server.defaultConfig(initLimit), server.disk().recovered())
+                .afterMillis(1);
         server.elected().isAwayFor(initLimit / 2L * PeerFixture.TICK);
         assertThat(server.status().role()).isEqualTo(expected);
     }

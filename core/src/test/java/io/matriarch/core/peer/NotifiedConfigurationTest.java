@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class NotifiedConfigurationTest {
     private static final Configuration INITIAL = PeerFixture.configuration(3, 3);
 
-    private final PeerFixture one = PeerFixture.reconfigurable(1, 3, new MemoryDisk().epochs(1, 1).log(entries(1, 1, 2)));
+    private final PeerFixture one =
+            PeerFixture.reconfigurable(1, 3, new MemoryDisk().epochs(1, 1).log(entries(1, 1, 2)));
 
     private void twoVotesWith(String configuration) {
         ServerId two = new ServerId(2);
@@ -34,7 +35,8 @@ class NotifiedConfigurationTest {
 
     @ParameterizedTest
     @CsvSource({"0, 5, false, 0", "1, 3, true, 0", "1, 5, true, 1"})
-    void aNewerVersionIsAdopted_andOtherMembersRestartTheElection(long version, int voters, boolean isAdopted, int restarts) {
+    void aNewerVersionIsAdopted_andOtherMembersRestartTheElection(
+            long version, int voters, boolean isAdopted, int restarts) {
         Configuration notified = PeerFixture.configuration(voters, voters).withVersion(version);
         twoVotesWith(notified.text());
         assertConfigZnodeShows(isAdopted ? notified : INITIAL);

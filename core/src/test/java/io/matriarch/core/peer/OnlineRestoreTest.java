@@ -289,7 +289,9 @@ class OnlineRestoreTest {
         server.client().connects(400).asks(1, ScriptedClient.create("/early", EPHEMERAL));
         Event written = stallsWrite(server, new Event.RestoreRequested(backup(1)));
         server.client().connects(1500).asks(1, ScriptedClient.create("/late", EPHEMERAL));
-        assertThat(server.effects(Effect.WriteSnapshot.class)).as("one write is in flight at a time").isEmpty();
+        assertThat(server.effects(Effect.WriteSnapshot.class))
+                .as("one write is in flight at a time")
+                .isEmpty();
 
         server.step(written);
 
@@ -332,16 +334,16 @@ class OnlineRestoreTest {
         while (!server.unstored().isEmpty()) {
             server.stored();
         }
-        assertThat(server.effects(Effect.FinishSnapshot.class))
-                .singleElement()
-                .matches(snapshot -> snapshot.zxid().isAfter(Zxid.ofRestored(LED)));
+        assertThat(server.effects(Effect.FinishSnapshot.class)).singleElement().matches(snapshot -> snapshot.zxid()
+                .isAfter(Zxid.ofRestored(LED)));
     }
 
     @Test
     void theNextEpochIsOfferedWithoutAnotherFsync() {
         PeerFixture leader = installed().holdStorage().elected();
 
-        assertThat(leader.learner(1).ofOurs().followerInfo(1).got()).anyMatch(packet -> packet.startsWith("LEADERINFO"));
+        assertThat(leader.learner(1).ofOurs().followerInfo(1).got())
+                .anyMatch(packet -> packet.startsWith("LEADERINFO"));
         assertThat(leader.unstored()).noneMatch(Effect.StoreAcceptedEpoch.class::isInstance);
     }
 

@@ -41,7 +41,14 @@ class PeerRepairTest {
     private final PeerFixture one = server(DAMAGE);
 
     private static PeerFixture server(@Nullable Damage damage) {
-        return new PeerFixture(1, 3, new MemoryDisk().log(entries(1, 1, 5)).epochs(1, 1).ofEnsemble(OWN).damaged(damage));
+        return new PeerFixture(
+                1,
+                3,
+                new MemoryDisk()
+                        .log(entries(1, 1, 5))
+                        .epochs(1, 1)
+                        .ofEnsemble(OWN)
+                        .damaged(damage));
     }
 
     private static PeerFixture hears(PeerFixture server, long from, Zxid last) {
@@ -62,8 +69,11 @@ class PeerRepairTest {
         Effect.SendRepair request = new Effect.SendRepair(TWO, NEED);
 
         assertThat(hears(one, 2, LAST).effects(Effect.SendRepair.class)).containsExactly(request);
-        assertThat(hears(one.forget(), 2, LAST).effects(Effect.SendRepair.class)).isEmpty();
-        assertThat(one.afterMillis(5_000).effects(Effect.SendRepair.class)).hasSizeGreaterThan(1).containsOnly(request);
+        assertThat(hears(one.forget(), 2, LAST).effects(Effect.SendRepair.class))
+                .isEmpty();
+        assertThat(one.afterMillis(5_000).effects(Effect.SendRepair.class))
+                .hasSizeGreaterThan(1)
+                .containsOnly(request);
     }
 
     @Test
@@ -78,7 +88,8 @@ class PeerRepairTest {
         }
 
         assertThat(one.effects())
-                .doesNotHaveAnyElementsOfTypes(Effect.SendRepair.class, Effect.ReadForRepair.class, Effect.ApplyRepair.class);
+                .doesNotHaveAnyElementsOfTypes(
+                        Effect.SendRepair.class, Effect.ReadForRepair.class, Effect.ApplyRepair.class);
     }
 
     /** The peer may have been rolled back to ZooKeeper. */
@@ -96,13 +107,15 @@ class PeerRepairTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aLookingServerServesOneRequestPerPeerAtATime(boolean isDamaged) {
-        PeerFixture server = hears(server(isDamaged ? NEXT_DAMAGE : null), 2, Zxid.NONE).forget();
+        PeerFixture server =
+                hears(server(isDamaged ? NEXT_DAMAGE : null), 2, Zxid.NONE).forget();
         Event request = new Event.RepairReceived(TWO, NEED);
 
         assertThat(server.step(request).step(request).effects()).containsExactly(new Effect.ReadForRepair(TWO, NEED));
 
         server.forget().step(new Event.RepairRead(TWO, RECORDS)).step(request);
-        assertThat(server.effects()).containsExactly(new Effect.SendRepair(TWO, RECORDS), new Effect.ReadForRepair(TWO, NEED));
+        assertThat(server.effects())
+                .containsExactly(new Effect.SendRepair(TWO, RECORDS), new Effect.ReadForRepair(TWO, NEED));
     }
 
     @Test
@@ -118,7 +131,8 @@ class PeerRepairTest {
     @Test
     void onlyUsefulResponsesToTheCurrentRequestReachStorage() {
         RepairMessage.Response predecessorOnly = new RepairMessage.Response(LAST, z(1, 4), List.of());
-        RepairMessage.Response unrequested = new RepairMessage.Response(z(1, 2), z(1, 1), List.of(entry(1, 1).payload()));
+        RepairMessage.Response unrequested =
+                new RepairMessage.Response(z(1, 2), z(1, 1), List.of(entry(1, 1).payload()));
         hears(one, 2, LAST);
 
         List.of(UNAVAILABLE, unrequested, predecessorOnly, RECORDS).forEach(response -> receives(TWO, response));
@@ -147,7 +161,9 @@ class PeerRepairTest {
         receives(THREE, RECORDS);
         one.disk().damaged(null);
 
-        one.step(new Event.RepairApplied(TWO, null)).step(new Event.RepairApplied(THREE, null)).stored();
+        one.step(new Event.RepairApplied(TWO, null))
+                .step(new Event.RepairApplied(THREE, null))
+                .stored();
 
         assertThat(one.effects(Effect.ReloadDatabase.class)).hasSize(1);
         assertThat(one.status().integrity().damage()).isNull();
@@ -162,7 +178,9 @@ class PeerRepairTest {
         receives(TWO, RECORDS).forget().step(new Event.RepairApplied(TWO, NEXT_DAMAGE));
 
         assertThat(one.effects())
-                .containsExactly(new Effect.SendRepair(TWO, NEXT_DAMAGE.need()), new Effect.SendRepair(THREE, NEXT_DAMAGE.need()));
+                .containsExactly(
+                        new Effect.SendRepair(TWO, NEXT_DAMAGE.need()),
+                        new Effect.SendRepair(THREE, NEXT_DAMAGE.need()));
         receives(TWO, RepairMessage.Response.unavailable(NEXT_DAMAGE.need().before()));
         assertThat(one.afterMillis(2 * GRACE_MILLIS).effects(Effect.Halt.class))
                 .as("server 3 may have these records")
@@ -178,10 +196,12 @@ class PeerRepairTest {
         assertThat(one.afterMillis(GRACE_MILLIS - 1).effects())
                 .doesNotHaveAnyElementsOfTypes(Effect.Halt.class, Effect.ReloadDatabase.class);
 
-        assertThat(one.afterMillis(2_000).effects(Effect.Halt.class)).singleElement().satisfies(halt -> {
-            assertThat(halt.isOfDamage()).isTrue();
-            assertThat(halt.reason()).contains(DAMAGE.description(), DAMAGE.advice());
-        });
+        assertThat(one.afterMillis(2_000).effects(Effect.Halt.class))
+                .singleElement()
+                .satisfies(halt -> {
+                    assertThat(halt.isOfDamage()).isTrue();
+                    assertThat(halt.reason()).contains(DAMAGE.description(), DAMAGE.advice());
+                });
     }
 
     @ParameterizedTest
@@ -192,7 +212,8 @@ class PeerRepairTest {
             hears(server, 3, third.equals("intact") ? LAST : Zxid.NONE);
         }
 
-        assertThat(server.afterMillis(2 * GRACE_MILLIS).effects(Effect.Halt.class)).hasSize(stops ? 1 : 0);
+        assertThat(server.afterMillis(2 * GRACE_MILLIS).effects(Effect.Halt.class))
+                .hasSize(stops ? 1 : 0);
         assertThat(server.effects(Effect.SendRepair.class)).isEmpty();
     }
 

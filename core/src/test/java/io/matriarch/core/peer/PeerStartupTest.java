@@ -47,7 +47,8 @@ class PeerStartupTest {
 
     @Test
     void aLogBeyondAcceptedEpochStopsTheServerBeforeItVotes() {
-        one.restartWith(config, new MemoryDisk().epochs(1, 1).log(entries(2, 1, 1)).recovered());
+        one.restartWith(
+                config, new MemoryDisk().epochs(1, 1).log(entries(2, 1, 1)).recovered());
         assertThatIllegalStateException()
                 .isThrownBy(() -> one.step(new Event.TimePassed()))
                 .withMessageContainingAll("0x200000001", "acceptedEpoch");
@@ -57,7 +58,9 @@ class PeerStartupTest {
     void aNonMemberStartsOnlyIfReconfigurationIsEnabled() {
         Configuration others = PeerFixture.configuration(3, 3);
         MemoryDisk disk = new MemoryDisk().configurations(others, others);
-        assertThatIllegalArgumentException().isThrownBy(() -> new PeerFixture(4, 3, disk)).withMessageContaining("server 4");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new PeerFixture(4, 3, disk))
+                .withMessageContaining("server 4");
         assertThat(PeerFixture.reconfigurable(4, 3, disk).toldTo(1)).isNotEmpty();
     }
 
@@ -83,7 +86,8 @@ class PeerStartupTest {
 
     @Test
     void keeperFlagsAreWithheldUntilTheOtherVotersAreKnown() {
-        KeeperStatus keeper = one.with(ZnodeConfig.DEFAULT.withKeeper(true)).status().keeper();
+        KeeperStatus keeper =
+                one.with(ZnodeConfig.DEFAULT.withKeeper(true)).status().keeper();
         assertThat(keeper.flags()).isEmpty();
         assertThat(keeper.reason()).contains("server 2", "server 3");
     }
@@ -91,6 +95,7 @@ class PeerStartupTest {
     @Test
     void aRecoveredTreeAtItsMemoryLimitIsReported() {
         one.with(new MemoryBudget(1L << 30, one.peer().tree().heapBytes()));
-        assertThat(one.traced(TraceEvent.Warning.class)).singleElement().matches(warning -> warning.text().contains("-Xmx"));
+        assertThat(one.traced(TraceEvent.Warning.class)).singleElement().matches(warning -> warning.text()
+                .contains("-Xmx"));
     }
 }

@@ -131,7 +131,8 @@ class PeerStatusTest {
     @Test
     void aSnapshotIsReportedWhenItStartsAndWhenItIsDurable() {
         PeerFixture server = PeerFixture.withHistory(1, 1).forget().step(new Event.SnapshotRequested());
-        Effect.FinishSnapshot finish = server.effects(Effect.FinishSnapshot.class).get(0);
+        Effect.FinishSnapshot finish =
+                server.effects(Effect.FinishSnapshot.class).get(0);
         server.step(new Event.SnapshotFinished(finish.snapshotId(), finish.zxid()));
         assertThat(server.traced(TraceEvent.SnapshotTaken.class))
                 .extracting(TraceEvent.SnapshotTaken::isFinished)

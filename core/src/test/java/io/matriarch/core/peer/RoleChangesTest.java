@@ -63,7 +63,8 @@ class RoleChangesTest {
     @Test
     void aServerCannotFollowItself() {
         Decision forSelf = new Decision(new Vote(new ServerId(1), Zxid.ZERO, 0), 1, TraceEvent.DecisionRule.ALL_HEARD);
-        Role following = new Following(ZabFixture.zab(effect -> {}, NOW), null, forSelf, null, null, PeerState.FOLLOWING);
+        Role following =
+                new Following(ZabFixture.zab(effect -> {}, NOW), null, forSelf, null, null, PeerState.FOLLOWING);
         RoleChanges roles = new PeerFixture(1, 3).peer().roles;
         assertThatIllegalStateException()
                 .isThrownBy(() -> roles.become(following, "test"))
@@ -73,7 +74,8 @@ class RoleChangesTest {
     @Test
     void aServerWithADamagedHistory_mayFollowAndRequestsASnapshot() {
         MemoryDisk disk = new MemoryDisk().epochs(1, 1).damaged(new Damage("log.1 is damaged", "", null));
-        ScriptedLeader leader = new PeerFixture(1, 3, disk).hearsOf(3, 2).dialed().accepts();
+        ScriptedLeader leader =
+                new PeerFixture(1, 3, disk).hearsOf(3, 2).dialed().accepts();
         assertThat(leader.leaderInfo(2).got()).endsWith("ACKEPOCH -1 of -1");
     }
 

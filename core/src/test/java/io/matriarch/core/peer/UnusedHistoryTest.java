@@ -59,7 +59,11 @@ class UnusedHistoryTest {
 
     /** The server starts serving when the returned leader sends UPTODATE. */
     private static ScriptedLeader synchronizes(PeerFixture server) {
-        return server.turnsTo(3).accepts().leaderInfo(2, OWN).diff(server.status().lastLogged()).newLeader(2);
+        return server.turnsTo(3)
+                .accepts()
+                .leaderInfo(2, OWN)
+                .diff(server.status().lastLogged())
+                .newLeader(2);
     }
 
     private static List<Effect.DiscardHistory> discards(PeerFixture server) {
@@ -112,13 +116,16 @@ class UnusedHistoryTest {
         HistoryClaim blank = new HistoryClaim(OTHER, true, Zxid.ZERO, null);
         assertThat(discards(hears(hears(one, 2, blank), 3, copy))).isEmpty();
 
-        assertThat(discards(isOfZooKeeper ? one.looks(2, 2, LAST, 1) : hears(one, 2, FOREIGN))).hasSize(1);
+        assertThat(discards(isOfZooKeeper ? one.looks(2, 2, LAST, 1) : hears(one, 2, FOREIGN)))
+                .hasSize(1);
     }
 
     @ParameterizedTest
     @CsvSource({"1, 0", "2, 1"})
     void aBlankStandaloneHistoryIsDiscardedOnlyIfThereAreOtherVoters(int voters, int expected) {
-        assertThat(discards(new PeerFixture(1, voters, new MemoryDisk().epochs(1, 1).marked(STANDALONE)))).hasSize(expected);
+        assertThat(discards(
+                        new PeerFixture(1, voters, new MemoryDisk().epochs(1, 1).marked(STANDALONE))))
+                .hasSize(expected);
     }
 
     @Test
@@ -175,16 +182,25 @@ class UnusedHistoryTest {
             servers.add(hears(new PeerFixture(1, 3, unused(), ObserverConfig.DEFAULT, seed), 2, INVITING));
         }
 
-        assertThat(servers).map(server -> lastPresence(server).incarnation()).doesNotContain(0L).doesNotHaveDuplicates();
+        assertThat(servers)
+                .map(server -> lastPresence(server).incarnation())
+                .doesNotContain(0L)
+                .doesNotHaveDuplicates();
     }
 
     @Test
     void aServerThatHasStartedOverConfirmsItsFormerPeerAsNew() {
         PeerFixture one = hears(hears(new PeerFixture(1, 3, unused()), 3, BARE), 2, INVITING);
-        HistoryClaim invitation = INVITING.with(new Presence(0, lastPresence(one).incarnation(), true, true));
+        HistoryClaim invitation =
+                INVITING.with(new Presence(0, lastPresence(one).incarnation(), true, true));
         HistoryClaim empty = new HistoryClaim(EnsembleId.NONE, true, Zxid.ZERO, null, new Presence(7, 0, true, false));
         hears(hears(hears(one, 3, empty), 2, invitation), 2, invitation).afterMillis(500);
-        one.dialed().accepts().leaderInfo(2, OTHER).snap(LAST, MemoryDisk.tree(entries(1, 1, 7))).newLeader(2).upToDate();
+        one.dialed()
+                .accepts()
+                .leaderInfo(2, OTHER)
+                .snap(LAST, MemoryDisk.tree(entries(1, 1, 7)))
+                .newLeader(2)
+                .upToDate();
         assertThat(one.status().isServing()).isTrue();
 
         assertThat(lastPresence(hears(one.forget(), 3, empty)).isRecipientNew()).isTrue();

@@ -74,7 +74,8 @@ class VoteWithdrawalTest {
     void aRejectedTreeIsNotServedInReadOnlyMode() {
         PeerFixture one = new PeerFixture(1, 3, READ_ONLY);
         followWithMatchingDigest(one).disconnects();
-        assertThat(one.afterMillis(READ_ONLY_AFTER_MILLIS).status().isReadOnly()).isTrue();
+        assertThat(one.afterMillis(READ_ONLY_AFTER_MILLIS).status().isReadOnly())
+                .isTrue();
         rejectDigest(one);
         assertThat(one.status().isReadOnly()).isFalse();
     }

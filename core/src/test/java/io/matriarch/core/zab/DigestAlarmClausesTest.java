@@ -426,13 +426,22 @@ class DigestAlarmClausesTest {
     }
 
     private static PeerFixture adjourned() {
-        return inDispute(3).claims(2, PeerState.LOOKING, 2, z(1, 2), verified(z(1, 2))).afterMillis(2_000);
+        return inDispute(3)
+                .claims(2, PeerState.LOOKING, 2, z(1, 2), verified(z(1, 2)))
+                .afterMillis(2_000);
     }
 
     @Test
     void onlyATrustedTreeWithoutAMismatchIsClaimedAsVerified() {
-        assertThat(List.of(follower(), inDispute(3), new PeerFixture(1, 3, oneAndTwo().distrusted())))
-                .map(server -> server.effects(Effect.SendNotification.class).get(0).notification().claim().verified())
+        assertThat(List.of(
+                        follower(),
+                        inDispute(3),
+                        new PeerFixture(1, 3, oneAndTwo().distrusted())))
+                .map(server -> server.effects(Effect.SendNotification.class)
+                        .get(0)
+                        .notification()
+                        .claim()
+                        .verified())
                 .containsExactly(z(1, 2), Zxid.NONE, Zxid.NONE);
     }
 
@@ -454,7 +463,8 @@ class DigestAlarmClausesTest {
 
     @ParameterizedTest
     @CsvSource({"true, true, true", "true, false, false", "false, true, false"})
-    void oneOfFiveVotersDecidesADisputeOnlyIfAQuorumHasUpheldTheSameTree(boolean isSame, boolean isUpheld, boolean decides) {
+    void oneOfFiveVotersDecidesADisputeOnlyIfAQuorumHasUpheldTheSameTree(
+            boolean isSame, boolean isUpheld, boolean decides) {
         PeerFixture follower = inDispute(5);
         long digest = isSame ? follower.peer().tree().digest() : 7;
 
@@ -465,7 +475,8 @@ class DigestAlarmClausesTest {
 
     @ParameterizedTest
     @CsvSource({"LOOKING, 3, true", "LEADING, 2, true", "FOLLOWING, 3, false"})
-    void aDisputeIsNotAdjournedWhileTheLaggingVoterFollowsTheDisputedLeader(PeerState state, long leader, boolean isAdjourned) {
+    void aDisputeIsNotAdjournedWhileTheLaggingVoterFollowsTheDisputedLeader(
+            PeerState state, long leader, boolean isAdjourned) {
         PeerFixture follower = inDispute(3).claims(2, state, leader, z(1, 2), verified(z(1, 2)));
 
         assertThat(follower.afterMillis(1_999).toldTo(2)).containsOnly(NO_VOTE);
@@ -486,7 +497,13 @@ class DigestAlarmClausesTest {
         assertThat(follower.status().integrity().disputedZxid()).isEqualTo(z(2, 1));
         assertThat(warnings(follower)).singleElement().asString().contains("0x200000001");
 
-        follower.forget().claims(2, PeerState.LOOKING, 2, Zxid.NONE, disputing(follower.peer().tree().digest(), false));
+        follower.forget()
+                .claims(
+                        2,
+                        PeerState.LOOKING,
+                        2,
+                        Zxid.NONE,
+                        disputing(follower.peer().tree().digest(), false));
 
         assertThat(follower.status().integrity().disputedZxid()).isNull();
         assertThat(follower.status().round()).isEqualTo(round);
@@ -531,7 +548,9 @@ class DigestAlarmClausesTest {
 
         keepsDiffering(follower, leader, 2, 3);
 
-        assertThat(follower.effects(Effect.SendNotification.class)).map(poll -> poll.to().value()).containsExactly(2L, 3L);
+        assertThat(follower.effects(Effect.SendNotification.class))
+                .map(poll -> poll.to().value())
+                .containsExactly(2L, 3L);
     }
 
     /** Two followers in doubt would otherwise keep triggering each other's polls. */

@@ -14,7 +14,13 @@ class LeaderTimeoutStallTest {
     private static final int TIMEOUT = 100;
 
     private final PeerFixture follower = new PeerFixture(1, 3).with(new HeartbeatConfig(TIMEOUT, TIMEOUT));
-    private final ScriptedLeader leader = follower.turnsTo(3).accepts().leaderInfoOfOurs(1).diff(Zxid.ZERO).newLeader(1).upToDate().beats(1, TIMEOUT);
+    private final ScriptedLeader leader = follower.turnsTo(3)
+            .accepts()
+            .leaderInfoOfOurs(1)
+            .diff(Zxid.ZERO)
+            .newLeader(1)
+            .upToDate()
+            .beats(1, TIMEOUT);
 
     @Test
     void aFollowerThatWasPausedSendsNoProbeWhileItChecksForHeartbeats() {

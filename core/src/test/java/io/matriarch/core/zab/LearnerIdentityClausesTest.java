@@ -19,7 +19,8 @@ class LearnerIdentityClausesTest {
     private static final EnsembleId OTHER = new EnsembleId(9);
 
     private static PeerFixture follower(EnsembleId id, int transactions) {
-        return new PeerFixture(1, 3, new MemoryDisk().epochs(1, 1).ofEnsemble(id).log(entries(1, 1, transactions)));
+        return new PeerFixture(
+                1, 3, new MemoryDisk().epochs(1, 1).ofEnsemble(id).log(entries(1, 1, transactions)));
     }
 
     private static EnsembleId announcedTo(ScriptedLeader leader) {
@@ -42,7 +43,9 @@ class LearnerIdentityClausesTest {
         assertThat(announcedTo(leader)).isEqualTo(EnsembleId.NONE);
         follower.forget().holdStorage();
         leader.diff(Zxid.ZERO).newLeader(2);
-        assertThat(follower.effects(Effect.StoreEnsembleId.class)).extracting(Effect.StoreEnsembleId::ensemble).containsExactly(OTHER);
+        assertThat(follower.effects(Effect.StoreEnsembleId.class))
+                .extracting(Effect.StoreEnsembleId::ensemble)
+                .containsExactly(OTHER);
         assertThat(leader.got()).isEmpty();
         follower.stored();
         assertThat(leader.got()).containsExactly("ACK (2,0)");

@@ -19,8 +19,15 @@ class LearnerRollOverClausesTest {
     private static final long SESSION = 0x500000000000001L;
     private static final int TIMEOUT = 1000;
 
-    private final PeerFixture master = new PeerFixture(2, 3, new MemoryDisk().epochs(1, 1).log(entries(1, 1, 2)), ObserverConfig.DEFAULT.withServed(true));
-    private final ScriptedLeader leader = master.turnsTo(3).accepts().ofOursThatRollsOver().leaderInfo(2).diff(z(1, 2)).newLeader(2).upToDate();
+    private final PeerFixture master = new PeerFixture(
+            2, 3, new MemoryDisk().epochs(1, 1).log(entries(1, 1, 2)), ObserverConfig.DEFAULT.withServed(true));
+    private final ScriptedLeader leader = master.turnsTo(3)
+            .accepts()
+            .ofOursThatRollsOver()
+            .leaderInfo(2)
+            .diff(z(1, 2))
+            .newLeader(2)
+            .upToDate();
 
     private ScriptedLearner observer() {
         return master.observer(5).ofOurs().synchronizes(1, 1, z(1, 2));

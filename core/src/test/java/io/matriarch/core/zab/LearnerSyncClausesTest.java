@@ -435,11 +435,19 @@ class LearnerSyncClausesTest {
     void thePhasesAndTheSynchronizationMethodAreReported() {
         PeerFixture follower = follower();
         ScriptedLeader leader = follower.turnsTo(3).accepts();
-        leader.leaderInfo(2).diff(A.zxid()).sendsCommitted(List.of(A)).newLeader(2).upToDate();
-        assertThat(follower.traced(TraceEvent.PhaseEntered.class)).endsWith(new TraceEvent.PhaseEntered("synchronization", 2), new TraceEvent.PhaseEntered("broadcast", 2));
-        assertThat(follower.traced(TraceEvent.LearnerSynced.class)).containsExactly(new TraceEvent.LearnerSynced(new ServerId(1), "DIFF", A.zxid()));
+        leader.leaderInfo(2)
+                .diff(A.zxid())
+                .sendsCommitted(List.of(A))
+                .newLeader(2)
+                .upToDate();
+        assertThat(follower.traced(TraceEvent.PhaseEntered.class))
+                .endsWith(
+                        new TraceEvent.PhaseEntered("synchronization", 2), new TraceEvent.PhaseEntered("broadcast", 2));
+        assertThat(follower.traced(TraceEvent.LearnerSynced.class))
+                .containsExactly(new TraceEvent.LearnerSynced(new ServerId(1), "DIFF", A.zxid()));
         leader.sendsCommitted(entries(2, 1, 2));
-        assertThat(follower.traced(TraceEvent.FirstCommit.class)).containsExactly(new TraceEvent.FirstCommit(2, z(2, 1)));
+        assertThat(follower.traced(TraceEvent.FirstCommit.class))
+                .containsExactly(new TraceEvent.FirstCommit(2, z(2, 1)));
     }
 
     /** A ZooKeeper snapshot may already contain parts of the transactions that follow it. */
@@ -451,7 +459,9 @@ class LearnerSyncClausesTest {
         Txn txn = Txn.decode(A.payload());
         Txn wrong = new Txn(txn.header(), txn.body(), new TxnDigest(TxnDigest.VERSION, 42));
         leader.snap(z(1, 2), MemoryDisk.tree(entries(1, 1, 2)));
-        leader.sendsCommitted(List.of(new LogEntry(A.zxid(), wrong.encode()))).newLeader(2).upToDate();
+        leader.sendsCommitted(List.of(new LogEntry(A.zxid(), wrong.encode())))
+                .newLeader(2)
+                .upToDate();
         assertThat(follower.status().digestMismatches()).isEqualTo(mismatches);
     }
 }

@@ -18,7 +18,13 @@ import org.junit.jupiter.api.Test;
 /** A follower's pending requests during a leadership transfer. */
 class LearnerTransferClausesTest {
     private final PeerFixture follower = PeerFixture.withHistory(1, 3);
-    private final ScriptedLeader leader = follower.turnsTo(3).accepts().ofOursThatTransfers().leaderInfo(2).diff(z(1, 2)).newLeader(2).upToDate();
+    private final ScriptedLeader leader = follower.turnsTo(3)
+            .accepts()
+            .ofOursThatTransfers()
+            .leaderInfo(2)
+            .diff(z(1, 2))
+            .newLeader(2)
+            .upToDate();
 
     @Test
     void excessRequestsFailImmediatelyAndTheRestWhenTheLeaderIsLost() {
@@ -28,7 +34,11 @@ class LearnerTransferClausesTest {
         }
         assertThat(follower.effects(Effect.TransferAnswered.class)).hasSizeBetween(1, requests - 1);
         leader.disconnects();
-        assertThat(follower.effects(Effect.TransferAnswered.class)).noneMatch(Effect.TransferAnswered::isDone).extracting(Effect.TransferAnswered::ticket).doesNotHaveDuplicates().hasSize(requests);
+        assertThat(follower.effects(Effect.TransferAnswered.class))
+                .noneMatch(Effect.TransferAnswered::isDone)
+                .extracting(Effect.TransferAnswered::ticket)
+                .doesNotHaveDuplicates()
+                .hasSize(requests);
     }
 
     /** GO guarantees that the write was dropped, so sending it to the same server cannot apply it twice. */
@@ -37,7 +47,8 @@ class LearnerTransferClausesTest {
         ScriptedClient client = follower.client();
         leader.opensSession(client, 2000, z(2, 1));
         client.asks(7, ScriptedClient.create("/a", 0));
-        leader.sends(PacketType.TRANSFER, Zxid.ZERO, LeadTransfer.go(new ServerId(2)).encode());
+        leader.sends(
+                PacketType.TRANSFER, Zxid.ZERO, LeadTransfer.go(new ServerId(2)).encode());
         follower.dialed().accepts().leaderInfoOfOurs(3).disconnects();
 
         ScriptedLeader again = follower.turnsTo(3).accepts().leaderInfoOfOurs(4);

@@ -25,7 +25,12 @@ class LegacyLeaderClausesTest {
         if (!isOf34) {
             return follower.follows(3, 2);
         }
-        return follower.turnsTo(3).accepts().leaderInfo(2).diff(z(1, 2)).sends(PacketType.NEWLEADER, z(2, 0), null).upToDate();
+        return follower.turnsTo(3)
+                .accepts()
+                .leaderInfo(2)
+                .diff(z(1, 2))
+                .sends(PacketType.NEWLEADER, z(2, 0), null)
+                .upToDate();
     }
 
     private ScriptedClient create(ScriptedLeader leader, int opcode, int flags) {
@@ -46,7 +51,8 @@ class LegacyLeaderClausesTest {
     @Test
     void aContainerIsRejectedAsUnimplemented() {
         ScriptedLeader leader = follow(true);
-        assertThat(create(leader, OpCode.CREATE_CONTAINER, CONTAINER_FLAGS).answers()).containsExactly("1 -6");
+        assertThat(create(leader, OpCode.CREATE_CONTAINER, CONTAINER_FLAGS).answers())
+                .containsExactly("1 -6");
         assertThat(leader.forwarded()).isEmpty();
     }
 }

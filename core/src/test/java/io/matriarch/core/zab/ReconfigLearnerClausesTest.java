@@ -456,20 +456,31 @@ class ReconfigLearnerClausesTest {
         PeerFixture observer = PeerFixture.reconfigurable(4, 3, knowing(before));
         ScriptedLeader leader = observer.turnsToObserve(3, 2).accepts();
         leader.leaderInfo(2).diff(Zxid.ZERO).newLeader(2, before);
-        leader.sends(PacketType.INFORMANDACTIVATE, z(2, 1), ActivationPackets.inform(proposal, new ServerId(3)).data());
+        leader.sends(
+                PacketType.INFORMANDACTIVATE,
+                z(2, 1),
+                ActivationPackets.inform(proposal, new ServerId(3)).data());
         assertThat(observer.disk().committed()).isEqualTo(before);
         leader.upToDate();
         assertThat(observer.disk().committed()).isEqualTo(next);
-        assertThat(observer.traced(TraceEvent.ConfigurationAgreed.class)).containsExactly(new TraceEvent.ConfigurationAgreed(next.version(), 5));
+        assertThat(observer.traced(TraceEvent.ConfigurationAgreed.class))
+                .containsExactly(new TraceEvent.ConfigurationAgreed(next.version(), 5));
     }
 
     @Test
     void anUnchangedConfigurationIsNotStoredAgainAndItsZnodeIsNotModified() {
         PeerFixture follower = follower();
         long mtime = follower.peer().tree().find("/zookeeper/config").stat().mtime();
-        follower.afterMillis(1).turnsTo(3).accepts().leaderInfo(2).diff(Zxid.ZERO).newLeader(2, FIRST).upToDate();
+        follower.afterMillis(1)
+                .turnsTo(3)
+                .accepts()
+                .leaderInfo(2)
+                .diff(Zxid.ZERO)
+                .newLeader(2, FIRST)
+                .upToDate();
         assertThat(follower.effects(Effect.StoreConfiguration.class)).isEmpty();
-        assertThat(follower.peer().tree().find("/zookeeper/config").stat().mtime()).isEqualTo(mtime);
+        assertThat(follower.peer().tree().find("/zookeeper/config").stat().mtime())
+                .isEqualTo(mtime);
     }
 
     @Test

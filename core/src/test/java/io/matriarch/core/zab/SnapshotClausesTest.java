@@ -67,6 +67,7 @@ class SnapshotClausesTest {
         PeerFixture observer = new PeerFixture(4, 3, new MemoryDisk().epochs(1, 1), config).withSnapCount(SNAP_COUNT);
         ScriptedLeader leader = observer.observes(3, 2);
         entries(2, 1, SNAP_COUNT).forEach(leader::informs);
-        assertThat(observer.effects().stream().anyMatch(Effect.FinishSnapshot.class::isInstance)).isEqualTo(isLogging);
+        assertThat(observer.effects().stream().anyMatch(Effect.FinishSnapshot.class::isInstance))
+                .isEqualTo(isLogging);
     }
 }

@@ -30,7 +30,8 @@ final class EnsembleIds {
 
     /** Records whether an admitted learner needs a snapshot, because only one side has an ID. */
     static void compare(EnsembleId own, Membership membership, LearnerLink link) {
-        link.isOfUnknownHistory = link.has(Capabilities.IDENTIFIES) && !link.ensemble.equals(own) && !isTool(membership, link);
+        link.isOfUnknownHistory =
+                link.has(Capabilities.IDENTIFIES) && !link.ensemble.equals(own) && !isTool(membership, link);
     }
 
     /** A backup connects as an observer that is not a member. It never votes, compares the IDs itself, and needs every transaction. */

@@ -165,7 +165,8 @@ final class LearnerSynchronization {
         if (history.isTrusted()) {
             Zxid cut = buffer.truncateTo();
             if (cut != null && history.lastLogged().isAfter(cut)) {
-                throw new IllegalStateException("the log ends at " + history.lastLogged() + " after its truncation to " + cut);
+                throw new IllegalStateException(
+                        "the log ends at " + history.lastLogged() + " after its truncation to " + cut);
             }
             phase = Phase.SYNCHRONIZATION;
             takeOver();

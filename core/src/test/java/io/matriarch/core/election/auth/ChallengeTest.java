@@ -25,7 +25,8 @@ class ChallengeTest {
     private static final long CHALLENGE = 0x7700000000000077L;
 
     private static void challenges(DatagramFixture receiver, long tag, long challenge) {
-        receiver.hears(2L, VoteDatagram.challenge(tag, PeerState.LOOKING, challenge).encode());
+        receiver.hears(
+                2L, VoteDatagram.challenge(tag, PeerState.LOOKING, challenge).encode());
     }
 
     @Test
@@ -33,7 +34,8 @@ class ChallengeTest {
         List<Long> issued = new ArrayList<>();
         Random random = new Random(7);
         for (int restart = 0; restart < 4; restart++) {
-            DatagramFixture one = new DatagramFixture(1, 5, (members, out) -> new AuthFastLeaderElection(members, true, out, random));
+            DatagramFixture one =
+                    new DatagramFixture(1, 5, (members, out) -> new AuthFastLeaderElection(members, true, out, random));
             one.looks(1, Zxid.ZERO, 0);
             for (long sender = 2; sender <= 5; sender++) {
                 for (long tag = 0; tag < 16; tag++) {
@@ -61,7 +63,9 @@ class ChallengeTest {
         challenges(one, tag, CHALLENGE);
         challenges(one, tag, CHALLENGE);
         challenges(one, tag, CHALLENGE + 1);
-        assertThat(sent(one, 2, Kind.VOTE)).extracting(VoteDatagram::challenge).containsExactly(CHALLENGE, CHALLENGE + 1);
+        assertThat(sent(one, 2, Kind.VOTE))
+                .extracting(VoteDatagram::challenge)
+                .containsExactly(CHALLENGE, CHALLENGE + 1);
     }
 
     @ParameterizedTest

@@ -26,7 +26,8 @@ class DatagramRoundsTest {
     private static final long ROUND_MILLIS = 5_000;
 
     private static Bytes voteFor(long leader, long round) {
-        return VoteDatagram.vote(MATRIARCH_TAG, new ServerId(leader), Zxid.ZERO, round, 0).encode();
+        return VoteDatagram.vote(MATRIARCH_TAG, new ServerId(leader), Zxid.ZERO, round, 0)
+                .encode();
     }
 
     /** Checks the last vote sent to server 2. Round 0 means that the sender has no candidate. */
@@ -144,8 +145,12 @@ class DatagramRoundsTest {
     @Test
     void b_anAcknowledgmentOfATagThatWasNeverSentConfirmsNoLeader() {
         DatagramFixture one = looking(1, 3);
-        long unused = Math.max(last(one, 2, Kind.VOTE).tag(), last(one, 3, Kind.VOTE).tag()) + 1;
-        one.hears(3L, VoteDatagram.ack(unused, PeerState.LEADING, new ServerId(3), Zxid.ZERO, 2).encode());
+        long unused =
+                Math.max(last(one, 2, Kind.VOTE).tag(), last(one, 3, Kind.VOTE).tag()) + 1;
+        one.hears(
+                3L,
+                VoteDatagram.ack(unused, PeerState.LEADING, new ServerId(3), Zxid.ZERO, 2)
+                        .encode());
         assertThat(one.decidedFor()).isNull();
     }
 

@@ -25,7 +25,8 @@ class LegacyLeaderPreferenceTest {
     private static DatagramFixture deferring(int voters, Zxid zxid, long epoch) {
         DatagramFixture three = server(3, voters, true).looks(3, zxid, epoch);
         long tag = last(three, 2, Kind.REQUEST).tag();
-        three.hears(2L, VoteDatagram.challenge(tag, PeerState.LOOKING, 0x100000007L).encode());
+        three.hears(
+                2L, VoteDatagram.challenge(tag, PeerState.LOOKING, 0x100000007L).encode());
         assertThat(candidateOf(three)).isNull();
         return three;
     }
@@ -34,7 +35,10 @@ class LegacyLeaderPreferenceTest {
     private static void votes(DatagramFixture to, long from, long leader, long round) {
         to.hears(from, VoteDatagram.request(SOME_TAG).encode());
         long challenge = last(to, from, Kind.CHALLENGE).challenge();
-        to.hears(from, VoteDatagram.vote(SOME_TAG, new ServerId(leader), LAST, round, challenge).encode());
+        to.hears(
+                from,
+                VoteDatagram.vote(SOME_TAG, new ServerId(leader), LAST, round, challenge)
+                        .encode());
     }
 
     /** The candidate in the last vote; null if that vote does not count. */
@@ -76,7 +80,9 @@ class LegacyLeaderPreferenceTest {
     @Test
     void aDeferringServerLeadsIfA34ServerAlreadyFollowsIt() {
         DatagramFixture three = deferring(3, Zxid.ZERO, 0);
-        assertThat(three.attempt().isLikelyToLead()).as("the quorum port must be open").isTrue();
+        assertThat(three.attempt().isLikelyToLead())
+                .as("the quorum port must be open")
+                .isTrue();
         acks(three, 2, PeerState.FOLLOWING, 3, 2);
         assertThat(three.afterMillis(100).decidedFor()).isEqualTo(3);
     }
@@ -118,11 +124,15 @@ class LegacyLeaderPreferenceTest {
     void aDeferringServerDoesNotCountTheRoundZeroVoteOfAnother() {
         DatagramFixture server = AuthElections.server(3, 5, true).looks(3, Zxid.ZERO, 0);
         long tag = AuthElections.last(server, 2, Kind.REQUEST).tag();
-        server.hears(2L, VoteDatagram.challenge(tag, PeerState.LOOKING, 0x100000007L).encode());
+        server.hears(
+                2L, VoteDatagram.challenge(tag, PeerState.LOOKING, 0x100000007L).encode());
         server.hears(1L, VoteDatagram.request(AuthElections.MATRIARCH_TAG).encode());
         long challenge = AuthElections.last(server, 1, Kind.CHALLENGE).challenge();
 
-        server.hears(1L, VoteDatagram.vote(AuthElections.MATRIARCH_TAG, new ServerId(1), Zxid.ZERO, 0, challenge).encode());
+        server.hears(
+                1L,
+                VoteDatagram.vote(AuthElections.MATRIARCH_TAG, new ServerId(1), Zxid.ZERO, 0, challenge)
+                        .encode());
 
         assertThat(server.election().round()).isPositive();
     }

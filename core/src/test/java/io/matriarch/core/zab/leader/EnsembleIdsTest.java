@@ -20,16 +20,31 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The leader's rules for ensemble IDs (ZAB-20). */
 class EnsembleIdsTest {
     private static PeerFixture leader(EnsembleId id, long epoch) {
-        return new PeerFixture(3, 3, new MemoryDisk().epochs(epoch, epoch).log(entries(epoch, 1, 2)).ofEnsemble(id)).elected();
+        return new PeerFixture(
+                        3,
+                        3,
+                        new MemoryDisk()
+                                .epochs(epoch, epoch)
+                                .log(entries(epoch, 1, 2))
+                                .ofEnsemble(id))
+                .elected();
     }
 
     @ParameterizedTest
     @CsvSource({"0, 0, 0, DIFF", "7, 7, 7, DIFF", "7, 0, 7, SNAP", "0, 7, 7, SNAP"})
-    void anIdThatOnlyOneSideHasIsSharedAndRequiresASnapshot(long ofLeader, long ofLearner, long offered, String method) {
-        LearnerInfo info = new LearnerInfo(new ServerId(1), LearnerInfo.PROTOCOL_VERSION, 0, Capabilities.OUR_CAPABILITIES, new EnsembleId(ofLearner));
+    void anIdThatOnlyOneSideHasIsSharedAndRequiresASnapshot(
+            long ofLeader, long ofLearner, long offered, String method) {
+        LearnerInfo info = new LearnerInfo(
+                new ServerId(1),
+                LearnerInfo.PROTOCOL_VERSION,
+                0,
+                Capabilities.OUR_CAPABILITIES,
+                new EnsembleId(ofLearner));
         ScriptedLearner one = leader(new EnsembleId(ofLeader), 1).learner(1);
         one.sends(PacketType.FOLLOWERINFO, z(1, 0), info.encode()).ackEpoch(1, z(1, 2));
-        assertThat(LeaderInfo.decode(one.packets(PacketType.LEADERINFO).get(0).data()).ensemble()).isEqualTo(new EnsembleId(offered));
+        assertThat(LeaderInfo.decode(one.packets(PacketType.LEADERINFO).get(0).data())
+                        .ensemble())
+                .isEqualTo(new EnsembleId(offered));
         assertThat(one.got().get(1)).startsWith(method);
     }
 

@@ -21,7 +21,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Requests and learners that arrive during an epoch rollover, and the quorum that completes it (ZAB-5). */
 class EpochRollOverTest {
-    private final PeerFixture leader = PeerFixture.withHistory(3, 3).with(ReplicationConfig.DEFAULT.withLastCounter(4)).elected();
+    private final PeerFixture leader = PeerFixture.withHistory(3, 3)
+            .with(ReplicationConfig.DEFAULT.withLastCounter(4))
+            .elected();
     private final ScriptedLearner two = joins(2);
 
     private ScriptedLearner joins(long sid) {

@@ -12,7 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HeartbeatGuaranteeTest {
     private static final long MILLI = 1_000_000;
 
-    private final LinkHeartbeats heartbeats = new LinkHeartbeats(Limits.ofTicks(1000, 10, 4).withHeartbeat(new HeartbeatConfig(100, 800)));
+    private final LinkHeartbeats heartbeats =
+            new LinkHeartbeats(Limits.ofTicks(1000, 10, 4).withHeartbeat(new HeartbeatConfig(100, 800)));
 
     @Test
     void anUnansweredHeartbeatCanShortenTheGuaranteeButNotExtendIt() {

@@ -37,7 +37,9 @@ class LeaderLeaseTest {
         leader = new PeerFixture(voters, voters);
         Configuration all = PeerFixture.configuration(voters, voters);
         Limits limits = Limits.ofTicks(1000, 10, 4).withHeartbeat(HEARTBEAT);
-        leader.restartWith(new PeerConfig(new ServerId(voters), all, all, limits), leader.disk().recovered());
+        leader.restartWith(
+                new PeerConfig(new ServerId(voters), all, all, limits),
+                leader.disk().recovered());
         leader.step(new Event.TimePassed()).elected();
         List<ScriptedLearner> followers = LongStream.range(1, voters)
                 .mapToObj(leader::learner)
@@ -87,7 +89,8 @@ class LeaderLeaseTest {
     @Test
     void disconnectedFollowersHaveTheMinimumTimeoutToReturn() {
         lead(3, true).forEach(ScriptedLearner::disconnects);
-        assertThat(leader.afterMillis(HEARTBEAT.minMillis() - 1).status().role()).isEqualTo(PeerState.LEADING);
+        assertThat(leader.afterMillis(HEARTBEAT.minMillis() - 1).status().role())
+                .isEqualTo(PeerState.LEADING);
         assertThat(leader.afterMillis(INTERVAL).status().role()).isEqualTo(PeerState.LOOKING);
     }
 
@@ -104,7 +107,8 @@ class LeaderLeaseTest {
     void r33_aFollowerOnASlowLinkKeepsTheLeaderOnlyIfItCompletesAQuorum(boolean anotherResponds, PeerState role) {
         List<ScriptedLearner> followers = lead(5, true);
         for (int beat = 0; beat < 20; beat++) {
-            leader.afterMillis(INTERVAL).step(new Event.PacketArriving(followers.get(0).link()));
+            leader.afterMillis(INTERVAL)
+                    .step(new Event.PacketArriving(followers.get(0).link()));
             if (anotherResponds) {
                 followers.get(1).echoesLast();
             }
@@ -120,7 +124,8 @@ class LeaderLeaseTest {
             leader.afterMillis(latencyMillis);
             followers.forEach(ScriptedLearner::echoesLast);
         }
-        assertThat(leader.afterMillis(3 * HEARTBEAT.maxMillis()).status().role()).isEqualTo(role);
+        assertThat(leader.afterMillis(3 * HEARTBEAT.maxMillis()).status().role())
+                .isEqualTo(role);
     }
 
     @Test
@@ -130,7 +135,8 @@ class LeaderLeaseTest {
             leader.forget().isAwayFor(3 * INTERVAL);
             followers.forEach(ScriptedLearner::echoesLast);
         }
-        Heartbeat sent = Heartbeat.decode(followers.get(0).packets(PacketType.PING).get(0).data());
+        Heartbeat sent = Heartbeat.decode(
+                followers.get(0).packets(PacketType.PING).get(0).data());
         assertThat(sent.silenceLimitMillis()).isGreaterThan(HEARTBEAT.maxMillis());
         assertThat(sent.minTimeoutMillis()).isLessThanOrEqualTo(HEARTBEAT.maxMillis());
     }

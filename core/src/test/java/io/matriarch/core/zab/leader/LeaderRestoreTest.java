@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Test;
 class LeaderRestoreTest {
     @Test
     void theInstallationWaitsForAPendingReconfiguration() {
-        PeerFixture leader = PeerFixture.reconfigurable(3, 3, new MemoryDisk()).with(ZnodeConfig.DEFAULT.withAclChecks(AclChecks.SKIPPED));
+        PeerFixture leader = PeerFixture.reconfigurable(3, 3, new MemoryDisk())
+                .with(ZnodeConfig.DEFAULT.withAclChecks(AclChecks.SKIPPED));
         ScriptedLearner two = leader.leadsWith(2).get(0);
         two.forwards(7, 0, new Request.CreateSession(2000)).forwards(7, 1, new Request.Reconfig(null, "1", null, -1));
         leader.step(new Event.RestoreRequested(new DataTree()));
@@ -43,7 +44,8 @@ class LeaderRestoreTest {
             leader.forget().afterMillis(PeerFixture.TICK);
             followers.forEach(each -> each.packets(PacketType.PING).forEach(ping -> each.echoes(ping.zxid())));
         }
-        assertThat(leader.traced(TraceEvent.RoleChanged.class)).anyMatch(change -> change.reason().contains("disk"));
+        assertThat(leader.traced(TraceEvent.RoleChanged.class))
+                .anyMatch(change -> change.reason().contains("disk"));
     }
 
     @Test
@@ -51,6 +53,7 @@ class LeaderRestoreTest {
         PeerFixture server = PeerFixture.standalone(new MemoryDisk());
         server.client().connects(1000).asks(1, ScriptedClient.create("/lock", 1));
         server.step(new Event.RestoreRequested(new DataTree()));
-        assertThat(server.traced(TraceEvent.LeaseWaitStarted.class)).containsExactly(new TraceEvent.LeaseWaitStarted(1000));
+        assertThat(server.traced(TraceEvent.LeaseWaitStarted.class))
+                .containsExactly(new TraceEvent.LeaseWaitStarted(1000));
     }
 }

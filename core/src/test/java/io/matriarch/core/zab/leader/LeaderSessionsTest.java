@@ -30,7 +30,10 @@ class LeaderSessionsTest {
 
     private final PeerFixture leader = new PeerFixture(3, 3);
     private final List<ScriptedLearner> followers = leader.leadsWith(1, 2);
-    private final ScriptedLearner owner = followers.get(0).forwards(SESSION, 0, new Request.CreateSession(200)).ack(z(1, 1));
+    private final ScriptedLearner owner = followers
+            .get(0)
+            .forwards(SESSION, 0, new Request.CreateSession(200))
+            .ack(z(1, 1));
     private final ScriptedLearner other = followers.get(1).ack(z(1, 1));
 
     private static void sends(ScriptedLearner learner, long session, Request request, String scheme) {
@@ -83,7 +86,8 @@ class LeaderSessionsTest {
     @Test
     void aDisconnectDiscardsOnlyThatLearnersSyncsAndRevalidations() {
         owner.forwards(SESSION, 1, WRITE);
-        followers.forEach(each -> each.forwards(SESSION, 2, new Request.Sync("/")).revalidates(SESSION, 200));
+        followers.forEach(
+                each -> each.forwards(SESSION, 2, new Request.Sync("/")).revalidates(SESSION, 200));
         assertThat(leader.status().pendingSyncs()).isEqualTo(2);
         other.disconnects();
         assertThat(leader.forget().status().pendingSyncs()).isEqualTo(1);
@@ -112,7 +116,8 @@ class LeaderSessionsTest {
         owner.forwards(SESSION, 2, WRITE);
         assertThat(leader.peer().blockedSession(SESSION).millisSinceMulti()).isEqualTo(30);
         leader.crashAndRestart().leadsWith(1);
-        assertThat(leader.afterMillis(10).peer().blockedSession(SESSION).millisSinceMulti()).isEqualTo(10);
+        assertThat(leader.afterMillis(10).peer().blockedSession(SESSION).millisSinceMulti())
+                .isEqualTo(10);
     }
 
     @Test

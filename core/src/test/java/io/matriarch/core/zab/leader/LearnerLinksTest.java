@@ -33,14 +33,17 @@ class LearnerLinksTest {
     void aClosedConnectionIsTracedByServerIdOrElseByAddress() {
         leader.learner(1).disconnects();
         leader.learner(0).followerInfo(1).disconnects();
-        assertThat(leader.traced(TraceEvent.LinkClosed.class)).extracting(TraceEvent.LinkClosed::who).containsExactly("10.0.0.1", "server 0");
+        assertThat(leader.traced(TraceEvent.LinkClosed.class))
+                .extracting(TraceEvent.LinkClosed::who)
+                .containsExactly("10.0.0.1", "server 0");
         assertThat(leader.traced(TraceEvent.Warning.class)).isEmpty();
     }
 
     @Test
     void onlyAckEpochMayFollowLeaderInfo() {
         ScriptedLearner one = leader.learner(1).followerInfo(1);
-        assertThat(one.sends(PacketType.ACK, z(1, 2), new AckEpoch(1).encode()).got()).endsWith("CLOSED");
+        assertThat(one.sends(PacketType.ACK, z(1, 2), new AckEpoch(1).encode()).got())
+                .endsWith("CLOSED");
     }
 
     @Test
@@ -86,8 +89,10 @@ class LearnerLinksTest {
 
     @Test
     void aDisconnectBeforeEstablishmentEndsTheLogRead() {
-        PeerFixture elected = new PeerFixture(3, 3, new MemoryDisk().epochs(1, 1).log(entries(1, 1, 10)))
-                .with(ReplicationConfig.DEFAULT.withWindow(2, 1)).elected();
+        PeerFixture elected = new PeerFixture(
+                        3, 3, new MemoryDisk().epochs(1, 1).log(entries(1, 1, 10)))
+                .with(ReplicationConfig.DEFAULT.withWindow(2, 1))
+                .elected();
         ScriptedLearner one = elected.learner(1).ofOurs().followerInfo(1).ackEpoch(1, z(1, 1));
         assertThat(elected.disk().openReads()).isEqualTo(1);
         one.disconnects();

@@ -18,10 +18,18 @@ class ObserverHistoryTest {
     @CsvSource({"4, SNAP", "99, DIFF"})
     void aMemberWithoutTheIdGetsASnapshotButABackupDoesNot(long observer, String method) {
         Configuration members = PeerFixture.configuration(3, 4);
-        MemoryDisk disk = new MemoryDisk().epochs(1, 1).log(entries(1, 1, 2)).ofEnsemble(new EnsembleId(7)).configurations(members, members);
+        MemoryDisk disk = new MemoryDisk()
+                .epochs(1, 1)
+                .log(entries(1, 1, 2))
+                .ofEnsemble(new EnsembleId(7))
+                .configurations(members, members);
         PeerFixture master = new PeerFixture(2, 3, disk, ObserverConfig.DEFAULT.withServed(true));
         master.follows(3, 2);
 
-        assertThat(master.observer(observer).withoutEnsembleId().synchronizes(1, 1, z(1, 1)).got()).anyMatch(packet -> packet.startsWith(method));
+        assertThat(master.observer(observer)
+                        .withoutEnsembleId()
+                        .synchronizes(1, 1, z(1, 1))
+                        .got())
+                .anyMatch(packet -> packet.startsWith(method));
     }
 }

@@ -22,7 +22,11 @@ import org.junit.jupiter.api.Test;
 class ObserverMasterSyncTest {
     private static final int HELD_BACK_BYTES = entry(2, 1).payload().length();
 
-    private final PeerFixture master = new PeerFixture(2, 3, new MemoryDisk().epochs(1, 1).log(entries(1, 1, 10)), new ObserverConfig(true, HELD_BACK_BYTES, 10, 100, 0, 0, true))
+    private final PeerFixture master = new PeerFixture(
+                    2,
+                    3,
+                    new MemoryDisk().epochs(1, 1).log(entries(1, 1, 10)),
+                    new ObserverConfig(true, HELD_BACK_BYTES, 10, 100, 0, 0, true))
             .with(ReplicationConfig.DEFAULT.withWindow(2, 1));
     private final ScriptedLeader leader = master.follows(3, 2);
 
@@ -56,8 +60,12 @@ class ObserverMasterSyncTest {
 
     @Test
     void theDigestsOfAZooKeeperLeaderAreNotOfferedAsExact() {
-        LearnerInfo info = new LearnerInfo(new ServerId(5), LearnerInfo.PROTOCOL_VERSION, 0, Capabilities.RELAYS_EXACT_DIGESTS);
+        LearnerInfo info =
+                new LearnerInfo(new ServerId(5), LearnerInfo.PROTOCOL_VERSION, 0, Capabilities.RELAYS_EXACT_DIGESTS);
         ScriptedLearner observer = master.observer(5).sends(PacketType.OBSERVERINFO, z(1, 0), info.encode());
-        assertThat(LeaderInfo.decode(observer.packets(PacketType.LEADERINFO).get(0).data()).capabilities()).isZero();
+        assertThat(LeaderInfo.decode(
+                                observer.packets(PacketType.LEADERINFO).get(0).data())
+                        .capabilities())
+                .isZero();
     }
 }

@@ -16,13 +16,15 @@ class QuotaWarningTest {
     @Test
     void theWarningNamesTheQuotaAndItsUnit() {
         PeerFixture leader = PeerFixture.standalone(new MemoryDisk());
-        leader.client().connects(1000)
+        leader.client()
+                .connects(1000)
                 .asks(1, create("/app", ""))
                 .asks(2, create("/zookeeper/quota/app", ""))
                 .asks(3, create("/zookeeper/quota/app/zookeeper_limits", "count=1,bytes=-1"))
                 .asks(4, create("/zookeeper/quota/app/zookeeper_stats", "count=0,bytes=0"))
                 .asks(5, create("/app/a", ""));
-        assertThat(leader.traced(TraceEvent.QuotaExceeded.class)).containsExactly(new TraceEvent.QuotaExceeded("/app", "znodes", false, 2, 1));
+        assertThat(leader.traced(TraceEvent.QuotaExceeded.class))
+                .containsExactly(new TraceEvent.QuotaExceeded("/app", "znodes", false, 2, 1));
     }
 
     private static Request create(String path, String data) {

@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SessionRoutesTest {
     private static final Request WRITE = ScriptedClient.create("/a", 0);
 
-    private final PeerFixture master = new PeerFixture(2, 3, new MemoryDisk().epochs(1, 1).log(entries(1, 1, 2)), ObserverConfig.DEFAULT.withServed(true));
+    private final PeerFixture master = new PeerFixture(
+            2, 3, new MemoryDisk().epochs(1, 1).log(entries(1, 1, 2)), ObserverConfig.DEFAULT.withServed(true));
     private final ScriptedLeader leader = master.follows(3, 2);
     private final ScriptedLearner five = master.observer(5).ofOurs().synchronizes(1, 1, z(1, 2));
     private final ScriptedLearner six = master.observer(6).ofOurs().synchronizes(1, 1, z(1, 2));

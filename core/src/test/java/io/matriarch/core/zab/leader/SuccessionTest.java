@@ -24,7 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Leader changes without an election, and the reconfigurations that can cause them (ZAB-14). */
 class SuccessionTest {
     private final PeerFixture leader = PeerFixture.reconfigurable(3, 3, new MemoryDisk())
-            .with(ZnodeConfig.DEFAULT.withAclChecks(AclChecks.SKIPPED)).elected();
+            .with(ZnodeConfig.DEFAULT.withAclChecks(AclChecks.SKIPPED))
+            .elected();
 
     private static ScriptedLearner joins(ScriptedLearner learner) {
         return learner.synchronizes(0, 0, Zxid.ZERO);
@@ -32,7 +33,8 @@ class SuccessionTest {
 
     /** Proposes the removal of a server as (1,2). */
     private static void removes(ScriptedLearner through, String sid) {
-        through.forwards(7, 0, new Request.CreateSession(2000)).forwards(7, 1, new Request.Reconfig(null, sid, null, -1));
+        through.forwards(7, 0, new Request.CreateSession(2000))
+                .forwards(7, 1, new Request.Reconfig(null, sid, null, -1));
     }
 
     @ParameterizedTest
@@ -43,8 +45,11 @@ class SuccessionTest {
         removes(voters.get(0), "3");
         leader.afterMillis(2 * PeerFixture.TICK);
         voters.forEach(each -> each.ack(z(1, 2)));
-        assertThat(voters.get(0).got()).contains("COMMITANDACTIVATE (1,2)").noneMatch(packet -> packet.startsWith("INFORM"));
-        assertThat(leader.traced(TraceEvent.ConfigurationAgreed.class)).contains(new TraceEvent.ConfigurationAgreed(z(1, 2).value(), 2));
+        assertThat(voters.get(0).got())
+                .contains("COMMITANDACTIVATE (1,2)")
+                .noneMatch(packet -> packet.startsWith("INFORM"));
+        assertThat(leader.traced(TraceEvent.ConfigurationAgreed.class))
+                .contains(new TraceEvent.ConfigurationAgreed(z(1, 2).value(), 2));
         assertThat(leader.afterMillis(PeerFixture.TICK - 1).status().role()).isEqualTo(PeerState.LEADING);
         if (disconnect) {
             voters.forEach(ScriptedLearner::disconnects);
@@ -58,7 +63,12 @@ class SuccessionTest {
     void newLeaderDoesNotCarryAConfigurationThatIsOnlyProposed() {
         removes(joins(leader.learner(1)), "2");
         assertThat(leader.disk().lastSeen().members()).hasSize(2);
-        assertThat(joins(leader.learner(2)).packets(PacketType.NEWLEADER).get(0).data().asUtf8()).contains("server.2=");
+        assertThat(joins(leader.learner(2))
+                        .packets(PacketType.NEWLEADER)
+                        .get(0)
+                        .data()
+                        .asUtf8())
+                .contains("server.2=");
     }
 
     @Test
@@ -94,7 +104,9 @@ class SuccessionTest {
     void theAnnouncedServerTakesOverAlthoughABetterOneHasJoined() {
         ScriptedLearner one = joins(leader.learner(1).ofOursThatPrepares());
         leader.step(new Event.TransferRequested(1, null));
-        assertThat(leader.effects(Effect.ConnectToLeader.class)).extracting(Effect.ConnectToLeader::leader).containsExactly(new ServerId(1));
+        assertThat(leader.effects(Effect.ConnectToLeader.class))
+                .extracting(Effect.ConnectToLeader::leader)
+                .containsExactly(new ServerId(1));
         joins(leader.learner(2).ofOursThatTransfers());
         leader.dialed().accepts();
         assertThat(one.isPreparedFor(1).got()).endsWith("TRANSFER GO 1");
@@ -113,9 +125,11 @@ class SuccessionTest {
         ScriptedLearner one = joins(leader.learner(1));
         ScriptedLearner four = joins(leader.learner(4));
         leader.holdStorage();
-        one.forwards(7, 0, new Request.CreateSession(2000)).forwards(7, 1, new Request.Reconfig("server.4=h:7:8;2181", "3", null, -1));
+        one.forwards(7, 0, new Request.CreateSession(2000))
+                .forwards(7, 1, new Request.Reconfig("server.4=h:7:8;2181", "3", null, -1));
         one.ack(z(1, 2));
         four.ack(z(1, 2));
-        assertThat(leader.stored().afterMillis(PeerFixture.TICK).status().role()).isNotEqualTo(PeerState.LEADING);
+        assertThat(leader.stored().afterMillis(PeerFixture.TICK).status().role())
+                .isNotEqualTo(PeerState.LEADING);
     }
 }

@@ -73,19 +73,31 @@ class VoterSupportTest {
     @Test
     void everyPhaseIsTraced() {
         leader.learner(1).synchronizes(1, 1, z(1, 1));
-        assertThat(leader.traced(TraceEvent.PhaseEntered.class)).extracting(TraceEvent.PhaseEntered::phase).containsSubsequence("discovery", "synchronization");
-        assertThat(leader.traced(TraceEvent.LearnerSynced.class)).containsExactly(new TraceEvent.LearnerSynced(new ServerId(1), "DIFF", z(1, 2)));
-        assertThat(leader.traced(TraceEvent.LeaderEstablished.class)).extracting(TraceEvent.LeaderEstablished::epoch).containsExactly(2L);
+        assertThat(leader.traced(TraceEvent.PhaseEntered.class))
+                .extracting(TraceEvent.PhaseEntered::phase)
+                .containsSubsequence("discovery", "synchronization");
+        assertThat(leader.traced(TraceEvent.LearnerSynced.class))
+                .containsExactly(new TraceEvent.LearnerSynced(new ServerId(1), "DIFF", z(1, 2)));
+        assertThat(leader.traced(TraceEvent.LeaderEstablished.class))
+                .extracting(TraceEvent.LeaderEstablished::epoch)
+                .containsExactly(2L);
     }
 
     @ParameterizedTest
     @CsvSource({"4, false, SNAP", "4, true, DIFF", "9, false, DIFF"})
     void aZooKeeperObserverWhoseAckCountsReceivesASnapshot(long sid, boolean isMatriarch, String method) {
-        Configuration promoted = Configuration.of(z(1, 2).value(), List.copyOf(PeerFixture.configuration(4, 4).members().values()), null);
-        MemoryDisk disk = new MemoryDisk().epochs(1, 1).log(entries(1, 1, 2)).configurations(PeerFixture.configuration(3, 4), promoted);
+        Configuration promoted = Configuration.of(
+                z(1, 2).value(),
+                List.copyOf(PeerFixture.configuration(4, 4).members().values()),
+                null);
+        MemoryDisk disk = new MemoryDisk()
+                .epochs(1, 1)
+                .log(entries(1, 1, 2))
+                .configurations(PeerFixture.configuration(3, 4), promoted);
         PeerFixture server = PeerFixture.reconfigurable(3, 3, disk).elected().votesForUs(4);
         ScriptedLearner observer = server.learner(sid).ofObservers();
-        List<ScriptedLearner> learners = List.of(server.learner(1), server.learner(2), isMatriarch ? observer.ofOurs() : observer);
+        List<ScriptedLearner> learners =
+                List.of(server.learner(1), server.learner(2), isMatriarch ? observer.ofOurs() : observer);
         learners.forEach(each -> each.followerInfo(1));
         learners.forEach(each -> each.ackEpoch(1, z(1, 1)));
         assertThat(observer.got().get(1)).startsWith(method);
@@ -97,16 +109,22 @@ class VoterSupportTest {
         PeerFixture next = PeerFixture.withHistory(1, 3);
         ScriptedLeader former = next.turnsTo(3).accepts().ofOursThatTransfers();
         former.leaderInfo(2).diff(z(1, 2)).newLeader(2).upToDate();
-        former.sends(PacketType.TRANSFER, Zxid.ZERO, LeadTransfer.go(new ServerId(1)).encode());
+        former.sends(
+                PacketType.TRANSFER, Zxid.ZERO, LeadTransfer.go(new ServerId(1)).encode());
         next.learner(2).ofOurs().followerInfo(2);
-        assertThat(next.looks(votesElsewhere, votesElsewhere, z(1, 2), 2).status().role()).isEqualTo(role);
+        assertThat(next.looks(votesElsewhere, votesElsewhere, z(1, 2), 2)
+                        .status()
+                        .role())
+                .isEqualTo(role);
     }
 
     @Test
     void aTreeLimitThatIsReportedDuringDiscoveryApplies() {
         LearnerInfo info = new LearnerInfo(new ServerId(1), LearnerInfo.PROTOCOL_VERSION, 0, Capabilities.LIMITS_TREE);
-        ScriptedLearner one = leader.with(new MemoryBudget(8 << 20, 1 << 20)).elected().learner(1);
-        one.sends(PacketType.FOLLOWERINFO, z(1, 0), info.encode()).sends(new TreeLimit(new ServerId(1), 20_000).packet());
+        ScriptedLearner one =
+                leader.with(new MemoryBudget(8 << 20, 1 << 20)).elected().learner(1);
+        one.sends(PacketType.FOLLOWERINFO, z(1, 0), info.encode())
+                .sends(new TreeLimit(new ServerId(1), 20_000).packet());
         one.ackEpoch(1, z(1, 2)).ackNewLeader().forwards(7, 0, new Request.CreateSession(1000));
         one.forwards(7, 1, new Request.SetData("/", Bytes.utf8("x".repeat(30_000)), -1));
         assertThat(leader.logged().get(1).body()).isEqualTo(new ErrorTxn(ErrorCode.BAD_ARGUMENTS));

@@ -20,8 +20,15 @@ class ZnodeReaperTest {
     void anUnusedContainerIsDeletedOnlyAfterAConfiguredAge(long neverUsedMillis, int deletions) {
         PeerFixture server = PeerFixture.standalone(new MemoryDisk())
                 .with(ZnodeConfig.DEFAULT.withRemoval(new ZnodeConfig.Removal(100, 6000, neverUsedMillis)));
-        server.client().connects(2000).asks(1, new Request.Create(OpCode.CREATE_CONTAINER, "/c", Bytes.EMPTY, Acl.OPEN, 4, Request.Create.NO_TTL));
+        server.client()
+                .connects(2000)
+                .asks(
+                        1,
+                        new Request.Create(
+                                OpCode.CREATE_CONTAINER, "/c", Bytes.EMPTY, Acl.OPEN, 4, Request.Create.NO_TTL));
         assertThat(server.forget().afterMillis(250).logged()).isEmpty();
-        assertThat(server.afterMillis(250).logged()).hasSize(deletions).allMatch(txn -> txn.body() instanceof DeleteTxn);
+        assertThat(server.afterMillis(250).logged())
+                .hasSize(deletions)
+                .allMatch(txn -> txn.body() instanceof DeleteTxn);
     }
 }

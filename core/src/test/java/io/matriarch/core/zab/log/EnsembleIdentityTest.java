@@ -21,7 +21,9 @@ class EnsembleIdentityTest {
     @Test
     void onlyExactCopiesShareTheIdAndItIsOdd() {
         assertThat(separated(EnsembleId.NONE, 3)).isEqualTo(separated(new EnsembleId(7), 3));
-        assertThat(IntStream.rangeClosed(1, 20).mapToObj(count -> separated(EnsembleId.NONE, count))).doesNotHaveDuplicates().allMatch(id -> (id.value() & 1) == 1);
+        assertThat(IntStream.rangeClosed(1, 20).mapToObj(count -> separated(EnsembleId.NONE, count)))
+                .doesNotHaveDuplicates()
+                .allMatch(id -> (id.value() & 1) == 1);
     }
 
     @Test

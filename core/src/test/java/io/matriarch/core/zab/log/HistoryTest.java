@@ -69,7 +69,10 @@ class HistoryTest {
         history.identity().setLeaderUnverified(true);
         history.replace(NOW, new DataTree(), 1, z(5, 0));
         history.replace(NOW, new DataTree(), 2, z(5, 1));
-        assertThat(effects).containsExactly(new Effect.InstallSnapshot(1, 1, z(5, 0), true), new Effect.InstallSnapshot(2, 2, z(5, 1), false));
+        assertThat(effects)
+                .containsExactly(
+                        new Effect.InstallSnapshot(1, 1, z(5, 0), true),
+                        new Effect.InstallSnapshot(2, 2, z(5, 1), false));
     }
 
     @Test
@@ -110,8 +113,10 @@ class HistoryTest {
     void onlyANegativeSizeFactorDisablesADiffFromTheLog(double factor, boolean readsLog) {
         Recovered recovered = new MemoryDisk().log(entries(4, 1, 3)).recovered();
         ReplicationConfig config = ReplicationConfig.DEFAULT.withWindow(1, factor);
-        History leader = new History(zab.gate(), new Database(recovered.tree()), zab.configurations(), recovered, config);
-        assertThat(leader.planFor(z(4, 1), z(4, 3), true, 5)).isEqualTo(readsLog ? new SyncPlan.FromLog(z(4, 2)) : new SyncPlan.Snap());
+        History leader =
+                new History(zab.gate(), new Database(recovered.tree()), zab.configurations(), recovered, config);
+        assertThat(leader.planFor(z(4, 1), z(4, 3), true, 5))
+                .isEqualTo(readsLog ? new SyncPlan.FromLog(z(4, 2)) : new SyncPlan.Snap());
     }
 
     @Test

@@ -12,6 +12,7 @@ class CapabilitiesTest {
     @EnumSource(Support.class)
     void aPeerDecodesTheAnnouncedSupport(Support support) {
         int otherBits = support == Support.ZOOKEEPER ? 0 : Capabilities.OUR_CAPABILITIES;
-        assertThat(Capabilities.keeperSupport(otherBits | Capabilities.of(support))).isEqualTo(support);
+        assertThat(Capabilities.keeperSupport(otherBits | Capabilities.of(support)))
+                .isEqualTo(support);
     }
 }

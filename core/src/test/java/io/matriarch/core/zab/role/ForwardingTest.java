@@ -28,12 +28,14 @@ class ForwardingTest {
     private final ZabContext zab = ZabFixture.zab(effects::add, new Now(0, 0));
 
     private Forwarding forwarding(boolean isToLeader) {
-        return new Forwarding(zab.clock(), zab.clientService(), zab.packets(), LINK, isToLeader ? new ServerId(3) : null);
+        return new Forwarding(
+                zab.clock(), zab.clientService(), zab.packets(), LINK, isToLeader ? new ServerId(3) : null);
     }
 
     @ParameterizedTest
     @CsvSource({"true, true, true", "true, false, false", "false, true, false"})
-    void r27_onlyAMatriarchLeaderIsKnownToRevalidateAfterEarlierWrites(boolean isMatriarch, boolean isLeader, boolean isOrdered) {
+    void r27_onlyAMatriarchLeaderIsKnownToRevalidateAfterEarlierWrites(
+            boolean isMatriarch, boolean isLeader, boolean isOrdered) {
         Forwarding forwarding = forwarding(isLeader);
         forwarding.setPeerCapabilities(isMatriarch ? Capabilities.OUR_CAPABILITIES : 0);
         assertThat(forwarding.revalidatesBehindWrites()).isEqualTo(isOrdered);
@@ -51,7 +53,8 @@ class ForwardingTest {
         for (int i = 1; i < Forwarding.MAX_PENDING_REQUESTS; i++) {
             forwarding.relaySync(REQUEST, response -> {});
         }
-        forwarding.relayRevalidation(new Revalidation(SESSION, 1000), QuorumPacket.of(PacketType.REVALIDATE, -1), response -> {});
+        forwarding.relayRevalidation(
+                new Revalidation(SESSION, 1000), QuorumPacket.of(PacketType.REVALIDATE, -1), response -> {});
         assertThat(forwarding.isFull()).isTrue();
         Bytes valid = new RevalidationResponse(SESSION, true).encode();
         forwarding.revalidated(new QuorumPacket(PacketType.REVALIDATE, -1, valid, null));
