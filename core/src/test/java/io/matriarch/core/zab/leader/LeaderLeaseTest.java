@@ -124,7 +124,7 @@ class LeaderLeaseTest {
             leader.afterMillis(latencyMillis);
             followers.forEach(ScriptedLearner::echoesLast);
         }
-        assertThat(leader.afterMillis(3 * HEARTBEAT.maxMillis()).status().role())
+        assertThat(leader.afterMillis(3L * HEARTBEAT.maxMillis()).status().role())
                 .isEqualTo(role);
     }
 

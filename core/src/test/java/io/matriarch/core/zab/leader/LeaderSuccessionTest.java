@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Leader changes without an election, and the reconfigurations that can cause them (ZAB-14). */
-class SuccessionTest {
+class LeaderSuccessionTest {
     private final PeerFixture leader = PeerFixture.reconfigurable(3, 3, new MemoryDisk())
             .with(ZnodeConfig.DEFAULT.withAclChecks(AclChecks.SKIPPED))
             .elected();

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Committing and replacing a history, and planning a synchronization from it. */
-class HistoryTest {
+class ReplicatedHistoryTest {
     private static final Now NOW = new Now(0, 0);
 
     private final List<Effect> effects = new ArrayList<>();
