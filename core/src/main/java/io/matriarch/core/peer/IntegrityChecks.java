@@ -74,8 +74,8 @@ record IntegrityChecks(
     }
 
     /** Handles a notification. Called in every role. */
-    void heard(ServerId from, Notification n) {
-        standalone.heard(from, n);
+    void heard(ServerId from, Notification n, boolean isLooking) {
+        standalone.heard(from, n, isLooking);
         repair.heard(from, n);
         foreign.heard(from, n);
         empty.heard(from, n);

@@ -303,7 +303,7 @@ public final class Peer {
         @Override
         public void on(Event.NotificationReceived event) {
             if (!event.from().equals(zab.self())) {
-                integrity.heard(event.from(), event.notification());
+                integrity.heard(event.from(), event.notification(), role() instanceof Looking);
                 roles.reconsiderVote();
                 role().notified(zab.now(), event.from(), event.notification());
                 if (!(role() instanceof Looking) && !integrity.foreign().excludes(event.from(), event.notification())) {

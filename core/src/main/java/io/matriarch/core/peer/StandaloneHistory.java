@@ -5,6 +5,7 @@ import io.matriarch.core.port.HistoryOrigin.StandaloneMark.Kind;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.zab.log.EnsembleIdentity;
 import io.matriarch.core.zab.role.ZabContext;
+import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.ServerId;
 import io.matriarch.wire.Zxid;
 import io.matriarch.wire.election.HistoryClaim;
@@ -60,7 +61,7 @@ final class StandaloneHistory {
      * Handles a notification. A former member keeps the ID of its ensemble for as long as the other voters have only what they shared with
      * it, so that they can catch up from it.
      */
-    void heard(ServerId from, Notification n) {
+    void heard(ServerId from, Notification n, boolean isLooking) {
         if (isMerging() && followsAnother(n) && zab.verifier().isVoter(from)) {
             identity.setLeaderUnverified(
                     !hasId(n) && !n.zxid().equals(zab.history().lastLogged()));
@@ -73,10 +74,32 @@ final class StandaloneHistory {
         boolean hasContinued = (followsAnother(n) && !isEmpty)
                 || reachOf(n).isAfter(identity.mark().sharedUpTo())
                 || winsByEpochAlone(n);
-        boolean isForeign = n.claim() != null && n.claim().ensemble().conflictsWith(identity.id());
-        if (identity.mark().kind() == Kind.ONLY_MEMBER ? hasContinued && !isForeign : hasContinued || isEmpty) {
+        boolean keepsId = identity.mark().kind() == Kind.ONLY_MEMBER;
+        EnsembleId theirs = n.claim() == null ? EnsembleId.NONE : n.claim().ensemble();
+        Zxid own = zab.history().lastLogged();
+        boolean isFormerPeer = theirs.isKnown() && theirs.equals(identity.id()) && !isEmpty;
+        if (isFormerPeer && own.equals(identity.mark().sharedUpTo())) {
+            if (hasContinued && isLooking) {
+                rejoin(from);
+            }
+        } else if (keepsId && theirs.conflictsWith(identity.id())) {
+            if (theirs.equals(identity.derivedId(own, zab.history().tree()))) {
+                separate(); // joins its exact copies
+            }
+        } else if (hasContinued || (isEmpty && !keepsId)) {
             separate();
         }
+    }
+
+    /** A server that logged nothing alone has nothing to protect. Its epochs must not count, because they could beat a longer history. */
+    private void rejoin(ServerId peer) {
+        zab.history().distrust();
+        zab.out()
+                .trace(new TraceEvent.Warning(
+                        TraceEvent.Topic.ELECTION,
+                        "this server ran alone without a transaction while server " + peer
+                                + " continued; it does not vote until"
+                                + " the leader of the other voters has sent it a snapshot"));
     }
 
     /** Whether a notification comes from a different history that has no ID to show it, such as that of a ZooKeeper server. */

@@ -369,4 +369,35 @@ class StandaloneHistoryClausesTest {
         assertThat(one.disk().currentEpoch()).isZero();
         assertThat(one.toldTo(2)).isEmpty();
     }
+
+    @Test
+    void anEnsembleOfOneJoinsItsCopiesThatHaveStartedFirst() {
+        Zxid own = Zxid.of(2, 1);
+        EnsembleId ofCopies = idOf(formerMember(Kind.ONLY_MEMBER)
+                .claims(2, PeerState.LOOKING, 2, own, new HistoryClaim(FORMER, false, own, null)));
+
+        PeerFixture one = formerMember(Kind.ONLY_MEMBER)
+                .claims(3, PeerState.LEADING, 3, own, new HistoryClaim(ofCopies, false, own, null));
+
+        assertThat(idOf(one)).isEqualTo(ofCopies).isNotEqualTo(FORMER);
+        assertThat(one.effects(Effect.ConnectToLeader.class)).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"STANDALONE", "ONLY_MEMBER"})
+    void aFormerMemberThatLoggedNothingAloneDoesNotWinByItsEpochButRejoins(Kind kind) {
+        MemoryDisk disk = standalone(1).epochs(3, 3).ofEnsemble(FORMER).marked(new StandaloneMark(3, SHARED, kind));
+        Zxid later = Zxid.of(2, 1);
+        HistoryClaim continued = new HistoryClaim(FORMER, false, later, null);
+        PeerFixture one = new PeerFixture(1, 3, disk).claims(2, PeerState.LOOKING, 2, later, continued);
+        assertThat(one.votesForUs(3).afterMillis(500).status().role()).isEqualTo(PeerState.LOOKING);
+
+        one.claims(3, PeerState.LEADING, 3, later, continued).claims(2, PeerState.FOLLOWING, 3, later, continued);
+        assertThat(one.effects(Effect.ConnectToLeader.class)).hasSize(1);
+        ScriptedLeader three = one.dialed().accepts().leaderInfo(5, FORMER);
+        sendsSnapshot(three, List.of(entry(1, 1), entry(2, 1), entry(5, 1)));
+        three.upToDate();
+
+        assertThat(one.status().isServing()).isTrue();
+    }
 }

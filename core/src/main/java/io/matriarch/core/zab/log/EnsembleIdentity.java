@@ -69,12 +69,17 @@ public final class EnsembleIdentity {
 
     /** Takes an ID that is derived from the history's content, so that only exact copies share it. A recovery epoch stays (ZAB-22). */
     public void separate(Zxid last, DataTree tree) {
+        adopt(derivedId(last, tree));
+    }
+
+    /** The ID that {@link #separate} takes. */
+    public EnsembleId derivedId(Zxid last, DataTree tree) {
         long hash = mix(mix(0, last.value()), tree.digest());
         for (long session : new TreeSet<>(tree.sessions().keySet())) {
             hash = mix(hash, session);
         }
         long recoveryEpoch = id.recoveryEpoch();
-        adopt(recoveryEpoch > 0 ? EnsembleId.ofRecovery(recoveryEpoch, (int) hash) : new EnsembleId(hash | 1));
+        return recoveryEpoch > 0 ? EnsembleId.ofRecovery(recoveryEpoch, (int) hash) : new EnsembleId(hash | 1);
     }
 
     private static long mix(long hash, long value) {
