@@ -20,6 +20,9 @@ public interface ElectionAttempt {
         return now.nanos();
     }
 
+    /** Handles a notification that must not be counted. It still supersedes its sender's report of a leader. */
+    default void ignored(Now now, ServerId from) {}
+
     /** The server that this server votes for; null if the algorithm has no standing vote. */
     default @Nullable ServerId candidate() {
         return null;

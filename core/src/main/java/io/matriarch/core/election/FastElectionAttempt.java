@@ -107,6 +107,13 @@ public final class FastElectionAttempt implements ElectionAttempt {
         handleDeferredVotes(now);
     }
 
+    @Override
+    public void ignored(Now now, ServerId from) {
+        agreement.discard(from);
+        looksAgain(from);
+        evaluate(now);
+    }
+
     private void handle(Now now, ServerId from, Notification n) {
         if (isNonVoter(from)) {
             if (n.state() == PeerState.LOOKING && !preferred.isAbstention()) {

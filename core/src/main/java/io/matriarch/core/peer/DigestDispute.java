@@ -223,7 +223,7 @@ final class DigestDispute {
             warn(
                     "a quorum agrees with this server's tree, so the digests of the previous leader were wrong; this server"
                             + " keeps its tree");
-        } else if (isQuorum(known, false, n -> confirmsLeader(n, own))) {
+        } else if (isQuorum(known, false, n -> confirmsLeader(n, known))) {
             // If a snapshot from this leader did not help, the next one is unlikely to, so it is delayed.
             if (own.epoch() == lostEpoch && openMillis < WARN_MILLIS && isOpen()) {
                 return false;
@@ -263,12 +263,19 @@ final class DigestDispute {
     }
 
     /** ZooKeeper does not report its digest. Its servers count for the leader for as long as they follow. */
-    private static boolean confirmsLeader(Notification n, HistoryClaim.Dispute own) {
+    private static boolean confirmsLeader(Notification n, Case known) {
+        HistoryClaim.Dispute own = known.own;
         HistoryClaim claim = n.claim();
         if (claim == null) {
             return n.state() != PeerState.LOOKING;
         }
-        return !own.zxid().isAfter(claim.verified()) && !own.agreesWith(claim.dispute());
+        // A match under another leader says nothing, because that leader may have this server's tree.
+        boolean isOfAuthor = claim.verified().epoch() == own.epoch() || followsAuthor(n, known);
+        return isOfAuthor && !own.zxid().isAfter(claim.verified()) && !own.agreesWith(claim.dispute());
+    }
+
+    private static boolean followsAuthor(Notification n, Case known) {
+        return n.state() != PeerState.LOOKING && n.leader().equals(known.author);
     }
 
     /** Whether the sender has neither the leader's tree nor a third one, and is not about to find out from that leader. */
@@ -276,8 +283,7 @@ final class DigestDispute {
         HistoryClaim.Dispute theirs = disputeIn(n);
         boolean hasThirdTree =
                 theirs != null && theirs.zxid().equals(known.own.zxid()) && !known.own.agreesWith(theirs);
-        boolean followsAuthor = n.state() != PeerState.LOOKING && n.leader().equals(known.author);
-        return !confirmsLeader(n, known.own) && !hasThirdTree && !followsAuthor;
+        return !confirmsLeader(n, known) && !hasThirdTree && !followsAuthor(n, known);
     }
 
     private void lose() {

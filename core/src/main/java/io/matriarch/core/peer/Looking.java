@@ -188,9 +188,13 @@ final class Looking implements Role {
         }
         if (attempt == null && isDue && !integrity.dispute().isOpen()) {
             earlyVotes.add(now, from, n);
-        } else if (attempt != null && next == Next.STAY && !integrity.dispute().excludes(n)) {
-            adoptConfiguration(n);
-            attempt.received(now, from, n);
+        } else if (attempt != null && next == Next.STAY) {
+            if (integrity.dispute().excludes(n)) {
+                attempt.ignored(now, from);
+            } else {
+                adoptConfiguration(n);
+                attempt.received(now, from, n);
+            }
             actOnDecision(attempt);
         }
     }

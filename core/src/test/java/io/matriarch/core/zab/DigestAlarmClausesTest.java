@@ -588,4 +588,28 @@ class DigestAlarmClausesTest {
         assertThat(follower.status().isServing()).isFalse();
         assertThat(warnings(follower)).singleElement().asString().contains("keeps differing", "snapshot");
     }
+
+    /** Simulator seed 76005177. Server 2 may have this server's tree, and has only matched its own digests since. */
+    @ParameterizedTest
+    @CsvSource({"LOOKING, 2, false", "LEADING, 2, false", "FOLLOWING, 3, true"})
+    void aMatchInALaterEpochCountsOnlyUnderTheDisputedLeader(PeerState state, long leader, boolean isLost) {
+        PeerFixture follower = adjourned().claims(3, PeerState.LOOKING, 3, z(2, 1), verified(z(2, 1)));
+
+        follower.claims(2, state, leader, z(3, 1), verified(z(3, 1)));
+
+        assertThat(warnings(follower))
+                .filteredOn(text -> text.contains("quorum disagrees"))
+                .hasSize(isLost ? 1 : 0);
+    }
+
+    /** Simulator seed 76007223. */
+    @Test
+    void anIgnoredVoteStillShowsThatItsSenderNoLongerLeads() {
+        PeerFixture follower = adjourned().claims(2, PeerState.LEADING, 2, z(3, 0), verified(z(1, 2)));
+        ScriptedLeader two = follower.dialed().accepts();
+
+        follower.claims(2, PeerState.LOOKING, 3, z(3, 0), verified(z(1, 2)));
+
+        assertThat(two.got()).endsWith("CLOSED");
+    }
 }
