@@ -65,6 +65,9 @@ final class DigestDispute {
         /** The latest notification from each voter. */
         final Map<ServerId, Notification> heard = new TreeMap<>();
 
+        /** Whether the author has this server's tree, and disputes its own digest too. */
+        boolean hasAuthorAgreed;
+
         boolean isUpheld;
         long pollNanos;
         long warnNanos;
@@ -123,6 +126,7 @@ final class DigestDispute {
         return known != null
                 && n.leader().equals(known.author)
                 && !zab.self().equals(known.author)
+                && !known.hasAuthorAgreed
                 && (!known.isUpheld || n.peerEpoch() <= known.own.epoch());
     }
 
@@ -163,6 +167,9 @@ final class DigestDispute {
             return true;
         }
         Case known = current;
+        if (known != null && from.equals(known.author)) {
+            known.hasAuthorAgreed = known.own.agreesWith(disputeIn(n));
+        }
         if (known == null || known.isUpheld || !known.own.agreesWith(alarm.dispute())) {
             return false;
         }

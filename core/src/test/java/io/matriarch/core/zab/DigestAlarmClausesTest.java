@@ -612,4 +612,16 @@ class DigestAlarmClausesTest {
 
         assertThat(two.got()).endsWith("CLOSED");
     }
+
+    /** Simulator seed 78000608. The leader's tree changed after it had computed the digest. */
+    @Test
+    void aLeaderThatDisputesItsOwnDigestWithTheSameTreeCanBeElected() {
+        PeerFixture follower = inDispute(3);
+        HistoryClaim same = disputing(follower.peer().tree().digest(), true);
+        follower.claims(3, PeerState.LOOKING, 3, Zxid.NONE, same);
+
+        follower.claims(3, PeerState.LOOKING, 3, z(2, 1), same);
+
+        assertThat(follower.toldTo(3)).endsWith("LOOKING (3, (2,1), 2)");
+    }
 }
