@@ -300,4 +300,22 @@ class RollOverClausesTest {
         leader.diff(z(1, 2)).newLeader(2).upToDate().leaderInfo(3).leaderInfo(3);
         assertThat(leader.got()).endsWith("CLOSED");
     }
+
+    /** Simulator seed 79001263. The ping responses overtake the held request. */
+    @Test
+    void aHeldRequestOfAClosedSessionIsNotMistakenForThatOfALocalOne() {
+        long session = 0x200000000000001L;
+        PeerFixture leader = leader(new SessionRules(true, true, false)).elected();
+        ScriptedLearner two = joins(leader.learner(2).ofOursThatRollsOver());
+        two.forwards(session, 0, new Request.CreateSession(1000)).ack(z(2, 1));
+        two.forwards(session, 2, new Request.CloseSession()).ack(z(2, 2));
+        two.forwards(session, 1, ScriptedClient.create("/late", 0));
+        leader.afterMillis(PeerFixture.TICK);
+        two.echoesLast();
+        leader.afterMillis(PeerFixture.TICK).forget();
+
+        two.ackEpoch(2, z(2, 2)).ack(z(3, 0));
+
+        assertThat(leader.logged()).extracting(txn -> txn.header().type()).containsExactly(OpCode.ERROR);
+    }
 }

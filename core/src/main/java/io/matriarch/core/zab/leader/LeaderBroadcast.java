@@ -349,7 +349,10 @@ public final class LeaderBroadcast implements LearnerLinks.Handler, CommitTracke
         MemberTreeLimits.apply(zab);
         KeeperSurvey.refresh(zab, links);
         touchOwn();
-        leaderSessions.answeredByAll(pingRounds.answeredByAll());
+        // A request that waits for the next epoch may still belong to a closed session.
+        if (!proposer.isHolding()) {
+            leaderSessions.answeredByAll(pingRounds.answeredByAll());
+        }
         pingRounds.begin();
         confirmed.answer();
     }
