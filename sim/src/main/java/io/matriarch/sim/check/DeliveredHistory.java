@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,7 @@ public final class DeliveredHistory {
     private final ZxidList delivered = new ZxidList();
     private final Map<Request, Long> byRequest = new HashMap<>();
     private final Set<Long> reusing = new HashSet<>();
+    private final Map<Request, TreeSet<Long>> byReusedXid = new HashMap<>();
     private final Map<Long, Integer> lastCxid = new HashMap<>();
     private final Map<Long, Long> digests = new HashMap<>();
     /** The zxid at which an operator first restored a database, whose contents the checks do not know; Long.MAX_VALUE if none did. */
@@ -79,10 +81,12 @@ public final class DeliveredHistory {
         reusing.add(sessionId);
     }
 
-    /** Returns the zxid of this request's transaction, or null. */
+    /** Returns the zxid of this request's transaction, or null. For a reused xid, that is the last one up to the reply's zxid. */
     @Nullable
-    Long zxidOf(long sessionId, int cxid) {
-        return byRequest.get(new Request(sessionId, cxid));
+    Long zxidOf(long sessionId, int cxid, long replyZxid) {
+        Request request = new Request(sessionId, cxid);
+        TreeSet<Long> reused = byReusedXid.get(request);
+        return reused == null ? byRequest.get(request) : reused.floor(replyZxid);
     }
 
     /** Checks a serving server that has applied the transactions from {@code above} (exclusive) to {@code upTo}. */
@@ -191,7 +195,9 @@ public final class DeliveredHistory {
             return;
         }
         if (reusing.contains(session)) {
-            byRequest.put(new Request(session, cxid), zxid);
+            byReusedXid
+                    .computeIfAbsent(new Request(session, cxid), request -> new TreeSet<>())
+                    .add(zxid);
             return;
         }
         Long earlier = byRequest.putIfAbsent(new Request(session, cxid), zxid);

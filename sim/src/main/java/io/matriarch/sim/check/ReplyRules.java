@@ -181,7 +181,7 @@ final class ReplyRules {
         if (isOfKeeper && mayLackKeeper && reply.err() == ErrorCode.UNIMPLEMENTED) {
             return;
         }
-        Long zxid = history.zxidOf(operation.sessionId(), operation.xid());
+        Long zxid = history.zxidOf(operation.sessionId(), operation.xid(), reply.zxid());
         if (zxid == null || zxid > reply.zxid()) {
             throw new InvariantViolation(
                     Invariant.DURABILITY,
