@@ -187,7 +187,7 @@ public final class ServerChecks {
                         + Zxids.show(log.lastForced()) + ", " + epochs.accepted() + ", " + epochs.current());
     }
 
-    /** Records a vote that a ZooKeeper server sends. */
+    /** Records an unchecked vote: that of a ZooKeeper server, or of a server with foreign data. */
     public void candidacy(Notification vote) {
         votes.candidacy(vote);
     }

@@ -121,6 +121,10 @@ final class HostChecks {
     void emitted(Effect effect) {
         if (host.isForeign()) {
             keepsForeignHistory(effect);
+            // A blank server has no ensemble ID to protect, and may repeat this vote.
+            if (effect instanceof Effect.SendNotification sent) {
+                host.serverChecks().candidacy(sent.notification());
+            }
         }
         if (!isChecked()) {
             return;
