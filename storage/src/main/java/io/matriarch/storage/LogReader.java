@@ -128,9 +128,15 @@ final class LogReader implements Closeable {
     /** Like {@link #next}, but skips damage. A running server's log can have some, if a snapshot covers the lost records. */
     @Nullable
     LogRecord nextPastDamage() throws IOException {
+        return nextPastDamageBefore(new Zxid(Long.MAX_VALUE));
+    }
+
+    /** Like {@link #next}, but skips damage that lies entirely before {@code needed}. */
+    @Nullable
+    LogRecord nextPastDamageBefore(Zxid needed) throws IOException {
         LogRecord record = next();
         LogRecord later = record == null ? end().later() : null;
-        if (later == null) {
+        if (later == null || later.entry().zxid().isAfter(needed)) {
             return record;
         }
         resumeAt(later);

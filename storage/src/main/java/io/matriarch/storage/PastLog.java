@@ -81,7 +81,7 @@ public final class PastLog {
             boolean isNewest = i == logs.size() - 1;
             String problem;
             try (LogReader reader = LogReader.open(files, log.path())) {
-                LogRecord record = nextNeeded(reader, after);
+                LogRecord record = reader.nextPastDamageBefore(after.next());
                 while (record != null
                         && (!record.entry().zxid().isAfter(last)
                                 || !record.entry().zxid().isAfter(after.next())
@@ -96,7 +96,7 @@ public final class PastLog {
                         return true;
                     }
                     last = zxid.isAfter(last) ? zxid : last;
-                    record = nextNeeded(reader, after);
+                    record = reader.nextPastDamageBefore(after.next());
                 }
                 problem = record == null ? damageAtEnd(reader, log, isNewest) : "lacks the transaction after " + last;
             } catch (IOException e) {
@@ -107,17 +107,6 @@ public final class PastLog {
             }
         }
         return upTo.counter() == 0;
-    }
-
-    /** The next record. Skips damage that lies entirely before the requested range. */
-    private static @Nullable LogRecord nextNeeded(LogReader reader, Zxid after) throws IOException {
-        LogRecord record = reader.next();
-        LogRecord later = record == null ? reader.end().later() : null;
-        if (later == null || later.entry().zxid().isAfter(after.next())) {
-            return record;
-        }
-        reader.resumeAt(later);
-        return reader.next();
     }
 
     private static boolean follows(Zxid last, Zxid zxid) {
