@@ -8,18 +8,21 @@ import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32;
 
 /**
- * The file {@code standalone}, which shows that no other server has the end of this history (ZAB-22).
+ * The file {@code standalone}, which shows that no quorum is known to have the end of this history (ZAB-22).
  *
  * <pre>
  * 3 100000005 7958ed55            hexadecimal: the last epoch in which the server ran alone; the last shared zxid; a CRC-32
  * 3 100000005 member 56941869     the same for an ensemble of one
  * </pre>
+ *
+ * The word is {@code guessed} for {@link Kind#GUESSED}. The shared epoch precedes the CRC if it is not the epoch of the shared zxid.
  */
 final class StandaloneFile {
     static final String NAME = "standalone";
 
     private static final int HEX = 16;
     private static final String MEMBER = "member";
+    private static final String GUESSED = "guessed";
 
     private final AtomicFile file;
 
@@ -35,7 +38,7 @@ final class StandaloneFile {
     StandaloneMark markOf(Zxid last, long currentEpoch, boolean isOfOlderStandalone, Notices notices)
             throws IOException {
         StandaloneMark stored = read(notices);
-        if (stored.epoch() >= currentEpoch) {
+        if (stored.epoch() >= currentEpoch || stored.covers(last)) {
             return stored;
         } else if (currentEpoch == 0) {
             // Compat: only a standalone ZooKeeper server writes transactions in epoch 0.
@@ -60,10 +63,19 @@ final class StandaloneFile {
         }
         String[] words = line.split(" ", -1);
         if (words.length >= 3) {
-            Kind kind = words[2].equals(MEMBER) ? Kind.ONLY_MEMBER : Kind.STANDALONE;
+            Kind kind =
+                    switch (words[2]) {
+                        case MEMBER -> Kind.ONLY_MEMBER;
+                        case GUESSED -> Kind.GUESSED;
+                        default -> Kind.STANDALONE;
+                    };
             try {
                 StandaloneMark mark = new StandaloneMark(
                         Long.parseLong(words[0], HEX), new Zxid(Long.parseUnsignedLong(words[1], HEX)), kind);
+                if (words.length > (kind == Kind.STANDALONE ? 3 : 4)) {
+                    long sharedEpoch = Long.parseLong(words[words.length - 2], HEX);
+                    mark = new StandaloneMark(mark.epoch(), mark.sharedUpTo(), kind, sharedEpoch);
+                }
                 if (line.equals(format(mark))) {
                     return mark;
                 }
@@ -80,7 +92,14 @@ final class StandaloneFile {
     private static String format(StandaloneMark mark) {
         String text = Long.toHexString(mark.epoch()) + " "
                 + Long.toHexString(mark.sharedUpTo().value())
-                + (mark.kind() == Kind.ONLY_MEMBER ? " " + MEMBER : "");
+                + switch (mark.kind()) {
+                    case STANDALONE -> "";
+                    case ONLY_MEMBER -> " " + MEMBER;
+                    case GUESSED -> " " + GUESSED;
+                };
+        if (mark.sharedEpoch() > Math.max(0, mark.sharedUpTo().epoch())) {
+            text += " " + Long.toHexString(mark.sharedEpoch());
+        }
         CRC32 crc = new CRC32();
         crc.update(text.getBytes(StandardCharsets.US_ASCII));
         return text + " " + Long.toHexString(crc.getValue());

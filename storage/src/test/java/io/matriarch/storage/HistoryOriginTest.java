@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The standalone mark, the operator's declaration of a new server, and the removal of an unused history (ZAB-21 to ZAB-23). */
@@ -33,13 +34,17 @@ class HistoryOriginTest {
     }
 
     @Test
-    void theMarkEndsWithTheNextEpoch() {
+    void theMarkEndsWithTheFirstTransactionOfALaterEpoch() {
         StorageLane lane = Histories.open(files);
         lane.perform(new Effect.StoreStandaloneMark(1, MARK));
         assertThat(Histories.recover(files).origin.mark()).isEqualTo(MARK);
 
         lane.perform(new Effect.StoreAcceptedEpoch(2, 2));
         lane.perform(new Effect.StoreCurrentEpoch(3, 2));
+        assertThat(Histories.recover(files).origin.mark()).isEqualTo(MARK);
+
+        lane.perform(new Effect.Append(4, Histories.entry(Zxid.of(2, 1).value())));
+        lane.force();
         assertThat(Histories.recover(files).origin.mark()).isEqualTo(StandaloneMark.NONE);
     }
 
@@ -135,6 +140,17 @@ class HistoryOriginTest {
                 assertThat(!isNew || after.exists(Histories.LOG_DIR + "/former.1/log.100000001"))
                         .isTrue();
             }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Kind.class)
+    void everyKindOfMarkIsStoredWithItsSharedEpoch(Kind kind) {
+        for (long sharedEpoch : new long[] {1, 26}) {
+            StandaloneMark mark = new StandaloneMark(30, Zxid.of(1, 2), kind, sharedEpoch);
+            Histories.open(files).perform(new Effect.StoreStandaloneMark(1, mark));
+
+            assertThat(Histories.recover(files).origin.mark()).isEqualTo(mark);
         }
     }
 }

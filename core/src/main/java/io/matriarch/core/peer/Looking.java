@@ -180,6 +180,9 @@ final class Looking implements Role {
                 readOnlyNanos = Long.MAX_VALUE;
                 zab.clientService().endReadOnly("this server has the data of another ensemble");
             }
+            if (attempt != null && next == Next.STAY) {
+                attempt.ignored(now, from);
+            }
             return;
         }
         if (isDue && !zab.history().isReloading() && integrity.dispute().heard(from, n)) {

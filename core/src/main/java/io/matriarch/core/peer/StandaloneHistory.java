@@ -26,6 +26,8 @@ final class StandaloneHistory {
     /** The zxid for the mark if this server runs alone. It is fixed at startup. */
     private final Zxid sharedUpTo;
 
+    private final long sharedEpoch;
+
     private boolean hasSeparated;
 
     StandaloneHistory(ZabContext zab) {
@@ -33,13 +35,18 @@ final class StandaloneHistory {
         this.identity = zab.history().identity();
         this.isStandalone = zab.configurations().rules().isStandalone();
         Zxid last = zab.history().lastLogged();
-        Zxid shared = zab.isHistoryUnshared() ? identity.mark().sharedUpTo() : last;
+        boolean isMarked = zab.isHistoryUnshared() || zab.hasUnconfirmedWrites();
+        Zxid shared = isMarked ? identity.mark().sharedUpTo() : last;
         if (isStandalone) {
             this.sharedUpTo = shared.equals(Zxid.NONE) ? last : shared;
         } else {
             // Members that a later reconfiguration removes cannot continue without this server.
             this.sharedUpTo = isOnlyMember() && !shared.equals(Zxid.ZERO) ? shared : Zxid.NONE;
         }
+        long epoch = isMarked && !shared.equals(Zxid.NONE)
+                ? identity.mark().sharedEpoch()
+                : zab.epochs().current();
+        this.sharedEpoch = sharedUpTo.isAfter(Zxid.ZERO) ? epoch : 0;
     }
 
     /** Called before the first election. A history that began standalone has no former peers to wait for. */
@@ -53,7 +60,8 @@ final class StandaloneHistory {
     void stepped() {
         long epoch = zab.epochs().accepted();
         if (identity.mark().epoch() < epoch && epoch > 0 && !identity.isShared() && isOnlyMember()) {
-            identity.mark(new StandaloneMark(epoch, sharedUpTo, isStandalone ? Kind.STANDALONE : Kind.ONLY_MEMBER));
+            identity.mark(new StandaloneMark(
+                    epoch, sharedUpTo, isStandalone ? Kind.STANDALONE : Kind.ONLY_MEMBER, sharedEpoch));
         }
     }
 
@@ -93,19 +101,26 @@ final class StandaloneHistory {
 
     /** A server that logged nothing alone has nothing to protect. Its epochs must not count, because they could beat a longer history. */
     private void rejoin(ServerId peer) {
-        zab.history().distrust();
+        zab.epochs().revertCurrent(identity.mark().sharedEpoch());
+        identity.unmark();
+        identity.newcomers().forget();
         zab.out()
-                .trace(new TraceEvent.Warning(
+                .trace(new TraceEvent.Notice(
                         TraceEvent.Topic.ELECTION,
                         "this server ran alone without a transaction while server " + peer
-                                + " continued; it does not vote until"
-                                + " the leader of the other voters has sent it a snapshot"));
+                                + " continued; it rejoins with its former currentEpoch "
+                                + zab.epochs().current()));
     }
 
     /** Whether a notification comes from a different history that has no ID to show it, such as that of a ZooKeeper server. */
     boolean conflictsWith(Notification n) {
         HistoryClaim claim = n.claim();
-        if (!isMerging() || identity.mark().isGuessed() || hasId(n)) {
+        if (identity.hasRefusedHistory() && zab.hasUnconfirmedWrites()) {
+            return !hasId(n)
+                    && (claim == null || !claim.isBlank())
+                    && !n.leader().equals(zab.self())
+                    && n.peerEpoch() > 0;
+        } else if (!isMerging() || identity.mark().isGuessed() || hasId(n)) {
             return false;
         }
         Zxid own = zab.history().lastLogged();
@@ -114,7 +129,7 @@ final class StandaloneHistory {
             // done so earlier, which its snapshot shows. The snapshot of a former member's ensemble shows
             // nothing, because it is related in any case.
             boolean mayCompare = identity.mark().sharedUpTo().equals(Zxid.ZERO)
-                    && !identity.hasRefusedSnapshot()
+                    && !identity.hasRefusedHistory()
                     && !zab.history().tree().isBare();
             return !n.zxid().equals(own) && !mayCompare;
         } else if (winsByEpochAlone(n)) {

@@ -14,11 +14,12 @@ public record HistoryOrigin(StandaloneMark mark, boolean isDeclaredNew) {
     /**
      * Marks a history that one server has continued without any other member.
      *
-     * @param epoch the last epoch in which the server ran alone. The mark is void once currentEpoch is higher
+     * @param epoch the last epoch in which the server ran alone. Other servers may have the history once currentEpoch is higher
      * @param sharedUpTo the last zxid from before it ran alone, which former peers may also have; {@link Zxid#NONE} for an ensemble of one
      *     that no former peer can have continued
+     * @param sharedEpoch its currentEpoch from before it ran alone
      */
-    public record StandaloneMark(long epoch, Zxid sharedUpTo, Kind kind) {
+    public record StandaloneMark(long epoch, Zxid sharedUpTo, Kind kind, long sharedEpoch) {
         public static final StandaloneMark NONE = new StandaloneMark(-1, Zxid.NONE, Kind.STANDALONE);
 
         /** The mode in which the server last ran alone. */
@@ -28,6 +29,16 @@ public record HistoryOrigin(StandaloneMark mark, boolean isDeclaredNew) {
             ONLY_MEMBER,
             /** Probably standalone, according to the files of an older release. A member of an ensemble can have the same files. */
             GUESSED
+        }
+
+        /** A mark for a server whose last epoch with its peers had a transaction. */
+        public StandaloneMark(long epoch, Zxid sharedUpTo, Kind kind) {
+            this(epoch, sharedUpTo, kind, Math.max(0, sharedUpTo.epoch()));
+        }
+
+        /** Whether the server logged {@code zxid}, which is in its history, while it ran alone. */
+        public boolean covers(Zxid zxid) {
+            return zxid.isAfter(sharedUpTo) && zxid.epoch() <= epoch;
         }
 
         public boolean isGuessed() {

@@ -7,6 +7,7 @@ import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.HistoryOrigin.StandaloneMark;
 import io.matriarch.core.port.HistoryOrigin.StandaloneMark.Kind;
+import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.LogEntry;
 import io.matriarch.core.tree.DataTree;
 import io.matriarch.wire.Bytes;
@@ -386,18 +387,93 @@ class StandaloneHistoryClausesTest {
     @ParameterizedTest
     @EnumSource(names = {"STANDALONE", "ONLY_MEMBER"})
     void aFormerMemberThatLoggedNothingAloneDoesNotWinByItsEpochButRejoins(Kind kind) {
-        MemoryDisk disk = standalone(1).epochs(3, 3).ofEnsemble(FORMER).marked(new StandaloneMark(3, SHARED, kind));
+        MemoryDisk disk = standalone(1).epochs(4, 4).ofEnsemble(FORMER).marked(new StandaloneMark(4, SHARED, kind, 2));
         Zxid later = Zxid.of(2, 1);
         HistoryClaim continued = new HistoryClaim(FORMER, false, later, null);
-        PeerFixture one = new PeerFixture(1, 3, disk).claims(2, PeerState.LOOKING, 2, later, continued);
-        assertThat(one.votesForUs(3).afterMillis(500).status().role()).isEqualTo(PeerState.LOOKING);
+        PeerFixture one = new PeerFixture(1, 3, disk).refuses(3).claims(2, PeerState.LOOKING, 2, later, continued);
+        assertThat(disk.currentEpoch()).isEqualTo(2);
+        assertThat(disk.mark()).isEqualTo(StandaloneMark.NONE);
 
-        one.claims(3, PeerState.LEADING, 3, later, continued).claims(2, PeerState.FOLLOWING, 3, later, continued);
-        assertThat(one.effects(Effect.ConnectToLeader.class)).hasSize(1);
+        // Its vote is needed, because server 3 is down.
+        one.claims(2, PeerState.LOOKING, 2, later, continued).afterMillis(500);
+        ScriptedLeader two = one.dialed().accepts().leaderInfo(5, FORMER);
+        two.diff(later).sendsCommitted(List.of(entry(2, 1))).newLeader(5).upToDate();
+
+        assertThat(one.status().isServing()).isTrue();
+    }
+
+    @Test
+    void theMarkKeepsAnEpochInWhichTheFormerPeersWereIdle() {
+        MemoryDisk disk = new MemoryDisk().log(List.of(entry(1, 1))).epochs(3, 3);
+        PeerFixture.standalone(disk).crashAndRestart();
+
+        assertThat(disk.mark()).isEqualTo(new StandaloneMark(5, SHARED, Kind.STANDALONE, 3));
+    }
+
+    /** Simulator seed 80006059. It has stored currentEpoch 3 as the leader, and finds another leader after its crash. */
+    private static PeerFixture interruptedLeader() {
+        PeerFixture one = formerMember().elected();
+        one.learner(2).followerInfo(1).ackEpoch(1, SHARED);
+        assertThat(one.disk().currentEpoch()).isEqualTo(3);
+        return one.crashAndRestart().forget().hearsOf(3, 5);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anInterruptedLeaderRefusesAHistoryWithoutItsWrites(boolean isSnapshot) {
+        PeerFixture one = interruptedLeader();
         ScriptedLeader three = one.dialed().accepts().leaderInfo(5, FORMER);
-        sendsSnapshot(three, List.of(entry(1, 1), entry(2, 1), entry(5, 1)));
+        if (isSnapshot) {
+            sendsSnapshot(three, List.of(entry(1, 1), entry(5, 1)));
+        } else {
+            three.trunc(SHARED).newLeader(5);
+        }
+
+        assertThat(one.disk().last()).isEqualTo(Zxid.of(2, 1));
+        assertThat(idOf(one)).isNotEqualTo(FORMER);
+        assertThat(one.forget().hearsOf(3, 5).effects(Effect.ConnectToLeader.class))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anInterruptedLeaderFollowsAPeerThatHasCaughtUp(boolean isSnapshot) {
+        PeerFixture one = interruptedLeader();
+        ScriptedLeader three = one.dialed().accepts().leaderInfo(5, FORMER);
+        if (isSnapshot) {
+            sendsSnapshot(three, List.of(entry(1, 1), entry(2, 1), entry(5, 1)));
+        } else {
+            three.diff(Zxid.of(2, 1)).newLeader(5);
+        }
+        assertThat(one.disk().mark()).isNotEqualTo(StandaloneMark.NONE);
         three.upToDate();
 
         assertThat(one.status().isServing()).isTrue();
+        assertThat(one.disk().mark()).isEqualTo(StandaloneMark.NONE);
+    }
+
+    @Test
+    void anEmptyLeaderDoesNotKeepTheIdOfAnInterruptedSynchronization() {
+        PeerFixture three = new PeerFixture(3, 3, new MemoryDisk().ofEnsemble(FORMER));
+        three.leadsWith(2);
+
+        assertThat(idOf(three)).isNotEqualTo(FORMER);
+    }
+
+    @Test
+    void aForeignNotificationSupersedesTheSendersReportOfALeader() {
+        PeerFixture one = new PeerFixture(
+                1, 5, new MemoryDisk().log(List.of(entry(1, 1))).epochs(1, 1).ofEnsemble(FORMER));
+        HistoryClaim member = new HistoryClaim(FORMER, false, SHARED, null);
+        LinkId link = one.claims(2, PeerState.FOLLOWING, 3, SHARED, member)
+                .claims(3, PeerState.LEADING, 3, SHARED, member)
+                .dialed()
+                .link();
+
+        one.forget().claims(3, PeerState.LOOKING, 3, SHARED, other(true));
+
+        assertThat(one.effects(Effect.CloseLink.class))
+                .map(Effect.CloseLink::link)
+                .contains(link);
     }
 }

@@ -2,9 +2,11 @@ package io.matriarch.sim.world;
 
 import static io.matriarch.sim.check.InvariantViolation.require;
 
+import io.matriarch.core.peer.PeerStatus;
 import io.matriarch.sim.check.Invariant;
 import io.matriarch.sim.time.RandomSource;
 import io.matriarch.wire.Bytes;
+import io.matriarch.wire.election.PeerState;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -46,6 +48,7 @@ final class MergeRun {
     private boolean hasOneHistory = true;
     private boolean isGrown;
     private boolean isEnsembleOfOne;
+    private boolean hasAmbiguousCopies;
     private boolean hasCrashes;
 
     private MergeRun(World world, RandomSource random) {
@@ -75,6 +78,9 @@ final class MergeRun {
             boolean isVoter = host.sid() <= files.size();
             host.inherit(isVoter ? files.get((host.sid() + shift) % files.size()) : PastHistories.EMPTY);
             world.heap().after(random.hits(0.3) ? 0 : random.between(0, START_MILLIS) * MILLI, () -> start(host));
+        }
+        if (random.hits(0.5)) {
+            crashInSynchronization(1 + random.below(2));
         }
         boolean isWritten = random.hits(0.4);
         hasOneHistory &= !isWritten;
@@ -119,6 +125,8 @@ final class MergeRun {
                         histories.standalone(random.hits(0.7) ? PastHistories.EMPTY : files.get(0), random.below(3)));
             }
         }
+        // Only new servers can receive the former ID together with the history.
+        hasOneHistory &= !hasAmbiguousCopies || Collections.frequency(files, files.get(0)) == voters;
         return files;
     }
 
@@ -138,7 +146,7 @@ final class MergeRun {
             case 1 -> histories.standalone(PastHistories.EMPTY, random.below(2) - 1);
             default -> {
                 // A copy cannot tell the grown ensemble from its former peers if both have its ID.
-                hasOneHistory &= !isEnsembleOfOne;
+                hasAmbiguousCopies |= isEnsembleOfOne;
                 yield original;
             }
         };
@@ -155,6 +163,36 @@ final class MergeRun {
         }
     }
 
+    /** Cuts the power of the next leaders, and of some other servers, at about the time when a quorum receives the history. */
+    private void crashInSynchronization(int times) {
+        if (times == 0 || world.heap().nowNanos() > START_MILLIS * MILLI) {
+            return;
+        }
+        List<SimHost> leaders =
+                world.hosts().stream().filter(MergeRun::isSynchronizingLeader).toList();
+        if (leaders.isEmpty()) {
+            world.heap().after(MILLI, () -> crashInSynchronization(times));
+            return;
+        }
+        hasCrashes = true;
+        double others = random.pick(List.of(0.0, 0.5, 1.0));
+        world.heap().after(random.between(0, 8 * world.plan().forceNanos()), () -> {
+            for (SimHost host : world.hosts()) {
+                if (host.isUp() && (leaders.contains(host) || random.hits(others))) {
+                    host.losePowerFor(random.between(5, leaders.contains(host) ? 2_000 : 200) * MILLI);
+                }
+            }
+            crashInSynchronization(times - 1);
+        });
+    }
+
+    private static boolean isSynchronizingLeader(SimHost host) {
+        PeerStatus status = host.isUp() ? host.peer().status() : null;
+        return status != null
+                && status.role() == PeerState.LEADING
+                && status.phase().equals("synchronization");
+    }
+
     private void settle() {
         if (hasOneHistory) {
             await(
@@ -163,7 +201,7 @@ final class MergeRun {
             await("a write to be acknowledged", this::acceptsWrites);
         } else {
             // A restart can make an empty server forget that it is new. It then waits for an operator (ZAB-21).
-            if (isGrown && !hasCrashes) {
+            if ((isGrown || hasAmbiguousCopies) && !hasCrashes) {
                 await("one of the histories to serve", () -> !serving().isEmpty());
             }
             runFor(CONFLICT_MILLIS);

@@ -39,6 +39,13 @@ final class EnsembleIds {
         return link.isObserver && membership.lastSeen().member(link.sid) == null;
     }
 
+    /** Called before the leader stores currentEpoch. Writes that it accepted alone stay marked until a quorum has them (ZAB-22). */
+    static void epochBegins(ZabContext zab) {
+        if (zab.isHistoryUnshared() && zab.verifier().voters().size() > 1) {
+            zab.history().identity().preserveMark(zab.epochs().current());
+        }
+    }
+
     /** Called when a learner is up to date. It may be the last missing voter, or may have connected before the ID existed. */
     static void learnerJoined(ZabContext zab, LearnerLinks links, LearnerLink link) {
         if (!isTool(zab.membership(), link)) {

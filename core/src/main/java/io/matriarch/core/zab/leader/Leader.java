@@ -199,6 +199,7 @@ public final class Leader implements ZabRole, LearnerLinks.Handler {
 
     private void synchronize() {
         ConfigurationActivation.labelFirst(zab, epoch());
+        EnsembleIds.epochBegins(zab);
         zab.epochs().enter(epoch(), zab.history());
         synchronization.enter(epoch());
         enter(Phase.SYNCHRONIZATION);

@@ -99,7 +99,8 @@ final class LeaderDiscovery {
      */
     void settle() {
         isSettled = true;
-        if (!history.identity().id().isKnown() && epochs.current() == 0 && history.isBlank()) {
+        if (epochs.current() == 0 && history.isBlank()) {
+            // An ID from an interrupted synchronization belongs to a history that this server lacks.
             history.identity().create();
         }
         epochs.accept(epoch);

@@ -2,10 +2,12 @@ package io.matriarch.core.zab.learner;
 
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.EffectSink;
+import io.matriarch.core.port.HistoryOrigin.StandaloneMark;
 import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.tree.DataTree;
+import io.matriarch.core.tree.TreeLineage;
 import io.matriarch.core.zab.log.Configurations;
 import io.matriarch.core.zab.log.DurabilityGate;
 import io.matriarch.core.zab.log.Epochs;
@@ -246,8 +248,10 @@ final class LearnerSynchronization {
                     "NEWLEADER " + new Zxid(packet.zxid()) + " before the history of epoch " + epoch);
         }
         if (isSnapshotOfAnotherHistory()) {
-            history.identity().refuseSnapshot(history.lastLogged(), history.tree());
-            exit.because(end + " belongs to another ensemble: its snapshot has none of this server's top-level znodes");
+            refuse("its snapshot has none of this server's top-level znodes");
+            return;
+        } else if (losesUnconfirmedWrites()) {
+            refuse("its history does not show the writes that this server accepted alone");
             return;
         }
         Bytes configuration = packet.data();
@@ -280,6 +284,24 @@ final class LearnerSynchronization {
         return received != null && (lacksId || isUnverified) && history.tree().cannotLeadTo(received);
     }
 
+    /** Whether the leader was elected without writes that were acknowledged although no quorum had them (ZAB-22). */
+    private boolean losesUnconfirmedWrites() {
+        StandaloneMark mark = history.identity().mark();
+        if (!zab.hasUnconfirmedWrites() || history.tree().isBare() || (mark.isGuessed() && !leaderEnsemble.isKnown())) {
+            return false;
+        }
+        DataTree received = buffer.tree();
+        Zxid cut = buffer.truncateTo();
+        return received == null
+                ? cut != null && history.lastLogged().isAfter(cut)
+                : !TreeLineage.includes(received, history.tree());
+    }
+
+    private void refuse(String reason) {
+        history.identity().refuseHistory(leaderEnsemble, history.lastLogged(), history.tree());
+        exit.because(end + " belongs to another ensemble: " + reason);
+    }
+
     /** ZAB-R14: stores the history, then currentEpoch, and then acknowledges NEWLEADER. */
     private void takeOver() {
         configurations.seeNewer(offered); // must be stored before a snapshot that contains it
@@ -304,7 +326,10 @@ final class LearnerSynchronization {
             case PacketType.PROPOSAL -> buffer.propose(new Zxid(packet.zxid()), Proposal.in(packet));
             case PacketType.COMMIT, PacketType.COMMITANDACTIVATE -> buffer.commit(new Zxid(packet.zxid()));
             case PacketType.INFORM, PacketType.INFORMANDACTIVATE -> stageInformed(packet);
-            case PacketType.UPTODATE -> phase = Phase.DONE;
+            case PacketType.UPTODATE -> {
+                history.identity().unmark(); // a quorum has the history now
+                phase = Phase.DONE;
+            }
             default -> {}
         }
     }

@@ -16,7 +16,7 @@ public final class EnsembleIdentity {
     private StandaloneMark mark;
     private boolean isShared;
     private boolean isLeaderUnverified;
-    private boolean hasRefusedSnapshot;
+    private boolean hasRefusedHistory;
     private EnsembleId spare = EnsembleId.NONE;
 
     EnsembleIdentity(DurabilityGate gate, EnsembleId stored, StandaloneMark mark) {
@@ -42,6 +42,16 @@ public final class EnsembleIdentity {
     /** Removes the mark, because a server that can become a voter has received the history in the marked epoch. */
     public void shared() {
         isShared = true;
+        unmark();
+    }
+
+    /** Stores the mark of a history that is unshared in {@code epoch}. The files that only imply a mark stop doing so in the next epoch. */
+    public void preserveMark(long epoch) {
+        mark(mark.epoch() >= epoch ? mark : new StandaloneMark(epoch, Zxid.NONE, StandaloneMark.Kind.ONLY_MEMBER));
+    }
+
+    /** Removes the mark, because this server is an ordinary member again. */
+    public void unmark() {
         if (!mark.equals(StandaloneMark.NONE)) {
             mark(StandaloneMark.NONE);
         }
@@ -78,6 +88,10 @@ public final class EnsembleIdentity {
         for (long session : new TreeSet<>(tree.sessions().keySet())) {
             hash = mix(hash, session);
         }
+        return idOf(hash);
+    }
+
+    private EnsembleId idOf(long hash) {
         long recoveryEpoch = id.recoveryEpoch();
         return recoveryEpoch > 0 ? EnsembleId.ofRecovery(recoveryEpoch, (int) hash) : new EnsembleId(hash | 1);
     }
@@ -96,14 +110,16 @@ public final class EnsembleIdentity {
         return isLeaderUnverified;
     }
 
-    /** Records that a leader's snapshot came from another history, from which this one now separates. */
-    public void refuseSnapshot(Zxid last, DataTree tree) {
-        hasRefusedSnapshot = true;
-        separate(last, tree);
+    /** Records that a leader with the ID {@code leader} sent another history, from which this one now separates. */
+    public void refuseHistory(EnsembleId leader, Zxid last, DataTree tree) {
+        hasRefusedHistory = true;
+        EnsembleId derived = derivedId(last, tree);
+        // The leader may have received the derived ID from this server, without the history.
+        adopt(derived.equals(leader) ? idOf(mix(derived.value(), last.value())) : derived);
     }
 
-    public boolean hasRefusedSnapshot() {
-        return hasRefusedSnapshot;
+    public boolean hasRefusedHistory() {
+        return hasRefusedHistory;
     }
 
     /** Gives the ensemble a new ID. */

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The persistent acceptedEpoch and currentEpoch.
  *
- * <p>Invariant: neither decreases, and {@code current <= accepted} holds in memory and at every durable point (ZAB-18.12), because the
+ * <p>Invariant: neither decreases within one history, and {@code current <= accepted} holds in memory and at every durable point (ZAB-18.12), because the
  * write queue stores them in the order in which they are set.
  *
  * <p>The next epoch can be reserved for a designated leader, so that it is already on disk when that leader offers it. During a
@@ -73,10 +73,20 @@ public final class Epochs {
         }
     }
 
-    /** Resets currentEpoch, because the history that it describes is being discarded (ZAB-23). This is the only way for it to decrease. */
+    /** Resets currentEpoch, because the history that it describes is being discarded (ZAB-23). */
     public void forgetCurrent() {
         current = 0;
         storedCurrent = 0;
+    }
+
+    /** Returns to {@code epoch}, because this server was alone in all later ones and logged nothing in them (ZAB-22). */
+    public void revertCurrent(long epoch) {
+        if (epoch > current) {
+            throw new IllegalStateException("currentEpoch " + current + " cannot be reverted to " + epoch);
+        }
+        current = epoch;
+        storedCurrent = epoch;
+        gate.storeCurrentEpoch(epoch);
     }
 
     /**

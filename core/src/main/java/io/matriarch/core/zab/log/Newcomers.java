@@ -30,6 +30,11 @@ public final class Newcomers {
         members.clear();
     }
 
+    /** Stops confirming any voter, because this server's history has turned out to be that of a running ensemble. */
+    public void forget() {
+        isWitness = false;
+    }
+
     /** Records a notification from a voter. {@code incarnation} is 0 if that voter is not empty. */
     public void heard(ServerId voter, long incarnation) {
         // A voter that has restarted may have joined and lost its disk in between.

@@ -102,6 +102,13 @@ public record ZabContext(
                 || (current > 0 && history.identity().id().recoveryEpoch() == current);
     }
 
+    /** Whether this server has begun to pass on writes that it accepted alone, and has not seen a quorum store them (ZAB-22). */
+    public boolean hasUnconfirmedWrites() {
+        return !isHistoryUnshared()
+                && history.isTrusted()
+                && history.identity().mark().covers(history.lastLogged());
+    }
+
     /** Whether {@code voter} is known never to have acknowledged any of this server's history (ZAB-21). */
     public boolean isNewcomer(ServerId voter) {
         return isHistoryUnshared() || history.identity().newcomers().contains(voter);
