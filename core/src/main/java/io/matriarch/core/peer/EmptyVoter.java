@@ -38,6 +38,9 @@ final class EmptyVoter {
     /** The last notification from each connected member. */
     private final Map<ServerId, Notification> heard = new TreeMap<>();
 
+    /** The voters with data that have confirmed this incarnation as new, each with its ensemble. A restart makes them forget that. */
+    private final Map<ServerId, EnsembleId> confirmations = new TreeMap<>();
+
     private boolean isDeclaredNew;
     private long incarnation;
 
@@ -63,6 +66,7 @@ final class EmptyVoter {
         incarnation = random.nextLong() | 1;
         isDeclaredNew = false;
         mayBeFormerMember = false;
+        confirmations.clear();
         zab.history().identity().newcomers().beginHistory();
     }
 
@@ -78,7 +82,13 @@ final class EmptyVoter {
         } else {
             zab.history().identity().newcomers().heard(from, presence.incarnation());
         }
-        mayBeFormerMember |= zab.verifier().isVoter(from) && isCurrent(n) && hasJoined(n) && !confirmsNew(n);
+        if (zab.verifier().isVoter(from) && isCurrent(n) && hasJoined(n)) {
+            if (!confirmsNew(from, n)) {
+                mayBeFormerMember = true;
+            } else if (n.claim() != null && n.claim().ensemble().isKnown()) {
+                confirmations.put(from, n.claim().ensemble());
+            }
+        }
     }
 
     /** Forgets a disconnected member. */
@@ -160,9 +170,9 @@ final class EmptyVoter {
         }
         return mayBeFormerMember
                 || heard.entrySet().stream()
-                        .filter(entry -> zab.verifier().isVoter(entry.getKey()))
-                        .map(Map.Entry::getValue)
-                        .anyMatch(n -> hasJoined(n) && !(isCurrent(n) && confirmsNew(n)));
+                        .filter(entry -> zab.verifier().isVoter(entry.getKey()) && hasJoined(entry.getValue()))
+                        .anyMatch(entry ->
+                                !(isCurrent(entry.getValue()) && confirmsNew(entry.getKey(), entry.getValue())));
     }
 
     private Data dataOf(ServerId voter) {
@@ -195,11 +205,12 @@ final class EmptyVoter {
     }
 
     /** Compat: a history of epoch 0 comes from a standalone ZooKeeper server, so no other server has acknowledged any of it. */
-    private boolean confirmsNew(Notification n) {
+    private boolean confirmsNew(ServerId from, Notification n) {
         HistoryClaim claim = n.claim();
         HistoryClaim.Presence presence = presenceIn(n);
         boolean isOfLeftEnsemble = claim != null && left.isKnown() && left.equals(claim.ensemble());
-        return isOfLeftEnsemble || (presence == null ? n.peerEpoch() == 0 : presence.isRecipientNew());
+        boolean hasConfirmed = claim != null && claim.ensemble().equals(confirmations.get(from));
+        return isOfLeftEnsemble || hasConfirmed || (presence == null ? n.peerEpoch() == 0 : presence.isRecipientNew());
     }
 
     private static HistoryClaim.@Nullable Presence presenceIn(@Nullable Notification n) {

@@ -4,6 +4,8 @@ import io.matriarch.core.port.HistoryOrigin.StandaloneMark;
 import io.matriarch.core.port.HistoryOrigin.StandaloneMark.Kind;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.zab.log.EnsembleIdentity;
+import io.matriarch.core.zab.log.History;
+import io.matriarch.core.zab.log.MemberEvidence;
 import io.matriarch.core.zab.role.ZabContext;
 import io.matriarch.wire.EnsembleId;
 import io.matriarch.wire.ServerId;
@@ -74,6 +76,9 @@ final class StandaloneHistory {
             identity.setLeaderUnverified(
                     !hasId(n) && !n.zxid().equals(zab.history().lastLogged()));
         }
+        if (!hasSeparated && isOnlyOriginal() && zab.verifier().isVoter(from) && mayBeOfCopy(n)) {
+            separate();
+        }
         if (hasSeparated || !isMerging() || !zab.verifier().isVoter(from)) {
             return;
         }
@@ -97,6 +102,38 @@ final class StandaloneHistory {
         } else if (hasContinued || (isEmpty && !keepsId)) {
             separate();
         }
+    }
+
+    /** Whether this server has writes of an ensemble of one without former peers. Only copies of its files can have its ID. */
+    private boolean isOnlyOriginal() {
+        History history = zab.history();
+        return zab.isHistoryUnshared()
+                && identity.mark().sharedUpTo().equals(Zxid.NONE)
+                && history.isTrusted()
+                && !history.isReloading()
+                && !history.tree().isBare()
+                && !isOfRecovery(history.lastLogged());
+    }
+
+    /** Whether the sender has a copy that may be older than this history, or may have been continued. */
+    private boolean mayBeOfCopy(Notification n) {
+        HistoryClaim claim = n.claim();
+        if (claim == null || claim.isBlank() || !hasId(n)) {
+            return false;
+        } else if (!claim.ensemble().equals(identity.id())) {
+            return claim.ensemble()
+                    .equals(identity.derivedId(
+                            zab.history().lastLogged(), zab.history().tree()));
+        } else if (followsAnother(n)) {
+            // A leader without peers is the original, which is about to add this copy by a reconfiguration.
+            return n.config() == null || MemberEvidence.listsPeers(n.config());
+        }
+        return winsByEpochAlone(n) || !isOfRecovery(reachOf(n));
+    }
+
+    /** Whether a history that ends at {@code zxid} is the unchanged result of a recovery. */
+    private boolean isOfRecovery(Zxid zxid) {
+        return zxid.epoch() > 0 && zxid.epoch() == identity.id().recoveryEpoch();
     }
 
     /** A server that logged nothing alone has nothing to protect. Its epochs must not count, because they could beat a longer history. */
@@ -181,6 +218,7 @@ final class StandaloneHistory {
 
     private boolean isOnlyMember() {
         return zab.membership().lastSeen().members().size() == 1
+                && zab.verifier().voters().size() == 1
                 && zab.membership().isVoter();
     }
 

@@ -17,6 +17,7 @@ import io.matriarch.wire.client.OpCode;
 import io.matriarch.wire.election.HistoryClaim;
 import io.matriarch.wire.election.HistoryClaim.Presence;
 import io.matriarch.wire.election.PeerState;
+import io.matriarch.wire.quorum.LearnerInfo;
 import io.matriarch.wire.txn.SetDataTxn;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -475,5 +476,28 @@ class StandaloneHistoryClausesTest {
         assertThat(one.effects(Effect.CloseLink.class))
                 .map(Effect.CloseLink::link)
                 .contains(link);
+    }
+
+    @Test
+    void aNewServerStillVotesAfterTheServerThatConfirmedItHasRestarted() {
+        PeerFixture one = new PeerFixture(1, 3).refuses(3);
+        long incarnation = incarnationOf(one);
+        respondsInEachRound(one, 2, grown(incarnation));
+
+        HistoryClaim restarted =
+                new HistoryClaim(OTHER, false, SHARED, null, new Presence(0, incarnation, false, true));
+        respondsInEachRound(one, 2, restarted);
+        assertThat(one.status().integrity().isEmptyMember()).isFalse();
+
+        respondsInEachRound(one, 2, ofFormer(incarnation, true));
+        assertThat(one.status().integrity().isEmptyMember()).isTrue();
+    }
+
+    /** Simulator seed 6955: another copy that ran alone can have the same zxids, so a DIFF proves nothing. */
+    @Test
+    void anInterruptedLeaderOmitsItsIdToObtainASnapshot() {
+        Bytes greeting = interruptedLeader().dialed().accepts().packets().get(0).data();
+
+        assertThat(LearnerInfo.decode(greeting).ensemble()).isEqualTo(EnsembleId.NONE);
     }
 }

@@ -302,6 +302,18 @@ class LearnerSyncClausesTest {
     }
 
     @Test
+    void aTruncationThatStorageDidNotPerformStopsTheServer() {
+        PeerFixture follower =
+                new PeerFixture(1, 3, new MemoryDisk().epochs(1, 1).log(entries(1, 1, 5)));
+        ScriptedLeader leader = leaderOf(follower);
+        follower.holdStorage();
+        leader.trunc(z(1, 2)).newLeader(2);
+        follower.stored(1).disk().log(entries(1, 3, 5));
+
+        assertThatThrownBy(follower::stored).hasMessageContaining("truncation to 0x100000002");
+    }
+
+    @Test
     void r15_aTruncThatBreaksOffBeforeNewLeaderCutsNothing() {
         PeerFixture follower = follower();
         leaderOf(follower).trunc(z(1, 1)).disconnects();

@@ -39,7 +39,9 @@ final class MergeRun {
         /** One member of an ensemble ran alone. The others have their old data, may have continued, or are empty. */
         SHRUNK,
         /** One member of an ensemble was recovered. The others are as in {@link #SHRUNK}. */
-        RECOVERED
+        RECOVERED,
+        /** An ensemble of one, which may have been recovered, continued after its data was copied. The copies may have run too. */
+        COPIED
     }
 
     private final World world;
@@ -69,8 +71,8 @@ final class MergeRun {
     }
 
     private void run(CoverageCounters tally) {
-        Past past =
-                random.pick(List.of(Past.GROWN, Past.GROWN, Past.SEPARATE, Past.SHRUNK, Past.SHRUNK, Past.RECOVERED));
+        Past past = random.pick(
+                List.of(Past.GROWN, Past.GROWN, Past.SEPARATE, Past.SHRUNK, Past.SHRUNK, Past.RECOVERED, Past.COPIED));
         List<SortedMap<String, Bytes>> files = filesOf(past, world.plan().voters());
         isGrown = past == Past.GROWN;
         int shift = random.below(files.size());
@@ -101,7 +103,9 @@ final class MergeRun {
 
     private List<SortedMap<String, Bytes>> filesOf(Past past, int voters) {
         List<SortedMap<String, Bytes>> files = new ArrayList<>(Collections.nCopies(voters, PastHistories.EMPTY));
-        if (past == Past.GROWN || past == Past.SEPARATE) {
+        if (past == Past.COPIED) {
+            return olderCopies(voters);
+        } else if (past == Past.GROWN || past == Past.SEPARATE) {
             files.set(0, histories.standalone(PastHistories.EMPTY, 1 + random.below(3)));
         } else {
             files = new ArrayList<>(histories.run(files, voters, 3));
@@ -127,6 +131,25 @@ final class MergeRun {
         }
         // Only new servers can receive the former ID together with the history.
         hasOneHistory &= !hasAmbiguousCopies || Collections.frequency(files, files.get(0)) == voters;
+        return files;
+    }
+
+    private List<SortedMap<String, Bytes>> olderCopies(int voters) {
+        hasOneHistory = false;
+        SortedMap<String, Bytes> copy = histories.onlyMember(PastHistories.EMPTY, 1);
+        if (random.hits(0.5)) {
+            copy = histories.recovered(copy);
+            copy = random.hits(0.5) ? histories.onlyMember(copy, 1) : copy;
+        }
+        List<SortedMap<String, Bytes>> files = new ArrayList<>(Collections.nCopies(voters, copy));
+        if (random.hits(0.3)) {
+            files.set(1, histories.onlyMember(copy, 1));
+        } else {
+            for (int starts = random.below(3); starts > 0; starts--) {
+                files = new ArrayList<>(histories.run(files, voters - 1, random.below(3) - 1));
+            }
+        }
+        files.set(0, histories.onlyMember(copy, 1));
         return files;
     }
 

@@ -96,7 +96,8 @@ public final class Learner implements ZabRole {
     /** Builds FOLLOWERINFO or OBSERVERINFO for {@code leader}, with this server's acceptedEpoch and id (ZAB-7.1). */
     public static QuorumPacket learnerInfo(ZabContext zab, ServerId leader) {
         long configVersion = zab.membership().committed().version();
-        EnsembleId ensemble = zab.history().isBlank()
+        // A learner without an ID receives a snapshot, which shows whether the leader has its writes (ZAB-22).
+        EnsembleId ensemble = zab.history().isBlank() || zab.hasUnconfirmedWrites()
                 ? EnsembleId.NONE
                 : zab.history().identity().id();
         int capabilities = zab.capabilities()

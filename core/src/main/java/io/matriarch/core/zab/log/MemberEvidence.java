@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * Finds the traces of an ensemble in a history whose files look standalone (ZAB-22). The files of an older release do so if its election
  * journal was deleted or was not copied.
  */
-final class MemberEvidence {
+public final class MemberEvidence {
     private MemberEvidence() {}
 
     /** Returns the recovered mark, unless it is a guess that the data contradicts. Call it before the tree shows the current members. */
@@ -27,12 +27,12 @@ final class MemberEvidence {
     private static boolean listsMembers(DataTree tree) {
         Znode config = tree.find(DataTree.CONFIG);
         Bytes text = config == null ? null : config.data();
-        return text != null
-                && text.asUtf8()
-                                .lines()
-                                .filter(line -> line.startsWith("server."))
-                                .count()
-                        > 1;
+        return text != null && listsPeers(text.asUtf8());
+    }
+
+    /** Whether the text of a configuration has more than one server. */
+    public static boolean listsPeers(String configuration) {
+        return configuration.lines().filter(line -> line.startsWith("server.")).count() > 1;
     }
 
     /** A standalone server issues the session IDs of server 1, or of server 0 in old ZooKeeper releases. */
