@@ -2,6 +2,7 @@ package io.matriarch.core.tree;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 
 /** Finds evidence that one tree is a later state of another, where zxids alone cannot show that (ZAB-22). */
 public final class TreeLineage {
@@ -35,6 +36,9 @@ public final class TreeLineage {
 
     private static long newestCommonChange(Znode node, Znode same) {
         boolean hasSameData = same.mzxid() == node.mzxid() && same.mtime() == node.mtime();
-        return Math.max(hasSameData ? node.mzxid() : node.czxid(), same.pzxid() == node.pzxid() ? node.pzxid() : 0);
+        // Two histories can use one zxid for different children.
+        boolean hasSameChildren = same.pzxid() == node.pzxid()
+                && new HashSet<>(same.childNames()).equals(new HashSet<>(node.childNames()));
+        return Math.max(hasSameData ? node.mzxid() : node.czxid(), hasSameChildren ? node.pzxid() : 0);
     }
 }

@@ -500,4 +500,15 @@ class StandaloneHistoryClausesTest {
 
         assertThat(LearnerInfo.decode(greeting).ensemble()).isEqualTo(EnsembleId.NONE);
     }
+
+    /** Simulator seed 22027: the leader has logged the writes, but has not applied them yet. */
+    @Test
+    void anInterruptedLeaderAcceptsAnOlderSnapshotThatItsWritesFollow() {
+        PeerFixture one = interruptedLeader();
+        ScriptedLeader three = one.dialed().accepts().leaderInfo(5, FORMER);
+        three.snap(SHARED, MemoryDisk.tree(List.of(entry(1, 1)))).sendsCommitted(List.of(entry(2, 1)));
+        three.newLeader(5).upToDate();
+
+        assertThat(one.status().isServing()).isTrue();
+    }
 }

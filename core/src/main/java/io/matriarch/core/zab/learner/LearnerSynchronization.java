@@ -7,7 +7,6 @@ import io.matriarch.core.port.LinkId;
 import io.matriarch.core.port.TraceEvent;
 import io.matriarch.core.quorum.Configuration;
 import io.matriarch.core.tree.DataTree;
-import io.matriarch.core.tree.TreeLineage;
 import io.matriarch.core.zab.log.Configurations;
 import io.matriarch.core.zab.log.DurabilityGate;
 import io.matriarch.core.zab.log.Epochs;
@@ -290,11 +289,7 @@ final class LearnerSynchronization {
         if (!zab.hasUnconfirmedWrites() || history.tree().isBare() || (mark.isGuessed() && !leaderEnsemble.isKnown())) {
             return false;
         }
-        DataTree received = buffer.tree();
-        Zxid cut = buffer.truncateTo();
-        return received == null
-                ? cut != null && history.lastLogged().isAfter(cut)
-                : !TreeLineage.includes(received, history.tree());
+        return !buffer.includesOwnHistory();
     }
 
     private void refuse(String reason) {

@@ -3,6 +3,7 @@ package io.matriarch.core.zab.learner;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.tree.DataTree;
+import io.matriarch.core.tree.TreeLineage;
 import io.matriarch.core.zab.log.Epochs;
 import io.matriarch.core.zab.log.History;
 import io.matriarch.core.zab.log.Proposal;
@@ -13,6 +14,7 @@ import io.matriarch.wire.Zxid;
 import io.matriarch.wire.disk.SnapshotPiece;
 import io.matriarch.wire.quorum.PacketType;
 import io.matriarch.wire.quorum.QuorumPacket;
+import io.matriarch.wire.txn.TxnDigest;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
@@ -143,6 +145,22 @@ final class SynchronizationBuffer {
     @Nullable
     Zxid truncateTo() {
         return truncateTo;
+    }
+
+    /** Whether the received history visibly includes this server's, all of which must be in its tree (ZAB-22). */
+    boolean includesOwnHistory() {
+        Zxid own = history.lastLogged();
+        if (tree == null) {
+            return truncateTo == null || !own.isAfter(truncateTo);
+        }
+        // The snapshot of a new leader can be older than its log.
+        for (Proposal proposal : proposals) {
+            if (proposal.zxid().equals(own)) {
+                TxnDigest digest = proposal.txn().digest();
+                return digest == null || digest.value() == history.tree().digest();
+            }
+        }
+        return TreeLineage.includes(tree, history.tree());
     }
 
     /** Replaces this server's history with the snapshot, if one was received. */
