@@ -5,6 +5,7 @@ import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.Event;
 import io.matriarch.core.port.Now;
 import io.matriarch.core.port.TraceEvent;
+import io.matriarch.core.request.RefusalLog.Cause;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.Id;
 import io.matriarch.wire.MalformedException;
@@ -59,7 +60,7 @@ final class ClientAuthenticator {
         if (rules.required().isEmpty() || hasRequired(request.link.identities)) {
             return false;
         }
-        refuse(now, request, ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH, null, "authentication is required");
+        refuse(now, request, ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH, "authentication is required");
         return true;
     }
 
@@ -115,12 +116,12 @@ final class ClientAuthenticator {
         }
         if (ensemble == TraceEvent.EnsembleAuth.MISMATCHED) {
             // Compat: close without a reply, so that the client tries its next server. AuthFailed would be fatal.
-            connections.close(request.link, "the client requested a different ensemble");
+            connections.refuse(now, request.link, Cause.OTHER_ENSEMBLE, "the client requested a different ensemble");
             return;
         }
         List<Id> gained = authentication.identities(auth, request.link.address);
         if (gained == null) {
-            refuse(now, request, ErrorCode.AUTH_FAILED, null, "authentication failed");
+            refuse(now, request, ErrorCode.AUTH_FAILED, "authentication failed");
         } else {
             accept(now, request, null, gained);
         }
@@ -153,19 +154,20 @@ final class ClientAuthenticator {
             return;
         }
         int err = isSasl && isRequired ? ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH : ErrorCode.AUTH_FAILED;
-        refuse(now, request, err, isSasl ? new Response.SaslToken(null) : null, "authentication failed");
+        output.answer(now, request, new Reply(request.xid, 0, err, isSasl ? new Response.SaslToken(null) : null));
+        connections.close(request.link, "authentication failed"); // the host has logged the cause
     }
 
     private void accept(Now now, QueuedRequest request, @Nullable Bytes answer, List<Id> gained) {
-        if (!connections.addIdentities(request.link, gained)) {
+        if (!connections.addIdentities(now, request.link, gained)) {
             return;
         }
         Response body = request.opcode == OpCode.SASL ? new Response.SaslToken(answer) : null;
         output.answer(now, request, new Reply(request.xid, 0, ErrorCode.OK, body));
     }
 
-    private void refuse(Now now, QueuedRequest request, int err, @Nullable Response body, String why) {
-        output.answer(now, request, new Reply(request.xid, 0, err, body));
-        connections.close(request.link, why);
+    private void refuse(Now now, QueuedRequest request, int err, String why) {
+        output.answer(now, request, new Reply(request.xid, 0, err, null));
+        connections.refuse(now, request.link, Cause.AUTHENTICATION, why);
     }
 }

@@ -3,6 +3,8 @@ package io.matriarch.core.request;
 import io.matriarch.core.port.Effect;
 import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.LinkId;
+import io.matriarch.core.port.Now;
+import io.matriarch.core.request.RefusalLog.Cause;
 import io.matriarch.core.table.LongTable;
 import io.matriarch.core.tree.HeapEstimate;
 import io.matriarch.core.watch.WatchTable;
@@ -24,6 +26,7 @@ final class ClientConnections {
     private final RequestBacklog backlog;
     private final SendWindow window;
     private final EffectSink out;
+    private final RefusalLog refusals;
     private final LongTable<ClientConnection> links = new LongTable<>();
     private final LongTable<ClientConnection> bySession = new LongTable<>();
 
@@ -37,6 +40,7 @@ final class ClientConnections {
         this.backlog = backlog;
         this.window = window;
         this.out = out;
+        this.refusals = new RefusalLog(out);
     }
 
     void add(ClientConnection link) {
@@ -86,7 +90,7 @@ final class ClientConnections {
     }
 
     /** Adds identities to a connection. Returns false and closes it if it would have too many. */
-    boolean addIdentities(ClientConnection link, List<Id> gained) {
+    boolean addIdentities(Now now, ClientConnection link, List<Id> gained) {
         long bytes = 0;
         for (Id id : gained) {
             if (!link.identities.contains(id)) {
@@ -95,7 +99,7 @@ final class ClientConnections {
         }
         if (link.identityBytes + bytes > MAX_IDENTITY_BYTES) {
             String reason = "its identities exceed " + MAX_IDENTITY_BYTES + " bytes";
-            close(link, reason);
+            refuse(now, link, Cause.IDENTITIES, reason);
             return false;
         }
         link.addIdentities(gained);
@@ -116,6 +120,12 @@ final class ClientConnections {
             remove(link);
             out.emit(new Effect.CloseLink(link.id, reason));
         }
+    }
+
+    /** Like {@link #close}, and logs the reason. */
+    void refuse(Now now, ClientConnection link, Cause cause, String reason) {
+        refusals.refused(now, link.address, cause, reason);
+        close(link, reason);
     }
 
     /** Closes the connection of a session that has moved, unless that connection is {@code but}. */

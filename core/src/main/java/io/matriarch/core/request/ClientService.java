@@ -81,8 +81,7 @@ public final class ClientService {
         this.overdue = new ConnectionTimeouts(config, serving, connections, sessions, window, out);
         this.memory = new ClientMemory(database, connections, watches, window, out);
         this.blocked = new BlockedSessions(sessions, connections);
-        this.handshakes =
-                new Handshakes(serving, connections, sessions, blocked, config, database, orphans, output, out);
+        this.handshakes = new Handshakes(serving, connections, sessions, blocked, config, database, orphans, output);
         this.keeper = new KeeperService(config, serving, out);
         this.identification = new ClientAuthenticator(config.authentication(), connections, out, output);
         this.pipeline = new RequestPipeline(

@@ -1,6 +1,7 @@
 package io.matriarch.core.request;
 
 import io.matriarch.core.port.Now;
+import io.matriarch.core.request.RefusalLog.Cause;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.client.ErrorCode;
 import io.matriarch.wire.client.Reply;
@@ -33,7 +34,11 @@ final class FrameIntake {
     /** Processes or holds a frame that has just arrived on {@code link}. */
     void take(Now now, ClientConnection link, Bytes frame) {
         if (!backlog.throttle().admits(frame.length())) {
-            connections.close(link, "its request of " + frame.length() + " bytes would exceed largeRequestMaxBytes");
+            connections.refuse(
+                    now,
+                    link,
+                    Cause.LARGE_REQUEST,
+                    "its request of " + frame.length() + " bytes would exceed largeRequestMaxBytes");
         } else if (mayProceed(now, link) && !mustWait(link, frame)) {
             proceed(now, link, frame, now.nanos());
         } else if (isHeldBack(link) && serving.serves(now, link) && RequestPipeline.isPing(frame)) {

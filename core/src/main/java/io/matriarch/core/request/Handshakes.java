@@ -1,8 +1,8 @@
 package io.matriarch.core.request;
 
 import io.matriarch.core.database.Database;
-import io.matriarch.core.port.EffectSink;
 import io.matriarch.core.port.Now;
+import io.matriarch.core.request.RefusalLog.Cause;
 import io.matriarch.core.tree.LeaseWait;
 import io.matriarch.wire.Bytes;
 import io.matriarch.wire.MalformedException;
@@ -31,8 +31,6 @@ final class Handshakes {
     private final OrphanedWrites orphans;
     private final ClientOutput output;
 
-    private final KeeperHandshakes variants;
-
     private final DeferredSessions newcomers = new DeferredSessions();
 
     /** Connections whose session is being created, by session id. */
@@ -51,8 +49,7 @@ final class Handshakes {
             ClientServiceConfig config,
             Database database,
             OrphanedWrites orphans,
-            ClientOutput output,
-            EffectSink out) {
+            ClientOutput output) {
         this.serving = serving;
         this.connections = connections;
         this.sessions = sessions;
@@ -61,7 +58,6 @@ final class Handshakes {
         this.database = database;
         this.orphans = orphans;
         this.output = output;
-        this.variants = new KeeperHandshakes(out);
     }
 
     /** Discards the pending handshakes, because their responses will never arrive. */
@@ -73,27 +69,30 @@ final class Handshakes {
 
     /** Handles the first frame of a connection. */
     void begin(Now now, ClientConnection link, Bytes frame) {
-        String refusal = variants.refusal(now, link, frame);
+        String refusal = KeeperHandshakes.refusal(frame);
         if (refusal != null) {
-            connections.close(link, refusal);
+            connections.refuse(now, link, Cause.KEEPER_FRAMING, refusal);
             return;
         }
         ConnectRequest request;
         try {
             request = ConnectRequest.decode(frame);
         } catch (MalformedException malformed) {
-            connections.close(link, "malformed connect request: " + malformed.getMessage());
+            connections.refuse(now, link, Cause.MALFORMED, "malformed connect request: " + malformed.getMessage());
             return;
         }
         if (serving.isReadOnly() && !request.readOnly()) {
-            connections.close(link, "there is no quorum, and the client does not allow read-only mode");
+            connections.refuse(
+                    now, link, Cause.NO_QUORUM, "there is no quorum, and the client does not allow read-only mode");
             return;
         }
         long lastApplied = database.tree().lastApplied().value();
         if (request.lastZxidSeen() > lastApplied) {
-            connections.close(
+            connections.refuse(
+                    now,
                     link,
-                    "client has seen 0x" + Long.toHexString(request.lastZxidSeen()) + ", this server is at 0x"
+                    Cause.AHEAD,
+                    "it has seen zxid 0x" + Long.toHexString(request.lastZxidSeen()) + ", but this server is at 0x"
                             + Long.toHexString(lastApplied));
             return;
         }
@@ -104,14 +103,22 @@ final class Handshakes {
             open(now, link);
         } else if (serving.isReadOnly() && !sessions.isLocal(request.sessionId())) {
             // Without a quorum it is unknown whether the session is alive, so do not report it as expired.
-            connections.close(link, "there is no quorum to resume session 0x" + Long.toHexString(request.sessionId()));
+            connections.refuse(
+                    now,
+                    link,
+                    Cause.NO_QUORUM,
+                    "there is no quorum to resume session 0x" + Long.toHexString(request.sessionId()));
         } else if (SessionPassword.matches(request.sessionId(), request.passwd())) {
             link.sessionId = request.sessionId();
             newcomers.returned(now);
             resume(now, link);
         } else {
             // Deviation: ZooKeeper closes the session's current connection before it checks the password (CLIENT-23).
-            reject(link, "wrong session password");
+            reject(
+                    now,
+                    link,
+                    Cause.WRONG_PASSWORD,
+                    "wrong session password for 0x" + Long.toHexString(request.sessionId()));
         }
     }
 
@@ -176,8 +183,10 @@ final class Handshakes {
      */
     private void openLocal(Now now, ClientConnection link) {
         if (!sessions.local().hasRoom()) {
-            connections.close(
+            connections.refuse(
+                    now,
                     link,
+                    Cause.LOCAL_SESSIONS,
                     "this server has reached its limit of " + sessions.local().count() + " local sessions");
             return;
         }
@@ -253,7 +262,7 @@ final class Handshakes {
             accept(now, link);
             return link;
         }
-        reject(link, "session 0x" + Long.toHexString(sessionId) + " has expired");
+        reject(now, link, Cause.EXPIRED, "session 0x" + Long.toHexString(sessionId) + " has expired");
         return null;
     }
 
@@ -273,8 +282,8 @@ final class Handshakes {
         sessions.heardOf(now, link.sessionId, link.timeoutMillis);
     }
 
-    private void reject(ClientConnection link, String reason) {
+    private void reject(Now now, ClientConnection link, Cause cause, String reason) {
         output.send(link, ConnectResponse.expired(link.hasReadOnly));
-        connections.close(link, reason);
+        connections.refuse(now, link, cause, reason);
     }
 }

@@ -2,6 +2,7 @@ package io.matriarch.core.request;
 
 import io.matriarch.core.database.Database;
 import io.matriarch.core.port.Now;
+import io.matriarch.core.request.RefusalLog.Cause;
 import io.matriarch.core.tree.TxnResult;
 import io.matriarch.core.watch.WatchRestore;
 import io.matriarch.core.watch.WatchTable;
@@ -134,7 +135,7 @@ final class RequestPipeline {
         try {
             header = ClientRequest.decode(frame);
         } catch (MalformedException malformed) {
-            connections.close(link, "malformed request: " + malformed.getMessage());
+            connections.refuse(now, link, Cause.MALFORMED, "malformed request: " + malformed.getMessage());
             return;
         }
         if (throttle.isStale(now, receivedNanos, link)) {
