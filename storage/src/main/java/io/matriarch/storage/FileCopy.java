@@ -1,6 +1,7 @@
 package io.matriarch.storage;
 
 import io.matriarch.storage.DataDirLayout.NumberedFile;
+import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
@@ -49,7 +50,14 @@ final class FileCopy {
         return path;
     }
 
-    private static boolean isZero(ByteBuffer piece) {
+    /** Returns {@code path} with {@code prefix} before its file name. */
+    static String withPrefix(String prefix, String path) {
+        int name = Math.max(path.lastIndexOf('/'), path.lastIndexOf(File.separatorChar)) + 1;
+        return path.substring(0, name) + prefix + path.substring(name);
+    }
+
+    /** Whether all bytes before the position of {@code piece} are zero. */
+    static boolean isZero(ByteBuffer piece) {
         for (int i = 0; i < piece.position(); i++) {
             if (piece.get(i) != 0) {
                 return false;

@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The file operations that storage needs, and their guarantees after a crash. Paths are strings separated by {@code /}.
@@ -58,6 +59,26 @@ public interface FileSystem {
 
     /** Creates {@code to} as a hard link to {@code from}. Returns false if the link could not be created. */
     default boolean link(String from, String to) throws IOException {
+        return false;
+    }
+
+    /** Makes a file or directory accessible only to its owner. */
+    default void restrictToOwner(String path) throws IOException {
+        // By default, a file system has no permissions.
+    }
+
+    /** Locks a file until the result is closed or the process exits, and creates it if necessary. Returns null if it is already locked. */
+    default @Nullable Closeable tryLock(String path) throws IOException {
+        return () -> {};
+    }
+
+    /** Whether two paths lead to one directory, for example through a symbolic link or a bind mount. */
+    default boolean isSameDirectory(String first, String second) {
+        return first.equals(second);
+    }
+
+    /** Whether a file exists and must not be changed in place, because it is read-only or another directory links to its content. */
+    default boolean isReadOnlyOrShared(String path) throws IOException {
         return false;
     }
 

@@ -1,8 +1,10 @@
 package io.matriarch.storage;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A file system that delegates every call. Subclasses override the operations that they change. */
 public class ForwardingFileSystem implements FileSystem {
@@ -51,6 +53,26 @@ public class ForwardingFileSystem implements FileSystem {
     @Override
     public boolean link(String from, String to) throws IOException {
         return files.link(from, to);
+    }
+
+    @Override
+    public void restrictToOwner(String path) throws IOException {
+        files.restrictToOwner(path);
+    }
+
+    @Override
+    public @Nullable Closeable tryLock(String path) throws IOException {
+        return files.tryLock(path);
+    }
+
+    @Override
+    public boolean isSameDirectory(String first, String second) {
+        return files.isSameDirectory(first, second);
+    }
+
+    @Override
+    public boolean isReadOnlyOrShared(String path) throws IOException {
+        return files.isReadOnlyOrShared(path);
     }
 
     @Override

@@ -200,6 +200,11 @@ public final class OverlayFileSystem implements FileSystem {
     }
 
     @Override
+    public boolean isSameDirectory(String first, String second) {
+        return below.isSameDirectory(first, second);
+    }
+
+    @Override
     public void delete(String path) {
         changed.put(path, null);
     }

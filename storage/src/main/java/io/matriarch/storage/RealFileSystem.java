@@ -1,8 +1,10 @@
 package io.matriarch.storage;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,15 +14,17 @@ import java.nio.file.attribute.GroupPrincipal;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link FileSystem} backed by the operating system. On Windows, directories are not fsynced, so a power failure can undo a recent
- * creation, rename or deletion.
+ * creation, rename or deletion. Code that writes wraps it in a {@link TolerantFileSystem}.
  */
 public final class RealFileSystem implements FileSystem {
     private static final Set<PosixFilePermission> OF_GROUP =
@@ -54,9 +58,17 @@ public final class RealFileSystem implements FileSystem {
         if (parent != null) {
             createDirectories(parent);
         }
-        Files.createDirectory(directory);
-        if (parent != null) {
-            forceDirectory(parent);
+        // Unlike createDirectory, this accepts a directory that another process has just created.
+        Files.createDirectories(directory);
+        try {
+            if (parent != null) {
+                forceDirectory(parent);
+            }
+        } catch (IOException e) {
+            // The caller learns of the missing support when it fsyncs the new directory.
+            if (!OptionalOperation.DIRECTORY_FSYNC.isUnsupported(e)) {
+                throw e;
+            }
         }
     }
 
@@ -143,6 +155,51 @@ public final class RealFileSystem implements FileSystem {
         } catch (IOException mayNot) {
             // The current user remains the owner. This process must be able to read the file anyway.
         }
+    }
+
+    @Override
+    public void restrictToOwner(String path) throws IOException {
+        Path file = platform.getPath(path);
+        if (platform.supportedFileAttributeViews().contains("posix")) {
+            Files.setPosixFilePermissions(
+                    file, PosixFilePermissions.fromString(Files.isDirectory(file) ? "rwx------" : "rw-------"));
+        }
+    }
+
+    @Override
+    public @Nullable Closeable tryLock(String path) throws IOException {
+        FileChannel channel =
+                FileChannel.open(platform.getPath(path), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        boolean isLocked = false;
+        try {
+            isLocked = channel.tryLock() != null;
+            return isLocked ? channel : null;
+        } catch (OverlappingFileLockException heldInThisJvm) {
+            return null;
+        } finally {
+            if (!isLocked) {
+                channel.close();
+            }
+        }
+    }
+
+    @Override
+    public boolean isSameDirectory(String first, String second) {
+        Path one = platform.getPath(first);
+        Path other = platform.getPath(second);
+        try {
+            return Files.isSameFile(one, other);
+        } catch (IOException missing) {
+            return false;
+        }
+    }
+
+    @Override
+    public boolean isReadOnlyOrShared(String path) throws IOException {
+        Path file = platform.getPath(path);
+        boolean countsLinks = platform.supportedFileAttributeViews().contains("unix");
+        return exists(path)
+                && (!Files.isWritable(file) || (countsLinks && (int) Files.getAttribute(file, "unix:nlink") > 1));
     }
 
     @Override
